@@ -197,7 +197,7 @@
             <argLine>-ea -Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED</argLine>
             <trimStackTrace>true</trimStackTrace>
             <systemPropertyVariables>
-              <logback.configurationFile>${quorate.root}/docs/logback-test.xml</logback.configurationFile>
+              <logback.configurationFile>${quorate.root}/.mvn/logback-test.xml</logback.configurationFile>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -232,7 +232,7 @@
           </dependency>
         </dependencies>
         <configuration>
-          <configLocation>${quorate.root}/docs/checkstyle.xml</configLocation>
+          <configLocation>${quorate.root}/.mvn/checkstyle.xml</configLocation>
           <includeTestSourceDirectory>true</includeTestSourceDirectory>
           <consoleOutput>true</consoleOutput>
           <violationSeverity>warning</violationSeverity>
@@ -240,7 +240,7 @@
         </configuration>
         <executions>
           <execution>
-            <id>house-style</id>
+            <id>code-style</id>
             <phase>validate</phase>
             <goals>
               <goal>check</goal>

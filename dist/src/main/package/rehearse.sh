@@ -29,7 +29,7 @@ cat $QUORATE_REHEARSAL/*.classes | sed -n 's/^.*\] \([^ ]*\) source: .*/\1/p' |
 # The commands' cache, while there are daemons to ask: it also remembers how code was linked that runs here.
 cd /var/training
 quietly env QUORATE_REHEARSAL= QUORATE_JAVA_OPTS=-XX:AOTCacheOutput=tools.aot \
-    /usr/lib/quorate/rehearsal tools.list org.quorate.tools.Tour
+    /usr/lib/quorate/rehearsal tools.list org.quorate.tools.TrainingCommands
 
 for s in rgmanager fenced cman ccsd; do quietly /etc/init.d/$s stop; done
 

@@ -16,7 +16,7 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterFile;
 import org.quorate.config.ClusterReading;
-import org.quorate.config.ClusterValidation;
+import org.quorate.config.validation.ClusterValidation;
 
 /**
  * Reading cluster.conf, as daemons do when it changes and ccs_config_validate does: 5000 services are 10 MB. The first

@@ -20,16 +20,16 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
-import org.quorate.cman.core.CmanWire;
 import org.quorate.cman.core.Membership;
-import org.quorate.cman.core.MembershipEffect.Multicast;
-import org.quorate.cman.core.MembershipEvent.Received;
-import org.quorate.cman.core.MembershipEvent.ViewInstalled;
-import org.quorate.cman.core.Peer;
-import org.quorate.cman.core.Remembered;
-import org.quorate.cman.core.Self;
-import org.quorate.cman.core.Settings;
-import org.quorate.cman.core.ViewId;
+import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.message.ViewId;
+import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.state.LocalIdentity;
+import org.quorate.cman.core.state.MembershipEffect.Multicast;
+import org.quorate.cman.core.state.MembershipEvent.Received;
+import org.quorate.cman.core.state.MembershipEvent.ViewInstalled;
+import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.time.Moment;
 import org.quorate.wire.Cbor;
 import org.quorate.wire.MalformedFrameException;
@@ -68,8 +68,8 @@ public class EpochBenchmark {
                 Duration.ofSeconds(10), Settings.EXCHANGE_RETRY);
         for (var node : configured) {
             var peer = new Peer("peer" + node.id());
-            nodes.put(peer, new Membership(new Self(peer, node.id(), node.name(), 1, "large", 7,
-                    List.of("192.0.2." + node.id()), List.of("239.192.0.7"), 0, Remembered.NOTHING), settings));
+            nodes.put(peer, new Membership(new LocalIdentity(peer, node.id(), node.name(), 1, "large", 7,
+                    List.of("192.0.2." + node.id()), List.of("239.192.0.7"), 0, StoredCounters.NOTHING), settings));
         }
         install();
     }
@@ -85,14 +85,14 @@ public class EpochBenchmark {
         var peers = List.copyOf(nodes.keySet());
         var view = new ViewInstalled(new ViewId("peer", ++views), peers);
         nodes.forEach((peer, node) -> node.on(view, Moment.START).forEach(effect -> {
-            if (effect instanceof Multicast(CmanWire.Info info)) {
+            if (effect instanceof Multicast(CmanMessage.Info info)) {
                 underWay.add(new Sent(peer, Cbor.write(info)));
             }
         }));
         while (!underWay.isEmpty()) {
             var sent = underWay.remove();
             for (var node : nodes.values()) {
-                node.on(new Received(sent.from(), Cbor.read(sent.info(), CmanWire.Info.class)), Moment.START);
+                node.on(new Received(sent.from(), Cbor.read(sent.info(), CmanMessage.Info.class)), Moment.START);
             }
         }
         for (var node : nodes.values()) {

@@ -14,11 +14,11 @@ import javax.crypto.spec.SecretKeySpec;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.Membership;
-import org.quorate.cman.core.MembershipEffect;
-import org.quorate.cman.core.MembershipEvent;
-import org.quorate.cman.core.Remembered;
-import org.quorate.cman.core.Self;
-import org.quorate.cman.core.Settings;
+import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.state.LocalIdentity;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.cman.group.GroupSettings;
 import org.quorate.cman.group.Hosts;
 import org.quorate.cman.group.JGroupsGroup;
@@ -56,9 +56,9 @@ public final class MemberProcess {
         var settings = new Settings(1, IntStream.rangeClosed(1, all).mapToObj(n ->
                 new Settings.ConfiguredNode(new NodeId(n), new NodeName("node" + n), 1)).toList(), 1, all, false, true,
                 Duration.ofSeconds(5), token, Settings.EXCHANGE_RETRY);
-        core = new Membership(new Self(group.self(), new NodeId(id), new NodeName("node" + id),
+        core = new Membership(new LocalIdentity(group.self(), new NodeId(id), new NodeName("node" + id),
                 System.currentTimeMillis(), "many", 1, List.of(own.getHostAddress()),
-                List.of(GROUP.getHostAddress()), 0, Remembered.NOTHING), settings);
+                List.of(GROUP.getHostAddress()), 0, StoredCounters.NOTHING), settings);
         loop = new CoreLoop<>("member" + id, (event, now) -> {
             var effects = core.on(event, now);
             tellChanges(event);

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import org.quorate.api.ccs.CcsClient;
-import org.quorate.config.ClusterEdit;
+import org.quorate.config.edit.ClusterEdit;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 

@@ -7,20 +7,20 @@ import java.net.InetSocketAddress;
 import org.quorate.api.ccs.CcsProtocol;
 import org.quorate.ccsd.file.ConfigStore;
 import org.quorate.ccsd.file.Document;
-import org.quorate.ccsd.file.History;
+import org.quorate.ccsd.file.VersionHistory;
 import org.quorate.ccsd.peer.Discovery;
-import org.quorate.ccsd.peer.Peers;
-import org.quorate.config.LocalNode;
+import org.quorate.ccsd.peer.PeerClient;
+import org.quorate.config.host.LocalNode;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.Daemon;
 import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.Logs;
 import org.quorate.daemon.StartFailure;
 import org.quorate.daemon.ThisNode;
-import org.quorate.wire.Door;
-import org.quorate.wire.FrameServer;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
+import org.quorate.wire.server.Acceptor;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.LocalAcceptor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,8 +41,8 @@ public final class Ccsd {
                     + "; try 'ccsd -h'");
         }
         var store = new ConfigStore(context.paths());
-        var history = new History(context.paths());
-        var origin = Origin.find(store, history, context.paths());
+        var history = new VersionHistory(context.paths());
+        var origin = InitialDocument.find(store, history, context.paths());
         var local = origin.document();
         var node = ThisNode.find(local.config(), LocalNode.Wish.NONE);
         if (!origin.onDisk()) {
@@ -50,17 +50,17 @@ public final class Ccsd {
         }
         var sockets = ThisNode.sockets(context.paths(), local.config());
         var self = new Hello(Hello.PROTOCOL, local.config().name(), node.node().name(), "ccsd");
-        var peers = new Peers(sockets, self, InetAddress::getByName);
+        var peers = new PeerClient(sockets, self, InetAddress::getByName);
         var others = local.config().nodes().stream().filter(other -> other.id() != node.node().id()).toList();
-        var start = Start.alone(local, origin.basis(), node.node().name(), history)
+        var start = StartupChoice.alone(local, origin.basis(), node.node().name(), history)
                 .search(others, peers, store, history, context.paths());
         Logs.use(start.active().config().logging().of("ccsd"));
 
         var loop = new CcsdLoop(node.id(), node.node().name(), start, store, history, peers, context.paths()).start();
-        var peerDoor = listen(() -> sockets.listen(new InetSocketAddress(node.address(), CcsProtocol.PORT)));
-        var peerServer = FrameServer.open(peerDoor, CcsProtocol.PEER, self, loop.peers());
-        var localDoor = listen(() -> LocalDoor.at(context.paths().socket("ccsd")));
-        var localServer = FrameServer.open(localDoor, CcsProtocol.LOCAL, self, loop.programs());
+        var peerAcceptor = listen(() -> sockets.listen(new InetSocketAddress(node.address(), CcsProtocol.PORT)));
+        var peerServer = FrameServer.open(peerAcceptor, CcsProtocol.PEER, self, loop.peers());
+        var localAcceptor = listen(() -> LocalAcceptor.at(context.paths().socket("ccsd")));
+        var localServer = FrameServer.open(localAcceptor, CcsProtocol.LOCAL, self, loop.programs());
         var discovery = discovery();
         start.behind().forEach(older -> Thread.ofVirtual().name("offer-" + older)
                 .start(() -> offer(start, older, peers)));
@@ -92,7 +92,7 @@ public final class Ccsd {
     }
 
     /** A node that was there first and has an older one takes this over. */
-    private static void offer(Start start, String older, Peers peers) {
+    private static void offer(StartupChoice start, String older, PeerClient peers) {
         try {
             peers.offer(older, start.active(), start.basis());
         } catch (IOException gone) {
@@ -102,10 +102,10 @@ public final class Ccsd {
     }
 
     private interface Opening {
-        Door open() throws IOException;
+        Acceptor open() throws IOException;
     }
 
-    private static Door listen(Opening opening) throws StartFailure {
+    private static Acceptor listen(Opening opening) throws StartFailure {
         try {
             return opening.open();
         } catch (IOException taken) {

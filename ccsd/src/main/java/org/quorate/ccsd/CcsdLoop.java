@@ -31,23 +31,23 @@ import org.quorate.ccsd.core.CcsdEvent;
 import org.quorate.ccsd.core.Distribution;
 import org.quorate.ccsd.file.ConfigStore;
 import org.quorate.ccsd.file.Document;
-import org.quorate.ccsd.file.History;
 import org.quorate.ccsd.file.InForceFiles;
-import org.quorate.ccsd.peer.Peers;
-import org.quorate.ccsd.peer.Peers.Held;
+import org.quorate.ccsd.file.VersionHistory;
+import org.quorate.ccsd.peer.PeerClient;
+import org.quorate.ccsd.peer.PeerClient.Held;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.Logs;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
-import org.quorate.wire.FrameServer.Handler;
 import org.quorate.wire.Refused;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.Session;
+import org.quorate.wire.server.FrameServer.Handler;
+import org.quorate.wire.server.Session;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Hands what happens to {@link Distribution}, and turns its effects into deeds. */
+/** Hands what happens to {@link Distribution}, and turns its effects into effects. */
 final class CcsdLoop implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(CcsdLoop.class);
 
@@ -57,14 +57,14 @@ final class CcsdLoop implements Closeable {
     private final CmanLink cman;
     private final ConfigStore store;
     private final InForceFiles files;
-    private final History history;
-    private final Peers peers;
-    private final Programs programs;
+    private final VersionHistory history;
+    private final PeerClient peers;
+    private final LocalRequests programs;
     private final AtomicLong lastTicket = new AtomicLong();
     private final Map<Long, Given> inHand = new ConcurrentHashMap<>();
     private final Map<Long, Consumer<Optional<Refused>>> stagers = new ConcurrentHashMap<>();
     private final Map<Long, Asker> askers = new ConcurrentHashMap<>();
-    private final Lacking lacking;
+    private final MissingOnNodes lacking;
     private final Set<Session<CcsReply, CcsEvent>> subscribers = ConcurrentHashMap.newKeySet();
     private final ExecutorService scribe =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("history").factory());
@@ -92,19 +92,20 @@ final class CcsdLoop implements Closeable {
 
     private record Asker(Session<CcsReply, CcsEvent> session, long id) {}
 
-    CcsdLoop(NodeId self, String name, Start start, ConfigStore store, History history, Peers peers, Paths paths) {
+    CcsdLoop(NodeId self, String name, StartupChoice start, ConfigStore store, VersionHistory history, PeerClient peers,
+            Paths paths) {
         this.self = self;
         this.active = new Given(start.active(), start.change());
         this.store = store;
         this.history = history;
         this.peers = peers;
-        this.lacking = new Lacking(paths, name);
+        this.lacking = new MissingOnNodes(paths, name);
         this.files = new InForceFiles(paths, store, start.active());
-        this.core = new Distribution(self, start.active().candidate(), start.basis(), Start.interrupted(store));
+        this.core = new Distribution(self, start.active().candidate(), start.basis(), StartupChoice.interrupted(store));
         look();
         this.loop = new CoreLoop<>("ccsd", this::decide, this::carryOut, Clock.MONOTONIC);
         this.cman = new CmanLink(paths, loop::tell);
-        this.programs = new Programs(this, name, store, history, peers, new RingInUse(paths));
+        this.programs = new LocalRequests(this, name, store, history, peers, new RingInUse(paths));
     }
 
     CcsdLoop start() {
@@ -125,7 +126,7 @@ final class CcsdLoop implements Closeable {
     }
 
     /** What this node lacks for a configuration. */
-    Lacking lacking() {
+    MissingOnNodes lacking() {
         return lacking;
     }
 
@@ -234,25 +235,25 @@ final class CcsdLoop implements Closeable {
         }
     }
 
-    private void inTheBackground(String name, Runnable deed) {
-        Thread.ofVirtual().name(name).start(deed);
+    private void inTheBackground(String name, Runnable action) {
+        Thread.ofVirtual().name(name).start(action);
     }
 
-    private interface Deed {
+    private interface FileAction {
         void run() throws IOException;
     }
 
-    private static Optional<String> failure(Deed deed) {
+    private static Optional<String> failure(FileAction action) {
         try {
-            deed.run();
+            action.run();
             return Optional.empty();
         } catch (IOException failed) {
             return Optional.of("cannot write " + ConfigStore.why(failed));
         }
     }
 
-    private static void tryToRemove(Deed deed) {
-        failure(deed).ifPresent(why -> LOG.warn("{}", why));
+    private static void tryToRemove(FileAction action) {
+        failure(action).ifPresent(why -> LOG.warn("{}", why));
     }
 
     private void told(Candidate candidate, Optional<String> failure) {

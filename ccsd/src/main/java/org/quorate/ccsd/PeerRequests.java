@@ -9,16 +9,16 @@ import org.quorate.ccsd.core.Basis;
 import org.quorate.ccsd.core.CcsdEvent;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.file.Document.UnusableException;
-import org.quorate.wire.FrameServer.Handler;
 import org.quorate.wire.Refused;
-import org.quorate.wire.Session;
+import org.quorate.wire.server.FrameServer.Handler;
+import org.quorate.wire.server.Session;
 
 /** What the ccsds of other nodes ask, which have proved the cluster key. */
 final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEvent> {
     private final CcsdLoop loop;
-    private final Programs programs;
+    private final LocalRequests programs;
 
-    PeerRequests(CcsdLoop loop, Programs programs) {
+    PeerRequests(CcsdLoop loop, LocalRequests programs) {
         this.loop = loop;
         this.programs = programs;
     }

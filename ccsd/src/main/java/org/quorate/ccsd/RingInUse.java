@@ -10,7 +10,7 @@ import org.quorate.api.ccs.change.RingSettings;
 import org.quorate.ccsd.file.ConfigStore;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.file.Document.UnusableException;
-import org.quorate.ccsd.peer.Peers.Held;
+import org.quorate.ccsd.peer.PeerClient.Held;
 import org.quorate.config.NodeConfig;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;

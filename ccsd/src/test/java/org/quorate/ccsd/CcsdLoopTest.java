@@ -29,15 +29,15 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.ccsd.core.Basis;
 import org.quorate.ccsd.file.ConfigStore;
-import org.quorate.ccsd.file.History;
-import org.quorate.ccsd.peer.Peers;
+import org.quorate.ccsd.file.VersionHistory;
+import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.system.Paths;
-import org.quorate.wire.ClusterKey;
-import org.quorate.wire.FrameServer;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
-import org.quorate.wire.PeerSockets;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.peer.ClusterKey;
+import org.quorate.wire.peer.PeerSockets;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.LocalAcceptor;
 
 /** Three configuration daemons with real files, sockets and TLS on three loopback addresses. */
 class CcsdLoopTest {
@@ -83,17 +83,18 @@ class CcsdLoopTest {
         var store = new ConfigStore(paths);
         var self = new Hello(Hello.PROTOCOL, "alpha", "n" + node, "ccsd");
         cman.serve(new NodeId(node), new NodeName("n" + node), paths);
-        var history = new History(paths);
-        var loop = new CcsdLoop(new NodeId(node), "n" + node, Start.alone(Start.local(store),
+        var history = new VersionHistory(paths);
+        var loop = new CcsdLoop(new NodeId(node), "n" + node, StartupChoice.alone(StartupChoice.local(store),
                 Basis.UNKNOWN, "n" + node, history), store, history, peers(sockets, self), paths);
         running.add(FrameServer.open(sockets.listen(new InetSocketAddress(InetAddress.getByName(address(node)),
                 CcsProtocol.PORT)), CcsProtocol.PEER, self, loop.peers()));
-        running.add(FrameServer.open(LocalDoor.at(paths.socket("ccsd")), CcsProtocol.LOCAL, self, loop.programs()));
+        running.add(FrameServer.open(LocalAcceptor.at(paths.socket("ccsd")), CcsProtocol.LOCAL, self, loop.programs()));
         running.add(loop.start());
     }
 
-    private static Peers peers(PeerSockets sockets, Hello self) {
-        return new Peers(sockets, self, name -> InetAddress.getByName(address(Integer.parseInt(name.substring(1)))));
+    private static PeerClient peers(PeerSockets sockets, Hello self) {
+        return new PeerClient(sockets, self,
+                name -> InetAddress.getByName(address(Integer.parseInt(name.substring(1)))));
     }
 
     @Test

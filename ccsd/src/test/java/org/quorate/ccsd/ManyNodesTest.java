@@ -23,14 +23,14 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.ccsd.core.Basis;
 import org.quorate.ccsd.file.ConfigStore;
-import org.quorate.ccsd.file.History;
-import org.quorate.ccsd.peer.Peers;
+import org.quorate.ccsd.file.VersionHistory;
+import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.system.Paths;
-import org.quorate.wire.ClusterKey;
-import org.quorate.wire.FrameServer;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
-import org.quorate.wire.PeerSockets;
+import org.quorate.wire.peer.ClusterKey;
+import org.quorate.wire.peer.PeerSockets;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.LocalAcceptor;
 
 /**
  * As many nodes as RHEL 5 could have, or as {@code -Dquorate.nodes} says, all in one JVM: real files, real TLS on
@@ -83,16 +83,16 @@ class ManyNodesTest {
         Files.createDirectories(paths.configFolder());
         Files.writeString(paths.clusterConf(), file(1));
         var store = new ConfigStore(paths);
-        var history = new History(paths);
+        var history = new VersionHistory(paths);
         var self = new Hello(Hello.PROTOCOL, "alpha", "n" + node, "ccsd");
         cman.serve(new NodeId(node), new NodeName("n" + node), paths);
-        var peers = new Peers(sockets, self,
+        var peers = new PeerClient(sockets, self,
                 name -> InetAddress.getByName(address(Integer.parseInt(name.substring(1)))));
-        var loop = new CcsdLoop(new NodeId(node), "n" + node, Start.alone(Start.local(store),
+        var loop = new CcsdLoop(new NodeId(node), "n" + node, StartupChoice.alone(StartupChoice.local(store),
                 Basis.UNKNOWN, "n" + node, history), store, history, peers, paths);
         running.add(FrameServer.open(sockets.listen(new InetSocketAddress(InetAddress.getByName(address(node)),
                 CcsProtocol.PORT)), CcsProtocol.PEER, self, loop.peers()));
-        running.add(FrameServer.open(LocalDoor.at(paths.socket("ccsd")), CcsProtocol.LOCAL, self, loop.programs()));
+        running.add(FrameServer.open(LocalAcceptor.at(paths.socket("ccsd")), CcsProtocol.LOCAL, self, loop.programs()));
         running.add(loop.start());
     }
 

@@ -14,11 +14,11 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.system.Paths;
-import org.quorate.wire.FrameServer;
-import org.quorate.wire.FrameServer.Handler;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
-import org.quorate.wire.Session;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.FrameServer.Handler;
+import org.quorate.wire.server.LocalAcceptor;
+import org.quorate.wire.server.Session;
 
 /** A cmand on each of several roots, all in one process: epochs as the test says, group messages in one order. */
 final class OrderedGroup implements Closeable {
@@ -39,7 +39,8 @@ final class OrderedGroup implements Closeable {
 
     void serve(NodeId node, NodeName name, Paths paths) throws IOException {
         names.put(node, name);
-        servers.put(node, FrameServer.open(LocalDoor.at(paths.socket("cmand")), CmanProtocol.LOCAL, Hello.of("cmand"),
+        servers.put(node,
+                FrameServer.open(LocalAcceptor.at(paths.socket("cmand")), CmanProtocol.LOCAL, Hello.of("cmand"),
                 new Handler<CmanRequest, CmanReply, CmanEvent>() {
                     @Override
                     public void received(Session<CmanReply, CmanEvent> session, long id, CmanRequest request) {

@@ -9,19 +9,19 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 import org.quorate.api.cman.CmanProtocol;
 import org.quorate.cman.config.ConfigurationLink;
-import org.quorate.cman.config.Overrides;
+import org.quorate.cman.config.JoinOverrides;
 import org.quorate.cman.core.Membership;
-import org.quorate.cman.core.MembershipEvent;
-import org.quorate.cman.core.Self;
-import org.quorate.cman.disk.Memory;
+import org.quorate.cman.core.state.LocalIdentity;
+import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.cman.disk.CounterFile;
 import org.quorate.cman.disk.StateMark;
 import org.quorate.cman.group.GroupSettings;
 import org.quorate.cman.group.Hosts;
 import org.quorate.cman.group.JGroupsGroup;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.LocalHost;
 import org.quorate.config.Transport;
-import org.quorate.config.UnusedSettings;
+import org.quorate.config.host.LocalHost;
+import org.quorate.config.validation.UnusedSettings;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.Daemon;
 import org.quorate.daemon.ExitStatus;
@@ -30,9 +30,9 @@ import org.quorate.daemon.StartFailure;
 import org.quorate.daemon.ThisNode;
 import org.quorate.system.Paths;
 import org.quorate.system.Priority;
-import org.quorate.wire.FrameServer;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.LocalAcceptor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,13 +54,13 @@ public final class Cmand {
                     + "; try 'cmand -h'");
         }
         try {
-            return start(context, Overrides.of(System.getenv()));
+            return start(context, JoinOverrides.of(System.getenv()));
         } catch (IOException failed) {
             throw new StartFailure(ExitStatus.FAILED, failed.getMessage());
         }
     }
 
-    private static Closeable start(Context context, Overrides overrides) throws StartFailure, IOException {
+    private static Closeable start(Context context, JoinOverrides overrides) throws StartFailure, IOException {
         var config = configuration(context.paths());
         Logs.use(config.logging().of("cmand"));
         UnusedSettings.line(config.root(), "cmand").ifPresent(LOG::info);
@@ -70,7 +70,7 @@ public final class Cmand {
         if (refusal.isPresent()) {
             throw new StartFailure(ExitStatus.NOT_IN_CLUSTER, refusal.get());
         }
-        var memory = Memory.begin(context.paths(), System.currentTimeMillis(),
+        var memory = CounterFile.begin(context.paths(), System.currentTimeMillis(),
                 why -> context.halt(ExitStatus.FAILED, why));
         var address = overrides.group().orElseGet(() -> config.cman().groupAddress(node.address()));
         var network = Network.of(node, address);
@@ -79,13 +79,13 @@ public final class Cmand {
         var group = JGroupsGroup.prepare(new GroupSettings(config.name(), node.node().name(), network.device(),
                 network.source(), node.address(), address, transport(config), config.nodes().size(), hosts, port,
                 config.cman().multicast().ttl(), config.totem().token(), key(context.paths(), config)));
-        var self = new Self(group.self(), node.id(), node.name(), memory.incarnation(), config.name(),
+        var self = new LocalIdentity(group.self(), node.id(), node.name(), memory.incarnation(), config.name(),
                 config.cman().clusterId().value(), List.of(node.address().getHostAddress()),
                 List.of(address.getHostAddress()), System.currentTimeMillis(), memory.remembered());
         var core = new Membership(self, overrides.settings(config, node.node()));
         var follower = new Follower();
         var loop = new CmandLoop(context, core, group, memory, mark, follower::reload).start();
-        var lookUps = LookUps.begin(hosts, config);
+        var lookUps = AddressRefresher.begin(hosts, config);
         follower.begin(ConfigurationLink.follow(context.paths(), config, (newer, replaced) -> {
             Logs.use(newer.logging().of("cmand"));
             lookUps.follow(newer);
@@ -95,7 +95,7 @@ public final class Cmand {
         // Not before: loading classes takes seconds of processor time that others need more.
         Priority.raise();
         connect(context, network, group, loop);
-        var server = FrameServer.open(LocalDoor.at(context.paths().socket("cmand")), CmanProtocol.LOCAL,
+        var server = FrameServer.open(LocalAcceptor.at(context.paths().socket("cmand")), CmanProtocol.LOCAL,
                 new Hello(Hello.PROTOCOL, config.name(), node.node().name(), "cmand"), loop.programs());
         return () -> {
             follower.close();

@@ -13,24 +13,24 @@ import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.cman.core.Membership;
-import org.quorate.cman.core.MembershipEffect;
-import org.quorate.cman.core.MembershipEvent;
-import org.quorate.cman.core.Remembered;
-import org.quorate.cman.disk.Memory;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.cman.core.state.StoredCounters;
+import org.quorate.cman.disk.CounterFile;
 import org.quorate.cman.disk.StateMark;
-import org.quorate.cman.group.Group;
+import org.quorate.cman.group.GroupTransport;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.ExitStatus;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
-import org.quorate.wire.FrameServer.Handler;
 import org.quorate.wire.Refused;
-import org.quorate.wire.Session;
+import org.quorate.wire.server.FrameServer.Handler;
+import org.quorate.wire.server.Session;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns views, messages and what programs ask into events of {@link Membership}, and its effects into deeds. */
+/** Turns views, messages and what programs ask into events of {@link Membership}, and its effects into effects. */
 final class CmandLoop implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(CmandLoop.class);
 
@@ -39,17 +39,17 @@ final class CmandLoop implements Closeable {
 
     private final Context context;
     private final Membership core;
-    private final Group group;
-    private final Memory memory;
+    private final GroupTransport group;
+    private final CounterFile memory;
     private final StateMark mark;
     private final IntConsumer readConfiguration;
     private final CoreLoop<Input, MembershipEffect> loop;
-    private final HeldBack told = new HeldBack();
+    private final DeferredOutput told = new DeferredOutput();
     private final AtomicLong lastClient = new AtomicLong();
     private final Map<Session<CmanReply, CmanEvent>, Long> numbers = new ConcurrentHashMap<>();
     private final Map<Long, Session<CmanReply, CmanEvent>> clients = new ConcurrentHashMap<>();
     private final Set<Long> subscribers = ConcurrentHashMap.newKeySet();
-    private final QuietMembers quiet = new QuietMembers();
+    private final SilenceReports quiet = new SilenceReports();
     /** What keeps this node from joining at all, in words; empty when nothing does. */
     private volatile String obstacle = "";
 
@@ -61,7 +61,7 @@ final class CmandLoop implements Closeable {
         record Remembered(long ticket) implements Input {}
     }
 
-    CmandLoop(Context context, Membership core, Group group, Memory memory, StateMark mark,
+    CmandLoop(Context context, Membership core, GroupTransport group, CounterFile memory, StateMark mark,
             IntConsumer readConfiguration) {
         this.context = context;
         this.core = core;
@@ -143,7 +143,7 @@ final class CmandLoop implements Closeable {
     }
 
     /** Nobody acts on an epoch before this node remembers it; a disk that hangs holds that up for a moment only. */
-    private void remember(Remembered numbers) {
+    private void remember(StoredCounters numbers) {
         var ticket = new Input.Remembered(told.hold());
         memory.remember(numbers, () -> loop.tell(ticket));
         loop.wakeAt(Clock.MONOTONIC.now().plus(LONGEST_MEMORY), ticket);

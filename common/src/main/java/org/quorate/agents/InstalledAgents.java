@@ -71,7 +71,7 @@ public final class InstalledAgents {
             var version = new Version(agent, Files.getLastModifiedTime(agent));
             var known = asked.get(version);
             if (known == null) {
-                known = MetaDataText.parse(MetaDataQuestion.ask(agent, folder)).flatMap(OwnType::of);
+                known = MetaDataText.parse(MetaDataQuery.ask(agent, folder)).flatMap(CustomType::of);
                 asked.put(version, known);
             }
             return known;

@@ -15,7 +15,7 @@ public final class MetaDataText {
     /**
      * The root element; empty if there is no well-formed text.
      *
-     * @param printed a letter for each byte, as {@link MetaDataQuestion} gives it
+     * @param printed a letter for each byte, as {@link MetaDataQuery} gives it
      */
     public static Optional<Element> parse(String printed) {
         byte[] bytes = printed.getBytes(StandardCharsets.ISO_8859_1);

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.config.Element;
-import org.quorate.config.ResourceNaming;
+import org.quorate.config.validation.ResourceNaming;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
 

@@ -80,7 +80,7 @@ public final class OcfProblems {
         Path agent = folder.agent(name);
         try {
             return Files.isExecutable(agent)
-                    ? MetaDataText.parse(MetaDataQuestion.ask(agent, folder.root())).flatMap(OcfMetaData::of)
+                    ? MetaDataText.parse(MetaDataQuery.ask(agent, folder.root())).flatMap(OcfMetaData::of)
                     : Optional.empty();
         } catch (IOException silent) {
             // One that cannot be run cannot be asked, which is what is told of it.

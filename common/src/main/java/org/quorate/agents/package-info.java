@@ -1,7 +1,7 @@
 /**
  * What resource agents say of themselves: asked for here, and read as elements.
  *
- * <p>{@link org.quorate.agents.MetaDataQuestion} runs an agent with {@code meta-data},
+ * <p>{@link org.quorate.agents.MetaDataQuery} runs an agent with {@code meta-data},
  * {@link org.quorate.agents.MetaDataText} reads what it printed; {@link org.quorate.agents.OcfName},
  * {@link org.quorate.agents.OcfFolder} and {@link org.quorate.agents.OcfProblems} are about agents of the Open Cluster
  * Framework in cluster.conf.

@@ -5,11 +5,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Addresses written as numbers. Nothing here asks a name server. */
-final class Addresses {
+public final class Addresses {
     private Addresses() {}
 
     /** The address that a text is, if it is one and not a name: all four parts of IPv4, or IPv6. */
-    static Optional<InetAddress> literal(String text) {
+    public static Optional<InetAddress> literal(String text) {
         if (!text.contains(":") && !text.matches("[0-9]{1,3}(\\.[0-9]{1,3}){3}")) {
             return Optional.empty();
         }

@@ -13,7 +13,7 @@ import java.util.OptionalInt;
  * @param ttl   if another than that of {@code altmulticast}
  */
 public record AltName(String name, OptionalInt port, Optional<InetAddress> mcast, OptionalInt ttl) {
-    static AltName of(Section altname) {
+    public static AltName of(Section altname) {
         return new AltName(altname.requiredName(), altname.number("port", Range.PORT),
                 altname.multicastAddress("mcast"), altname.number("ttl", Range.of(0, 255)));
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads all sections, each by its own type, and what must hold between them. Never stops at the first problem. */
-final class ClusterReader {
+public final class ClusterReader {
     private static final int LONGEST_NAME = 15;
     private static final Range VERSION = Range.POSITIVE.codes("config-version", "config-version");
 
@@ -15,14 +15,14 @@ final class ClusterReader {
     private final Problems problems;
     private final Section cluster;
 
-    ClusterReader(Element root, Problems problems) {
+    public ClusterReader(Element root, Problems problems) {
         this.root = root;
         this.problems = problems;
         this.cluster = Section.of(root, problems);
     }
 
     /** The configuration, of use only when no error was told; absent when the file is of another kind. */
-    Optional<ClusterConfig> read() {
+    public Optional<ClusterConfig> read() {
         if (!root.name().equals("cluster")) {
             problems.error(root, "root", "root element is " + root.name(), "expected cluster");
             return Optional.empty();

@@ -47,12 +47,12 @@ public record Problem(Location at, Severity severity, String what, String remedy
     }
 
     /** A value as it may stand in a message: in quotes and cut when it is long. */
-    static String quoted(String value) {
+    public static String quoted(String value) {
         return '"' + cut(value) + '"';
     }
 
     /** The same without quotes. */
-    static String cut(String value) {
+    public static String cut(String value) {
         if (value.length() <= LONGEST_QUOTE) {
             return value;
         }

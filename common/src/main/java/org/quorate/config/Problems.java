@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Collects findings while a file is read, so that all of them can be told at once. */
-final class Problems {
+public final class Problems {
     private static final Comparator<Problem> BY_PLACE =
             Comparator.<Problem>comparingInt(problem -> problem.at().line())
                     .thenComparingInt(problem -> problem.at().column());
@@ -26,17 +26,17 @@ final class Problems {
     private int comparisons;
 
     /** Something that refuses the file. */
-    void error(Element where, String code, String what, String remedy) {
+    public void error(Element where, String code, String what, String remedy) {
         add(where.at(), Problem.Severity.ERROR, code, what, remedy);
     }
 
     /** Something that is odd. */
-    void warning(Element where, String code, String what, String remedy) {
+    public void warning(Element where, String code, String what, String remedy) {
         add(where.at(), Problem.Severity.WARNING, code, what, remedy);
     }
 
     /** A finding of any kind. */
-    void add(Location at, Problem.Severity severity, String code, String what, String remedy) {
+    public void add(Location at, Problem.Severity severity, String code, String what, String remedy) {
         int count = counts.merge(severity, 1, Integer::sum);
         if (count < MOST) {
             found.add(new Problem(at, severity, what, remedy, code));
@@ -47,7 +47,7 @@ final class Problems {
     }
 
     /** {@code did you mean "x"?}, as long as not too many names were looked for. */
-    Optional<String> near(String name, Collection<String> known) {
+    public Optional<String> near(String name, Collection<String> known) {
         if (comparisons > MOST_COMPARISONS) {
             return Optional.empty();
         }
@@ -56,12 +56,12 @@ final class Problems {
     }
 
     /** All findings, each once, by their place in the file. */
-    List<Problem> inOrder() {
+    public List<Problem> inOrder() {
         return inOrder(found.stream());
     }
 
     /** Findings by their place in the file. What two readers of one attribute found is told once. */
-    static List<Problem> inOrder(Stream<Problem> problems) {
+    public static List<Problem> inOrder(Stream<Problem> problems) {
         return problems.distinct().sorted(BY_PLACE).toList();
     }
 }

@@ -10,12 +10,12 @@ import java.util.OptionalInt;
  * @param wrong   code for what is no whole number
  * @param outside code for a whole number that is too small or too large
  */
-record Range(int least, int most, String wrong, String outside) {
-    static final Range ANY = atLeast(0);
-    static final Range POSITIVE = atLeast(1);
+public record Range(int least, int most, String wrong, String outside) {
+    public static final Range ANY = atLeast(0);
+    public static final Range POSITIVE = atLeast(1);
     static final Range PORT = of(2, 65535);
 
-    static Range of(int least, int most) {
+    public static Range of(int least, int most) {
         return new Range(least, most, "int", "int-range");
     }
 
@@ -24,7 +24,7 @@ record Range(int least, int most, String wrong, String outside) {
     }
 
     /** Told by other codes than usual. */
-    Range codes(String wrongCode, String outsideCode) {
+    public Range codes(String wrongCode, String outsideCode) {
         return new Range(least, most, wrongCode, outsideCode);
     }
 
@@ -34,7 +34,7 @@ record Range(int least, int most, String wrong, String outside) {
     }
 
     /** The number, if it is one and in the range. */
-    OptionalInt parse(String value) {
+    public OptionalInt parse(String value) {
         // Ten digits hold every int; longer ones are out of range unless they begin with zeros.
         if (!isWhole(value) || value.replaceFirst("^-?0*", "").length() > 10) {
             return OptionalInt.empty();

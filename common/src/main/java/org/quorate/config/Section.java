@@ -20,11 +20,11 @@ import java.util.Set;
  * @param problems takes what is wrong
  * @param doubt    how bad a wrong flag or number is: below {@code rm} it was never more than a message
  */
-record Section(String name, Optional<Element> element, Problems problems, Problem.Severity doubt) {
+public record Section(String name, Optional<Element> element, Problems problems, Problem.Severity doubt) {
     private static final Map<String, Boolean> FLAG = Map.of("0", false, "1", true);
 
     /** An element that is there. */
-    static Section of(Element element, Problems problems) {
+    public static Section of(Element element, Problems problems) {
         return new Section(element.name(), Optional.of(element), problems, Problem.Severity.ERROR);
     }
 
@@ -38,22 +38,22 @@ record Section(String name, Optional<Element> element, Problems problems, Proble
         return new Section(name, all.stream().findFirst(), problems, Problem.Severity.ERROR);
     }
 
-    static Section only(Element parent, String name, Problems problems) {
+    public static Section only(Element parent, String name, Problems problems) {
         return only(Optional.of(parent), name, problems);
     }
 
     /** The same, with wrong flags and numbers as warnings. */
-    Section lenient() {
+    public Section lenient() {
         return new Section(name, element, problems, Problem.Severity.WARNING);
     }
 
     /** The only child of that name. */
-    Section child(String child) {
+    public Section child(String child) {
         return only(element, child, problems);
     }
 
     /** The children of that name. */
-    List<Section> children(String child) {
+    public List<Section> children(String child) {
         if (element.isEmpty()) {
             return List.of();
         }
@@ -62,17 +62,17 @@ record Section(String name, Optional<Element> element, Problems problems, Proble
         return sections;
     }
 
-    boolean has(String attribute) {
+    public boolean has(String attribute) {
         return element.flatMap(e -> e.attribute(attribute)).isPresent();
     }
 
     /** A text; an empty one counts as absent. */
-    Optional<String> text(String attribute) {
+    public Optional<String> text(String attribute) {
         return element.flatMap(e -> e.attribute(attribute)).filter(value -> !value.isEmpty());
     }
 
     /** The name every element of this kind must have; empty, and told, where it has none. */
-    String requiredName() {
+    public String requiredName() {
         Optional<String> written = text("name");
         if (written.isEmpty()) {
             error("name-missing", name + " has no name", "give it one");
@@ -87,7 +87,7 @@ record Section(String name, Optional<Element> element, Problems problems, Proble
     }
 
     /** A whole number, if a right one is written. */
-    OptionalInt number(String attribute, Range range) {
+    public OptionalInt number(String attribute, Range range) {
         Optional<String> written = element.flatMap(e -> e.attribute(attribute));
         if (written.isEmpty()) {
             return OptionalInt.empty();
@@ -117,12 +117,12 @@ record Section(String name, Optional<Element> element, Problems problems, Proble
         return time(attribute, otherwise, ChronoUnit.SECONDS);
     }
 
-    boolean flag(String attribute, boolean otherwise) {
+    public boolean flag(String attribute, boolean otherwise) {
         return word(attribute, otherwise, FLAG, doubt, "bool", "0 or 1");
     }
 
     /** One of some words; another is told as what the last two parameters say. */
-    <T> T word(String attribute, T otherwise, Map<String, T> words, Problem.Severity severity, String expected) {
+    public <T> T word(String attribute, T otherwise, Map<String, T> words, Problem.Severity severity, String expected) {
         return word(attribute, otherwise, words, severity, "enum", expected);
     }
 
@@ -141,7 +141,7 @@ record Section(String name, Optional<Element> element, Problems problems, Proble
     }
 
     /** An IPv4 or IPv6 multicast address, if a right one is written. */
-    Optional<InetAddress> multicastAddress(String attribute) {
+    public Optional<InetAddress> multicastAddress(String attribute) {
         Optional<String> written = element.flatMap(e -> e.attribute(attribute));
         Optional<InetAddress> address = written.flatMap(Addresses::literal).filter(InetAddress::isMulticastAddress);
         if (written.isPresent() && address.isEmpty()) {
@@ -152,7 +152,7 @@ record Section(String name, Optional<Element> element, Problems problems, Proble
     }
 
     /** Tells, if a name is written and not one of the nodes'. */
-    void node(String node, Set<String> nodes) {
+    public void node(String node, Set<String> nodes) {
         if (!node.isEmpty() && !nodes.isEmpty() && !nodes.contains(node)) {
             String what = text("name").filter(node::equals).isPresent() ? name : subject() + ": node";
             warning("node-undefined", what + " " + Problem.quoted(node) + " is no clusternode",
@@ -161,15 +161,15 @@ record Section(String name, Optional<Element> element, Problems problems, Proble
     }
 
     /** Where the element begins. */
-    int line() {
+    public int line() {
         return element.orElseThrow().at().line();
     }
 
-    void error(String code, String what, String remedy) {
+    public void error(String code, String what, String remedy) {
         problems.error(element.orElseThrow(), code, what, remedy);
     }
 
-    void warning(String code, String what, String remedy) {
+    public void warning(String code, String what, String remedy) {
         problems.warning(element.orElseThrow(), code, what, remedy);
     }
 
@@ -183,7 +183,7 @@ record Section(String name, Optional<Element> element, Problems problems, Proble
     }
 
     /** How the element is called in a message. */
-    String subject() {
+    public String subject() {
         return text("name").filter(n -> !name.equals("cluster")).map(n -> name + " " + Problem.quoted(n)).orElse(name);
     }
 }

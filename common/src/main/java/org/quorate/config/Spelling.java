@@ -25,7 +25,7 @@ public final class Spelling {
     }
 
     /** {@code a, b or c}. */
-    static String either(List<String> words) {
+    public static String either(List<String> words) {
         int last = words.size() - 1;
         return last < 1 ? String.join("", words)
                 : String.join(", ", words.subList(0, last)) + " or " + words.get(last);

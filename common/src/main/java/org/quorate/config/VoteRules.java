@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /** What must hold between the votes, the two-node mode, the addresses and the nodes. */
-final class VoteRules {
+public final class VoteRules {
     private final Section cman;
     private final CmanConfig config;
     private final List<NodeConfig> nodes;
@@ -35,7 +35,7 @@ final class VoteRules {
     }
 
     /** What the votes of a quorum disk change. */
-    static void checkWithDisk(Section cluster, ClusterConfig config, int diskVotes) {
+    public static void checkWithDisk(Section cluster, ClusterConfig config, int diskVotes) {
         Section cman = cluster.child("cman");
         if (cman.element().isPresent() && !config.nodes().isEmpty() && !config.cman().twoNode()) {
             new VoteRules(cman, config.cman(), config.nodes(), List.of(), true).expectedVotes(diskVotes);

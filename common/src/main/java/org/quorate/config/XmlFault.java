@@ -1,7 +1,7 @@
 package org.quorate.config;
 
 /** Why no tree can be made of a file. It never leaves this package: {@link ClusterFile} hands on the finding. */
-final class XmlFault extends Exception {
+public final class XmlFault extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final transient Problem problem;

@@ -29,14 +29,14 @@ import java.util.regex.Pattern;
  * @param charset its encoding in the file
  * @param mark    bytes of the byte order mark; 0 where there is none
  */
-record XmlText(String text, Charset charset, int mark) {
+public record XmlText(String text, Charset charset, int mark) {
     private static final Pattern DECLARED =
             Pattern.compile("^<\\?xml\\s[^>]*?encoding\\s*=\\s*[\"']([^\"']*)[\"']");
     private static final int DECLARATION_BYTES = 512;
     private static final int FAMILY = "UTF-8".length();
 
     /** All of the text, without a byte order mark. */
-    static XmlText decode(byte[] bytes) throws XmlFault {
+    public static XmlText decode(byte[] bytes) throws XmlFault {
         if (startsWith(bytes, 0xEF, 0xBB, 0xBF)) {
             return marked(decode(bytes, 3, UTF_8));
         }
@@ -122,7 +122,7 @@ record XmlText(String text, Charset charset, int mark) {
         String text = out.flip().toString();
         if (result.isError()) {
             String wrong = String.format("0x%02X", bytes[in.position()] & 0xFF);
-            throw new XmlFault(new Places(text).at(text.length()), "xml-syntax",
+            throw new XmlFault(new LineIndex(text).at(text.length()), "xml-syntax",
                     "not well-formed XML: byte " + wrong + " is not " + charset.name(),
                     "save the file as UTF-8, or declare the encoding it has");
         }

@@ -21,7 +21,7 @@ final class XmlTree {
     private static final int LONGEST_COMPLAINT = 300;
 
     private final String text;
-    private final Places places;
+    private final LineIndex places;
     private final Problems problems;
     private final Deque<Open> open = new ArrayDeque<>();
     private Optional<Element> root = Optional.empty();
@@ -38,7 +38,7 @@ final class XmlTree {
 
     private XmlTree(String text, Problems problems) {
         this.text = text;
-        this.places = new Places(text);
+        this.places = new LineIndex(text);
         this.problems = problems;
     }
 
@@ -186,12 +186,12 @@ final class XmlTree {
         int at = 0;
         while (at >= 0 && at < text.length()) {
             if (text.startsWith("<!DOCTYPE", at)) {
-                throw new XmlFault(new Places(text).at(at), "xml-doctype",
+                throw new XmlFault(new LineIndex(text).at(at), "xml-doctype",
                         "DOCTYPE is not allowed in cluster.conf; nothing it names was read", "remove it");
             } else if (text.startsWith("<!--", at)) {
                 at = after("-->", at + 4);
             } else if (at > 0 && text.startsWith("<?xml ", at)) {
-                throw new XmlFault(new Places(text).at(at), "xml-syntax",
+                throw new XmlFault(new LineIndex(text).at(at), "xml-syntax",
                         "not well-formed XML: something stands before <?xml", "remove the lines and blanks before it");
             } else if (text.startsWith("<?", at)) {
                 at = after("?>", at + 2);

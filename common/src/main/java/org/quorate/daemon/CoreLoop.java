@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Inbox, core, deeds: its thread owns the core, everybody else only drops events into the inbox. Events are handled in
- * the order they came; those that are due by time before those that came after that time.
+ * The event loop of a daemon: its thread owns the core, everybody else only drops events into the event queue. Events
+ * are handled in the order they came; those that are due by time before those that came after that time.
  *
  * <p>A core that throws has contradicted itself: the process ends at once with
  * {@link ExitStatus#CONTRADICTION}, which the cluster survives; going on it might not.
@@ -27,18 +27,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class CoreLoop<E, F> implements Closeable {
     /** Events that may wait; a sender that finds so many waits: nothing is lost and memory is bounded. */
-    static final int INBOX_EVENTS = 65_536;
+    static final int QUEUE_CAPACITY = 65_536;
 
     private static final Logger LOG = LoggerFactory.getLogger(CoreLoop.class);
 
     private final String name;
     private final BiFunction<E, Moment, List<F>> core;
-    private final Consumer<F> deeds;
+    private final Consumer<F> effects;
     private final Clock clock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Condition room = lock.newCondition();
-    private final Deque<E> inbox = new ArrayDeque<>();
+    private final Deque<E> eventQueue = new ArrayDeque<>();
     private final PriorityQueue<Due<E>> timers =
             new PriorityQueue<>(Comparator.comparing(Due<E>::when).thenComparingLong(Due::order));
     private final Thread thread;
@@ -52,12 +52,12 @@ public final class CoreLoop<E, F> implements Closeable {
      *
      * @param name  of the thread, and for the log
      * @param core  takes an event and the present moment, gives effects
-     * @param deeds carries an effect out; called on the loop's thread, must not block for long
+     * @param effects carries an effect out; called on the loop's thread, must not block for long
      */
-    public CoreLoop(String name, BiFunction<E, Moment, List<F>> core, Consumer<F> deeds, Clock clock) {
+    public CoreLoop(String name, BiFunction<E, Moment, List<F>> core, Consumer<F> effects, Clock clock) {
         this.name = name;
         this.core = core;
-        this.deeds = deeds;
+        this.effects = effects;
         this.clock = clock;
         this.thread = Thread.ofPlatform().name(name).unstarted(this::run);
     }
@@ -68,21 +68,21 @@ public final class CoreLoop<E, F> implements Closeable {
         return this;
     }
 
-    /** Drops an event into the inbox; waits while that is full, unless the loop's own thread calls. */
+    /** Drops an event into the event queue; waits while that is full, unless the loop's own thread calls. */
     public void tell(E event) {
         lock.lock();
         try {
-            while (inbox.size() >= INBOX_EVENTS && !closed && Thread.currentThread() != thread) {
+            while (eventQueue.size() >= QUEUE_CAPACITY && !closed && Thread.currentThread() != thread) {
                 room.awaitUninterruptibly();
             }
-            inbox.add(event);
+            eventQueue.add(event);
             changed.signal();
         } finally {
             lock.unlock();
         }
     }
 
-    /** Drops an event into the inbox when the moment has come. */
+    /** Drops an event into the event queue when the moment has come. */
     public void wakeAt(Moment when, E event) {
         lock.lock();
         try {
@@ -97,7 +97,7 @@ public final class CoreLoop<E, F> implements Closeable {
         try {
             for (E event = next(); event != null; event = next()) {
                 for (F effect : core.apply(event, clock.now())) {
-                    deeds.accept(effect);
+                    effects.accept(effect);
                 }
             }
         } catch (InterruptedException ended) {
@@ -121,9 +121,9 @@ public final class CoreLoop<E, F> implements Closeable {
                 if (due != null && !now.isBefore(due.when())) {
                     return timers.remove().event();
                 }
-                if (!inbox.isEmpty()) {
+                if (!eventQueue.isEmpty()) {
                     room.signal();
-                    return inbox.remove();
+                    return eventQueue.remove();
                 }
                 if (due == null) {
                     changed.await();

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** A file that lines are appended to; opened with the first of them, and again after a failure. */
-final class LogFile implements LogPlace {
+final class LogFile implements LogSink {
     private final Path file;
     private final Encoder<ILoggingEvent> encoder;
     /** Null until it is open, and after a failure. */

@@ -135,7 +135,7 @@ public final class Logs {
         return filter;
     }
 
-    private static final class ToSyslog implements LogPlace {
+    private static final class ToSyslog implements LogSink {
         private final int facility;
         private boolean open;
 

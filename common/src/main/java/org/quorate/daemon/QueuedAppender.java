@@ -21,7 +21,7 @@ final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     static final int MOST_LINES = 4096;
     static final int MOST_ERRORS = 2 * MOST_LINES;
 
-    private final LogPlace place;
+    private final LogSink place;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     /** In the order in which they were logged. */
@@ -31,7 +31,7 @@ final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     /** Lines left out since one was written last. */
     private long missing;
 
-    QueuedAppender(String name, LogPlace place) {
+    QueuedAppender(String name, LogSink place) {
         setName(name);
         this.place = place;
     }

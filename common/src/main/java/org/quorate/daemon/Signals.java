@@ -20,14 +20,14 @@ public final class Signals {
      *
      * @param name without SIG: {@code HUP}, {@code USR1}
      */
-    public static void on(String name, Runnable deed) {
+    public static void on(String name, Runnable action) {
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");
             Object answer = Proxy.newProxyInstance(Signals.class.getClassLoader(), new Class<?>[] {handler},
                     (self, method, arguments) -> switch (method.getName()) {
                         case "handle" -> {
-                            Thread.ofVirtual().name("signal-" + name).start(deed);
+                            Thread.ofVirtual().name("signal-" + name).start(action);
                             yield null;
                         }
                         case "equals" -> self == arguments[0];

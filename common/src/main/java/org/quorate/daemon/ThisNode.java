@@ -5,13 +5,13 @@ import java.net.InetAddress;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.LocalHost;
-import org.quorate.config.LocalNode;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.host.LocalHost;
+import org.quorate.config.host.LocalNode;
 import org.quorate.system.Paths;
-import org.quorate.wire.ClusterKey;
-import org.quorate.wire.ClusterKeyException;
-import org.quorate.wire.PeerSockets;
+import org.quorate.wire.peer.ClusterKey;
+import org.quorate.wire.peer.ClusterKeyException;
+import org.quorate.wire.peer.PeerSockets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -96,11 +96,11 @@ public final class AgentCatalogue {
     }
 
     private Optional<AgentMetadata> ask(Path agent) throws IOException, InterruptedException {
-        var end = AgentProcess.start(agent, List.of("-o", "metadata"), "").await(patience);
+        var end = FenceAgentProcess.start(agent, List.of("-o", "metadata"), "").await(patience);
         var said = metadataIn(end);
         // One that hangs will hang again, and somebody may be waiting for a node to be cut off.
         if (said.isEmpty() && end.status() >= 0) {
-            end = AgentProcess.start(agent, List.of(), "action=metadata\n").await(patience);
+            end = FenceAgentProcess.start(agent, List.of(), "action=metadata\n").await(patience);
             said = metadataIn(end);
         }
         if (said.isEmpty() && told.add(agent.toString())) {
@@ -109,7 +109,7 @@ public final class AgentCatalogue {
         return end.status() < 0 ? Optional.empty() : said.or(() -> Optional.of(AgentMetadata.NONE));
     }
 
-    private static Optional<AgentMetadata> metadataIn(AgentProcess.End end) {
+    private static Optional<AgentMetadata> metadataIn(FenceAgentProcess.End end) {
         if (!end.success()) {
             return Optional.empty();
         }

@@ -29,7 +29,7 @@ public final class MethodRun {
     private final Consumer<DeviceResult> each;
     /** What the agents say of themselves, each asked once, so that all that is decided here rests on one answer. */
     private final Map<String, Optional<AgentMetadata>> said = new HashMap<>();
-    private AgentProcess running;
+    private FenceAgentProcess running;
     private boolean stopped;
 
     /** One call of an agent; what comes after the node is off must not undo the success. */
@@ -138,13 +138,13 @@ public final class MethodRun {
         return said.computeIfAbsent(device.agent(), agent -> catalogue.find(agent).flatMap(catalogue::metadata));
     }
 
-    private AgentProcess.End call(Step step) throws InterruptedException {
+    private FenceAgentProcess.End call(Step step) throws InterruptedException {
         var device = devices.get(step.device());
         var program = catalogue.find(device.agent());
         if (program.isEmpty()) {
             var why = "not found in " + catalogue.places();
             each.accept(new DeviceResult(step.device(), device.agent(), Optional.empty(), Result.FORK, why));
-            return new AgentProcess.End(-1, new byte[0], why);
+            return new FenceAgentProcess.End(-1, new byte[0], why);
         }
         var metadata = metadata(device).orElse(AgentMetadata.NONE);
         var input = AgentInput.of(device, victim, step.action(), metadata);
@@ -152,25 +152,25 @@ public final class MethodRun {
             // It may reboot: one supply after the other, and the node would never lose power.
             var why = "did not say in time what it does by itself; give device " + device.name() + " an action";
             each.accept(new DeviceResult(step.device(), device.agent(), Optional.of(input), Result.AGENT, why));
-            return new AgentProcess.End(-1, new byte[0], why);
+            return new FenceAgentProcess.End(-1, new byte[0], why);
         }
         input.translations().forEach(translation -> catalogue.tellOnce(device, translation));
         LOG.debug("{} is told {}", program.get(), input);
         try {
-            var process = begin(AgentProcess.start(program.get(), List.of(), input.text()));
+            var process = begin(FenceAgentProcess.start(program.get(), List.of(), input.text()));
             var end = process.await(input.limit(metadata));
-            var shown = new AgentProcess.End(end.status(), end.output(), input.withoutSecrets(end.why()));
+            var shown = new FenceAgentProcess.End(end.status(), end.output(), input.withoutSecrets(end.why()));
             each.accept(new DeviceResult(step.device(), device.agent(), Optional.of(input),
                     end.success() ? Result.SUCCESS : Result.AGENT, end.success() ? "" : shown.why()));
             return shown;
         } catch (IOException unstartable) {
             each.accept(new DeviceResult(
                     step.device(), device.agent(), Optional.of(input), Result.FORK, unstartable.getMessage()));
-            return new AgentProcess.End(-1, new byte[0], unstartable.getMessage());
+            return new FenceAgentProcess.End(-1, new byte[0], unstartable.getMessage());
         }
     }
 
-    private synchronized AgentProcess begin(AgentProcess process) {
+    private synchronized FenceAgentProcess begin(FenceAgentProcess process) {
         running = process;
         if (stopped) {
             process.stop();

@@ -25,7 +25,7 @@ public final class StatusCheck {
 
     private final AgentCatalogue catalogue;
     private final String node;
-    private AgentProcess running;
+    private FenceAgentProcess running;
     private boolean stopped;
 
     /** What a device says of its node. */
@@ -94,9 +94,9 @@ public final class StatusCheck {
         }
         var input = AgentInput.of(device, node, Optional.of("status"), metadata);
         long began = System.nanoTime();
-        AgentProcess.End end;
+        FenceAgentProcess.End end;
         try {
-            end = begin(AgentProcess.start(program.get(), List.of(), input.text())).await(LIMIT);
+            end = begin(FenceAgentProcess.start(program.get(), List.of(), input.text())).await(LIMIT);
         } catch (IOException unstartable) {
             return failed(device, State.UNKNOWN, unstartable.getMessage());
         }
@@ -112,7 +112,7 @@ public final class StatusCheck {
         return new Answer(device, state, Duration.ZERO, device.agent() + ": " + why);
     }
 
-    private synchronized AgentProcess begin(AgentProcess process) {
+    private synchronized FenceAgentProcess begin(FenceAgentProcess process) {
         running = process;
         if (stopped) {
             process.stop();

@@ -6,7 +6,7 @@ import java.io.IOException;
 
 /**
  * Records to CBOR and back. A record travels as the map of its components by their names, unless it is {@link Bare} or
- * a {@link Tuple}. A name that is not known is passed over and what is missing is nothing, 0 or false, so that
+ * a {@link Positional}. A name that is not known is passed over and what is missing is nothing, 0 or false, so that
  * neighbouring versions understand each other.
  *
  * <p>A component is a number ({@code int}, {@code long}), {@code boolean}, {@code String}, {@code byte[]}, constant of

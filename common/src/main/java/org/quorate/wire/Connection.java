@@ -37,7 +37,7 @@ public final class Connection implements Closeable {
      *
      * @param speaker the socket itself, or TLS over it
      */
-    static Connection over(Socket socket, Socket speaker) throws IOException {
+    public static Connection over(Socket socket, Socket speaker) throws IOException {
         return new Connection(socket, speaker.getInputStream(), speaker.getOutputStream());
     }
 

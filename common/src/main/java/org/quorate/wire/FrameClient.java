@@ -166,7 +166,7 @@ public final class FrameClient<Q, R, E> implements Closeable {
 
     /**
      * Asks; {@code then} is called with the answer by the thread that reads, or with the exception that
-     * {@link #call} would have thrown. For shells, whose inbox takes the answer as an event.
+     * {@link #call} would have thrown. For shells, whose event queue takes the answer as an event.
      */
     public void call(Q request, Consumer<R> then, Consumer<Exception> otherwise) {
         CompletableFuture<Frame> answer;

@@ -4,7 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 
 /** The first exchange on every connection: who speaks, in which version, of which cluster. */
-final class Greeting {
+public final class Greeting {
     private Greeting() {}
 
     /**
@@ -12,7 +12,7 @@ final class Greeting {
      *
      * @throws MalformedFrameException when the other is of another cluster or speaks something else
      */
-    static Hello exchange(Connection connection, Hello self) throws IOException {
+    public static Hello exchange(Connection connection, Hello self) throws IOException {
         connection.send(new Frame(Frame.Kind.EVENT, Hello.TYPE, 0, Cbor.write(self)));
         var frame = connection.receive().orElseThrow(() -> new EOFException("closed before it said who it is"));
         if (frame.type() != Hello.TYPE || frame.kind() != Frame.Kind.EVENT) {

@@ -11,7 +11,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Records: by the names of their components, or as {@link Bare} or {@link Tuple} if they say so. */
+/** Records: by the names of their components, or as {@link Bare} or {@link Positional} if they say so. */
 abstract class RecordCodec extends Codec<Object> {
     private final String type;
     private final Constructor<?> constructor;
@@ -62,7 +62,7 @@ abstract class RecordCodec extends Codec<Object> {
         if (Bare.class.isAssignableFrom(type)) {
             return new Alone(type);
         }
-        return Tuple.class.isAssignableFrom(type) ? new Listed(type) : new Named(type);
+        return Positional.class.isAssignableFrom(type) ? new Listed(type) : new Named(type);
     }
 
     /** What the components are of which nothing is said. */

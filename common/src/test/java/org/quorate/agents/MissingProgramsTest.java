@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.config.ClusterFile;
-import org.quorate.config.ClusterValidation;
 import org.quorate.config.Problem;
+import org.quorate.config.validation.ClusterValidation;
 import org.quorate.fencing.AgentCatalogue;
 
 /** What is said of programs that a cluster.conf names, by those that a machine has. */

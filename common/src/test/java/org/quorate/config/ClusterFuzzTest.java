@@ -16,6 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.config.edit.ClusterEdit;
+import org.quorate.config.edit.NewElement;
+import org.quorate.config.validation.ClusterValidation;
 
 /**
  * Files that are damaged by chance: reading, judging and changing them ends without an exception, whatever they are.

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.quorate.config.validation.ClusterValidation;
 
 /** Right files of RHEL 4, 5 and 6, and what is told when something in them is changed: {@code findings/cases.txt}. */
 class FindingsTest {
@@ -66,7 +67,7 @@ class FindingsTest {
     private static Location place(String text, String tag) {
         int at = text.indexOf(tag);
         assertThat(at).as("%s is in the changed file", tag).isNotNegative();
-        return new Places(text).at(at);
+        return new LineIndex(text).at(at);
     }
 
     private static List<Problem> told(String text) {

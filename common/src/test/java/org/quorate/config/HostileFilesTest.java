@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.config.validation.ClusterValidation;
 
 /** Files that nobody wrote to describe a cluster: refused soon, in little memory, by one finding. */
 @Timeout(20)

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.quorate.time.Clock;
 
 class CoreLoopTest {
-    private final BlockingQueue<String> deeds = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> effects = new LinkedBlockingQueue<>();
 
     @Test
     void eventsAreHandledInTheOrderTheyCameAndEffectsInTheOrderGiven() throws Exception {
         try (var loop = new CoreLoop<Integer, String>("test", (event, now) -> List.of(event + "a", event + "b"),
-                deeds::add, Clock.MONOTONIC).start()) {
+                effects::add, Clock.MONOTONIC).start()) {
             IntStream.range(0, 100).forEach(loop::tell);
             for (int i = 0; i < 100; i++) {
                 assertThat(next()).isEqualTo(i + "a");
@@ -29,7 +29,7 @@ class CoreLoopTest {
 
     @Test
     void timersComeInTheOrderOfTheirMomentsAndEqualOnesInTheOrderTheyWereSet() throws Exception {
-        try (var loop = new CoreLoop<String, String>("test", (event, now) -> List.of(event), deeds::add,
+        try (var loop = new CoreLoop<String, String>("test", (event, now) -> List.of(event), effects::add,
                 Clock.MONOTONIC).start()) {
             var soon = Clock.MONOTONIC.now().plus(Duration.ofMillis(50));
             loop.wakeAt(soon.plus(Duration.ofMillis(20)), "last");
@@ -42,9 +42,9 @@ class CoreLoopTest {
     @Test
     void closingEndsAfterTheEventInHandAndSendersDoNotHang() throws Exception {
         var closer = new AtomicReference<Runnable>();
-        var loop = new CoreLoop<String, String>("test", (event, now) -> List.of(event), deed -> {
+        var loop = new CoreLoop<String, String>("test", (event, now) -> List.of(event), action -> {
             closer.get().run();
-            deeds.add(deed);
+            effects.add(action);
         }, Clock.MONOTONIC);
         closer.set(loop::close);
         loop.tell("in hand");
@@ -53,10 +53,10 @@ class CoreLoopTest {
         assertThat(next()).isEqualTo("in hand");
         loop.close();
         loop.tell("too late");
-        assertThat(deeds).isEmpty();
+        assertThat(effects).isEmpty();
     }
 
     private String next() throws InterruptedException {
-        return deeds.poll(30, TimeUnit.SECONDS);
+        return effects.poll(30, TimeUnit.SECONDS);
     }
 }

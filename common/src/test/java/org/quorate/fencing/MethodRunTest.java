@@ -175,7 +175,7 @@ class MethodRunTest {
     void anAgentThatHangsIsKilledWithItsChildren() throws Exception {
         var agent = script("fence_hang", "sleep 300 & echo $! > \"$(dirname \"$0\")/child\"; wait\n");
 
-        var process = AgentProcess.start(agent, List.of(), "");
+        var process = FenceAgentProcess.start(agent, List.of(), "");
         var end = process.await(Duration.ofMillis(700));
 
         assertThat(end.success()).isFalse();

@@ -24,7 +24,7 @@ class CborTest {
         }
     }
 
-    record Pair(Number one, String two) implements Tuple {}
+    record Pair(Number one, String two) implements Positional {}
 
     record Everything(boolean yes, int small, long large, Integer boxed, String text, byte[] bytes, Colour colour,
             Number number, List<Pair> pairs, List<String> words, SortedMap<String, Long> byName,
@@ -34,7 +34,7 @@ class CborTest {
 
     record Older(long large) {}
 
-    record Longer(Number one, String two, long three) implements Tuple {}
+    record Longer(Number one, String two, long three) implements Positional {}
 
     private static final Everything EVERYTHING = new Everything(true, -7, 1L << 40, 300, "äß", new byte[] {1, 2},
             Colour.GREEN, new Number(5), List.of(new Pair(new Number(1), "a"), new Pair(new Number(2), null)),

@@ -35,7 +35,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.wire.FrameClient.Listener;
-import org.quorate.wire.FrameServer.Handler;
+import org.quorate.wire.peer.ClusterKey;
+import org.quorate.wire.peer.PeerSockets;
+import org.quorate.wire.server.Acceptor;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.FrameServer.Handler;
+import org.quorate.wire.server.LocalAcceptor;
+import org.quorate.wire.server.Session;
 
 /** Both ends of a connection, over real sockets. */
 class ConversationTest {
@@ -82,7 +88,7 @@ class ConversationTest {
         var socket = folder.resolve("run/echod.sock");
         var echo = new Echo();
         var heard = new LinkedBlockingQueue<String>();
-        try (var server = FrameServer.open(LocalDoor.at(socket), ECHO, SERVER, echo)) {
+        try (var server = FrameServer.open(LocalAcceptor.at(socket), ECHO, SERVER, echo)) {
             assertThat(server).isNotNull();
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(socket))).isEqualTo("rw-------");
             try (var client = FrameClient.local(socket, ECHO, Hello.of("test"), listener(heard))) {
@@ -106,9 +112,9 @@ class ConversationTest {
         try (var left = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             left.bind(UnixDomainSocketAddress.of(socket));
         }
-        try (var server = FrameServer.open(LocalDoor.at(socket), ECHO, SERVER, new Echo())) {
+        try (var server = FrameServer.open(LocalAcceptor.at(socket), ECHO, SERVER, new Echo())) {
             assertThat(server).isNotNull();
-            assertThatThrownBy(() -> LocalDoor.at(socket)).isInstanceOf(IOException.class)
+            assertThatThrownBy(() -> LocalAcceptor.at(socket)).isInstanceOf(IOException.class)
                     .hasMessageContaining("another daemon answers");
         }
     }
@@ -143,7 +149,7 @@ class ConversationTest {
     @Test
     void aStrangerWhoSendsNonsenseIsClosedAndDisturbsNobody() throws Exception {
         var socket = folder.resolve("echod.sock");
-        try (var server = FrameServer.open(LocalDoor.at(socket), ECHO, SERVER, new Echo())) {
+        try (var server = FrameServer.open(LocalAcceptor.at(socket), ECHO, SERVER, new Echo())) {
             assertThat(server).isNotNull();
             try (var stranger = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
                 stranger.write(ByteBuffer.wrap(new byte[] {0x7f, 0, 0, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12}));
@@ -161,7 +167,7 @@ class ConversationTest {
     @Test
     void whoGoesWithoutHavingSaidWhoItIsIsForgotten() throws Exception {
         var ended = new Semaphore(0);
-        var server = FrameServer.open(doorFor(thatSays(new byte[0], ended)), ECHO, SERVER, new Echo());
+        var server = FrameServer.open(acceptorFor(thatSays(new byte[0], ended)), ECHO, SERVER, new Echo());
         assertThat(ended.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
         server.close();
         assertThat(ended.availablePermits()).as("ended once more with the server, which still had it").isZero();
@@ -209,7 +215,7 @@ class ConversationTest {
             session.reply(id, new Said("the end", lines));
             close(server.join());
         };
-        server.complete(FrameServer.open(LocalDoor.at(socket), ECHO, SERVER, talkative));
+        server.complete(FrameServer.open(LocalAcceptor.at(socket), ECHO, SERVER, talkative));
         try (var client = FrameClient.local(socket, ECHO, Hello.of("test"), listener(heard))) {
             assertThat(client.call(new Say("tell me"), LIMIT)).isEqualTo(new Said("the end", lines));
             assertThat(heard).hasSizeGreaterThanOrEqualTo(lines);
@@ -219,7 +225,7 @@ class ConversationTest {
     @Test
     void aClientThatDoesNotReadDoesNotHoldUpTheEnd() throws Exception {
         var socket = folder.resolve("echod.sock");
-        holdsUpNoEnd(LocalDoor.at(socket), () ->
+        holdsUpNoEnd(LocalAcceptor.at(socket), () ->
                 Connection.over(SocketChannel.open(UnixDomainSocketAddress.of(socket))));
     }
 
@@ -230,7 +236,7 @@ class ConversationTest {
         holdsUpNoEnd(sockets.listen(address), () -> sockets.connect(address, Optional.empty(), LIMIT));
     }
 
-    private static void holdsUpNoEnd(Door door, Callable<Connection> way) throws Exception {
+    private static void holdsUpNoEnd(Acceptor acceptor, Callable<Connection> way) throws Exception {
         var told = new CompletableFuture<Void>();
         Handler<Say, Said, Heard> talkative = new Handler<>() {
             @Override
@@ -246,7 +252,7 @@ class ConversationTest {
                 throw new AssertionError(request);
             }
         };
-        var server = FrameServer.open(door, ECHO, SERVER, talkative);
+        var server = FrameServer.open(acceptor, ECHO, SERVER, talkative);
         try (var silent = way.call()) {
             Greeting.exchange(silent, Hello.of("test"));
             told.get(30, TimeUnit.SECONDS);
@@ -281,7 +287,7 @@ class ConversationTest {
     void whoeverWaitsIsToldThatTheDaemonIsGone() throws Exception {
         var socket = folder.resolve("echod.sock");
         Handler<Say, Said, Heard> silent = (session, id, request) -> session.close();
-        try (var server = FrameServer.open(LocalDoor.at(socket), ECHO, SERVER, silent)) {
+        try (var server = FrameServer.open(LocalAcceptor.at(socket), ECHO, SERVER, silent)) {
             assertThat(server).isNotNull();
             try (var client = FrameClient.local(socket, ECHO, Hello.of("test"), Listener.none())) {
                 assertThatThrownBy(() -> client.call(new Say("anyone?"), LIMIT)).isInstanceOf(IOException.class)
@@ -291,12 +297,12 @@ class ConversationTest {
     }
 
     @Test
-    void aDoorThatFailsIsNotTriedWithoutAPause() throws Exception {
+    void pausesAfterAFailedAccept() throws Exception {
         var tried = new Semaphore(0);
-        var failing = new Door() {
+        var failing = new Acceptor() {
             @Override
             public String name() {
-                return "door";
+                return "test";
             }
 
             @Override
@@ -320,13 +326,13 @@ class ConversationTest {
         server.close();
     }
 
-    /** A door that one connection comes through, and then no other. */
-    private static Door doorFor(Socket only) {
+    /** An acceptor that one connection comes through, and then no other. */
+    private static Acceptor acceptorFor(Socket only) {
         var arrivals = new ArrayDeque<>(List.of(only));
-        return new Door() {
+        return new Acceptor() {
             @Override
             public String name() {
-                return "door";
+                return "test";
             }
 
             @Override

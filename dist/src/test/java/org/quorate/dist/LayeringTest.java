@@ -20,7 +20,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 
-/** The walls of the house: which module and which room may know what. */
+/** The dependencies that modules and packages may have. */
 @AnalyzeClasses(packages = "org.quorate", importOptions = ImportOption.DoNotIncludeTests.class)
 class LayeringTest {
     private static final String[] PARTS = {
@@ -63,7 +63,7 @@ class LayeringTest {
             .orShould().callMethodWhere(unorderedFactory());
 
     @ArchTest
-    static final ArchRule roomsHaveNoCycles = slices().matching("org.quorate.(**)").should().beFreeOfCycles();
+    static final ArchRule packagesHaveNoCycles = slices().matching("org.quorate.(**)").should().beFreeOfCycles();
 
     private static DescribedPredicate<JavaClass> inJavaTime() {
         return DescribedPredicate.describe("of java.time", type -> type.getPackageName().equals("java.time"));

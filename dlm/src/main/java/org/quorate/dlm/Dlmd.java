@@ -13,7 +13,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmProtocol;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterFile;
-import org.quorate.config.UnusedSettings;
+import org.quorate.config.validation.UnusedSettings;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.Daemon;
 import org.quorate.daemon.ExitStatus;
@@ -22,11 +22,11 @@ import org.quorate.daemon.StartFailure;
 import org.quorate.daemon.ThisNode;
 import org.quorate.dlm.peer.Peers;
 import org.quorate.system.Paths;
-import org.quorate.wire.FrameServer;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
-import org.quorate.wire.PeerSockets;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.peer.PeerSockets;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.LocalAcceptor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,7 +73,7 @@ public final class Dlmd {
     }
 
     /**
-     * Opens all doors and joins the group.
+     * Opens all links and joins the group.
      *
      * @param token  how long a node may be silent before it is taken for failed
      * @param port   that all dlmds use
@@ -102,7 +102,7 @@ public final class Dlmd {
             var peers = new Peers(sockets, local, self, loop.get()::heard);
             loop.get().start(cman, peers);
             cman.join();
-            var server = FrameServer.open(LocalDoor.at(paths.socket("dlmd")), DlmProtocol.LOCAL, self,
+            var server = FrameServer.open(LocalAcceptor.at(paths.socket("dlmd")), DlmProtocol.LOCAL, self,
                     loop.get().programs());
             return () -> {
                 ending.set(true);

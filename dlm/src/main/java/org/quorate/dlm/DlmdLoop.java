@@ -9,21 +9,21 @@ import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.DlmRequest;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.dlm.core.LockDaemon;
-import org.quorate.dlm.core.LockEffect;
-import org.quorate.dlm.core.LockEvent;
 import org.quorate.dlm.core.Tuning;
+import org.quorate.dlm.core.state.LockEffect;
+import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.peer.Peers;
 import org.quorate.time.Clock;
-import org.quorate.wire.FrameServer;
+import org.quorate.wire.server.FrameServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns events into deeds. Its thread owns the core; everybody else only drops events into the inbox. */
+/** Turns events into effects. Its thread owns the core; everybody else only drops events into the event queue. */
 final class DlmdLoop implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(DlmdLoop.class);
 
     private final CoreLoop<LockEvent, LockEffect> loop;
-    private final Programs programs;
+    private final LocalRequests programs;
     private CmanLink cman;
     private Peers peers;
     private volatile boolean holdsState;
@@ -37,10 +37,10 @@ final class DlmdLoop implements Closeable {
             }
             return core.on(event, now);
         }, this::carryOut, Clock.MONOTONIC);
-        programs = new Programs(loop::tell);
+        programs = new LocalRequests(loop::tell);
     }
 
-    /** Begins, with the doors that effects go out by. */
+    /** Begins, with the links that effects go out by. */
     void start(CmanLink toCman, Peers toPeers) {
         cman = toCman;
         peers = toPeers;

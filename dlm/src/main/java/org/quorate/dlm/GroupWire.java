@@ -1,7 +1,7 @@
 package org.quorate.dlm;
 
 import java.util.Optional;
-import org.quorate.dlm.core.GroupMessage;
+import org.quorate.dlm.core.message.GroupMessage;
 import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Messages;
 import org.slf4j.Logger;

@@ -30,9 +30,9 @@ import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
-import org.quorate.wire.ClusterKey;
-import org.quorate.wire.PeerSockets;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.peer.ClusterKey;
+import org.quorate.wire.peer.PeerSockets;
 
 /** Real dlmds in one process, with real sockets and TLS between them; only cmand is not real. */
 class DlmdTest {

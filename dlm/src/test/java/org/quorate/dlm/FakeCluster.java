@@ -17,10 +17,10 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.system.Paths;
-import org.quorate.wire.FrameServer;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
-import org.quorate.wire.Session;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.LocalAcceptor;
+import org.quorate.wire.server.Session;
 
 /** The cmands of a few nodes on loopback addresses, which agree because they are one object. */
 final class FakeCluster implements Closeable {
@@ -51,7 +51,7 @@ final class FakeCluster implements Closeable {
         var node = new Node(new Paths(root.resolve("n" + number)));
         nodes.put(id, node);
         victims.remove(id);
-        node.server = FrameServer.open(LocalDoor.at(node.paths.socket("cmand")), CmanProtocol.LOCAL,
+        node.server = FrameServer.open(LocalAcceptor.at(node.paths.socket("cmand")), CmanProtocol.LOCAL,
                 new Hello(Hello.PROTOCOL, "c", "node" + number, "cmand"), new Handler(id));
         install();
         return node.paths;

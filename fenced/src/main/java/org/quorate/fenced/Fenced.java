@@ -6,17 +6,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.quorate.api.fence.FenceProtocol;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.UnusedSettings;
+import org.quorate.config.validation.UnusedSettings;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.Daemon;
 import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.Logs;
 import org.quorate.daemon.StartFailure;
 import org.quorate.fencing.AgentCatalogue;
-import org.quorate.wire.FrameServer;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.LocalAcceptor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,11 +28,11 @@ public final class Fenced {
 
     /** Runs it. */
     public static void main(String[] args) {
-        Daemon.main("fenced", args, Options.HELP, Fenced::start);
+        Daemon.main("fenced", args, FencedOptions.HELP, Fenced::start);
     }
 
     static Closeable start(Context context) throws StartFailure {
-        var options = Options.of(context.arguments());
+        var options = FencedOptions.of(context.arguments());
         var source = new CcsdOrFile(context.paths());
         var config = read(source);
         Logs.use(config.logging().of("fenced"));
@@ -50,7 +50,8 @@ public final class Fenced {
             loop.get().rejoin();
             var self = new Hello(Hello.PROTOCOL, config.name(), "", "fenced");
             var server = FrameServer.open(
-                    LocalDoor.at(context.paths().socket("fenced")), FenceProtocol.LOCAL, self, loop.get().door());
+                    LocalAcceptor.at(context.paths().socket("fenced")), FenceProtocol.LOCAL, self,
+                    loop.get().localRequests());
             var silences = SilenceLink.open(context.paths(), loop.get()::fellSilent);
             var pipe = OverridePipe.open(context.paths(), options.overridePath().orElse(config.fence().overridePath()));
             return () -> {

@@ -11,26 +11,27 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.Logs;
-import org.quorate.fenced.agent.AgentRuns;
 import org.quorate.fenced.agent.DeviceChecks;
 import org.quorate.fenced.agent.KnownNodes;
+import org.quorate.fenced.agent.MethodRuns;
 import org.quorate.fenced.core.FenceDomain;
-import org.quorate.fenced.core.FenceEffect;
-import org.quorate.fenced.core.FenceEffect.Answer;
-import org.quorate.fenced.core.FenceEffect.AnswerShutdown;
-import org.quorate.fenced.core.FenceEffect.AskPower;
-import org.quorate.fenced.core.FenceEffect.JoinGroup;
-import org.quorate.fenced.core.FenceEffect.LeaveGroup;
-import org.quorate.fenced.core.FenceEffect.Refuse;
-import org.quorate.fenced.core.FenceEffect.Remember;
-import org.quorate.fenced.core.FenceEffect.ReportFenced;
-import org.quorate.fenced.core.FenceEffect.ReportOff;
-import org.quorate.fenced.core.FenceEffect.RunMethod;
-import org.quorate.fenced.core.FenceEffect.Say;
-import org.quorate.fenced.core.FenceEffect.StopMethod;
-import org.quorate.fenced.core.FenceEffect.SwitchOn;
-import org.quorate.fenced.core.FenceEffect.WakeAt;
-import org.quorate.fenced.core.FenceEvent;
+import org.quorate.fenced.core.state.DomainView;
+import org.quorate.fenced.core.state.FenceEffect;
+import org.quorate.fenced.core.state.FenceEffect.Answer;
+import org.quorate.fenced.core.state.FenceEffect.AnswerShutdown;
+import org.quorate.fenced.core.state.FenceEffect.AskPower;
+import org.quorate.fenced.core.state.FenceEffect.JoinGroup;
+import org.quorate.fenced.core.state.FenceEffect.LeaveGroup;
+import org.quorate.fenced.core.state.FenceEffect.Refuse;
+import org.quorate.fenced.core.state.FenceEffect.Remember;
+import org.quorate.fenced.core.state.FenceEffect.ReportFenced;
+import org.quorate.fenced.core.state.FenceEffect.ReportOff;
+import org.quorate.fenced.core.state.FenceEffect.RunMethod;
+import org.quorate.fenced.core.state.FenceEffect.Say;
+import org.quorate.fenced.core.state.FenceEffect.StopMethod;
+import org.quorate.fenced.core.state.FenceEffect.SwitchOn;
+import org.quorate.fenced.core.state.FenceEffect.WakeAt;
+import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
@@ -38,22 +39,22 @@ import org.quorate.wire.MalformedFrameException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns events into deeds. Its thread owns the core; everybody else only drops events into the inbox. */
+/** Turns events into effects. Its thread owns the core; everybody else only drops events into the event queue. */
 final class FencedLoop implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(FencedLoop.class);
 
     /** Who asks where nobody does: the answer goes nowhere. */
     private static final long NOBODY = 0;
 
-    private final Options options;
+    private final FencedOptions options;
     private final ConfigurationSource source;
     private final AtomicReference<ClusterConfig> config;
     private final FenceDomain domain;
     private final CoreLoop<FenceEvent, FenceEffect> loop;
-    private final FencedDoor door;
+    private final LocalRequests localRequests;
     private final LastDecisions decisions = new LastDecisions();
     private final KnownNodes nodes = new KnownNodes();
-    private final AgentRuns agents;
+    private final MethodRuns agents;
     private final DeviceChecks checks;
     private final DomainMark mark;
     private final FenceMemory memory;
@@ -63,7 +64,7 @@ final class FencedLoop implements Closeable {
     /** The epoch that the core is in; touched by the loop's thread alone. */
     private long epoch;
 
-    FencedLoop(NodeId self, Options options, ConfigurationSource source, ClusterConfig first,
+    FencedLoop(NodeId self, FencedOptions options, ConfigurationSource source, ClusterConfig first,
             AgentCatalogue catalogue, DomainMark mark, FenceMemory memory) {
         this.mark = mark;
         this.memory = memory;
@@ -72,8 +73,8 @@ final class FencedLoop implements Closeable {
         this.config = new AtomicReference<>(first);
         this.domain = new FenceDomain(self, options.policy(first));
         this.loop = new CoreLoop<>("fenced", this::decide, this::carryOut, Clock.MONOTONIC);
-        this.door = new FencedDoor(loop::tell, decisions);
-        this.agents = new AgentRuns(catalogue, nodes);
+        this.localRequests = new LocalRequests(loop::tell, decisions);
+        this.agents = new MethodRuns(catalogue, nodes);
         this.checks = new DeviceChecks(catalogue, config::get, self.number(), loop::tell,
                 decisions::add);
         nodes.learn(first);
@@ -96,8 +97,8 @@ final class FencedLoop implements Closeable {
     }
 
     /** What programs of this node ask. */
-    FencedDoor door() {
-        return door;
+    LocalRequests localRequests() {
+        return localRequests;
     }
 
     /** A member has fallen silent. */
@@ -119,12 +120,12 @@ final class FencedLoop implements Closeable {
     }
 
     private void heard(CmanEvent.Delivered delivered) {
-        if (!delivered.group().equals(FenceDomain.GROUP)) {
+        if (!delivered.group().equals(DomainView.GROUP)) {
             return;
         }
         try {
             loop.tell(new FenceEvent.Heard(
-                    delivered.epoch(), delivered.from(), FenceWords.ALL.unpack(delivered.payload())));
+                    delivered.epoch(), delivered.from(), GroupWire.ALL.unpack(delivered.payload())));
         } catch (MalformedFrameException unknown) {
             LOG.warn("node {} says what this version does not understand: {}", delivered.from(), unknown.getMessage());
         }
@@ -172,23 +173,23 @@ final class FencedLoop implements Closeable {
             case ReportOff(var node) -> cman.tell(new CmanRequest.ReportOff(node.name()));
             case ReportFenced done -> cman.ask(new CmanRequest.ReportFenced(done.node(), done.through(), done.how()));
             case Say(var word) -> cman.tell(
-                    new CmanRequest.Send(FenceDomain.GROUP, epoch, 0, FenceWords.ALL.pack(word)));
+                    new CmanRequest.Send(DomainView.GROUP, epoch, 0, GroupWire.ALL.pack(word)));
             case WakeAt(var when) -> loop.wakeAt(when, new FenceEvent.TimePassed());
             case JoinGroup() -> {
                 mark.set();
                 inDomain = true;
                 checks.begin();
-                cman.ask(new CmanRequest.JoinGroup(FenceDomain.GROUP, false));
+                cman.ask(new CmanRequest.JoinGroup(DomainView.GROUP, false));
             }
             case LeaveGroup() -> {
                 mark.remove();
                 inDomain = false;
                 checks.close();
-                cman.ask(new CmanRequest.LeaveGroup(FenceDomain.GROUP));
+                cman.ask(new CmanRequest.LeaveGroup(DomainView.GROUP));
             }
             case AnswerShutdown(var attempt, var yes) -> cman.tell(new CmanRequest.AnswerShutdown(attempt, yes));
-            case Answer answer -> door.answer(answer);
-            case Refuse refusal -> door.refuse(refusal);
+            case Answer answer -> localRequests.answer(answer);
+            case Refuse refusal -> localRequests.refuse(refusal);
             case FenceEffect.Waiting _, FenceEffect.Deferred _, FenceEffect.Helpless _, FenceEffect.MethodFailed _,
                     FenceEffect.AllFailed _, FenceEffect.Silent _ -> {
                 // Their line is all there is to it.

@@ -20,10 +20,10 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.system.Paths;
-import org.quorate.wire.FrameServer;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
-import org.quorate.wire.Session;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.LocalAcceptor;
+import org.quorate.wire.server.Session;
 
 /** A cmand of node 1 that does as the test says; node 2 is there but has no fenced. */
 final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, CmanEvent>, Closeable {
@@ -39,7 +39,7 @@ final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, Cma
 
     FakeCmand(Paths paths) throws IOException {
         server = FrameServer.open(
-                LocalDoor.at(paths.socket("cmand")), CmanProtocol.LOCAL, Hello.of("cmand"), this);
+                LocalAcceptor.at(paths.socket("cmand")), CmanProtocol.LOCAL, Hello.of("cmand"), this);
     }
 
     @Override

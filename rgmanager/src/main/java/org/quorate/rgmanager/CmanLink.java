@@ -8,9 +8,9 @@ import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
-import org.quorate.rgmanager.core.ServicesEvent;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
-import org.quorate.rgmanager.core.agreement.Membership;
+import org.quorate.rgmanager.core.agreement.ManagerMembers;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.system.Paths;
 import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.RefusedException;
@@ -43,25 +43,26 @@ final class CmanLink implements Closeable {
      *
      * @throws IOException when no cmand answers
      */
-    static CmanLink open(Paths paths, Consumer<ServicesEvent> inbox, Others others) throws IOException {
+    static CmanLink open(Paths paths, Consumer<ServicesEvent> eventQueue, Others others) throws IOException {
         var closing = new AtomicBoolean();
         var link = new CmanLink[1];
-        var cman = CmanClient.connect(paths, "rgmanager", event -> translate(event, inbox, others, link[0]), why -> {
+        var cman = CmanClient.connect(paths, "rgmanager", event -> translate(event, eventQueue, others, link[0]),
+                why -> {
             if (!closing.get()) {
-                inbox.accept(new ServicesEvent.ClusterLost("cmand is gone (" + why + ")"));
+                eventQueue.accept(new ServicesEvent.ClusterLost("cmand is gone (" + why + ")"));
             }
         });
         link[0] = new CmanLink(cman, closing);
         return link[0];
     }
 
-    private static void translate(CmanEvent event, Consumer<ServicesEvent> inbox, Others others, CmanLink link) {
+    private static void translate(CmanEvent event, Consumer<ServicesEvent> eventQueue, Others others, CmanLink link) {
         switch (event) {
-            case CmanEvent.EpochInstalled(var epoch) -> inbox.accept(new ServicesEvent.EpochInstalled(epoch));
+            case CmanEvent.EpochInstalled(var epoch) -> eventQueue.accept(new ServicesEvent.EpochInstalled(epoch));
             case CmanEvent.NodeFenced fenced ->
-                    inbox.accept(new ServicesEvent.NodeFenced(fenced.node().number(), fenced.through()));
-            case CmanEvent.Delivered delivered when delivered.group().equals(Membership.GROUP) ->
-                    delivered(delivered, inbox);
+                    eventQueue.accept(new ServicesEvent.NodeFenced(fenced.node().number(), fenced.through()));
+            case CmanEvent.Delivered delivered when delivered.group().equals(ManagerMembers.GROUP) ->
+                    delivered(delivered, eventQueue);
             case CmanEvent.Delivered _ -> LOG.trace("a message for another group");
             case CmanEvent.ShutdownAsked(long attempt, _) ->
                     link.ask(new CmanRequest.AnswerShutdown(attempt, others.mayLeave()));
@@ -69,10 +70,10 @@ final class CmanLink implements Closeable {
         }
     }
 
-    private static void delivered(CmanEvent.Delivered delivered, Consumer<ServicesEvent> inbox) {
+    private static void delivered(CmanEvent.Delivered delivered, Consumer<ServicesEvent> eventQueue) {
         try {
-            inbox.accept(new ServicesEvent.Told(delivered.epoch(), delivered.from().number(),
-                    GroupMessages.ALL.unpack(delivered.payload())));
+            eventQueue.accept(new ServicesEvent.Told(delivered.epoch(), delivered.from().number(),
+                    GroupWire.ALL.unpack(delivered.payload())));
         } catch (MalformedFrameException unknown) {
             LOG.warn("node {} sent what this version does not understand: {}", delivered.from(),
                     unknown.getMessage());
@@ -91,13 +92,14 @@ final class CmanLink implements Closeable {
 
     /** This manager takes part from now on, or does not. */
     void takePart(boolean member) {
-        ask(member ? new CmanRequest.JoinGroup(Membership.GROUP, false) : new CmanRequest.LeaveGroup(Membership.GROUP));
+        ask(member ? new CmanRequest.JoinGroup(ManagerMembers.GROUP, false)
+                : new CmanRequest.LeaveGroup(ManagerMembers.GROUP));
     }
 
     /** Tells all managers. */
     void tell(long epoch, GroupMessage message) {
         try {
-            cman.broadcast(Membership.GROUP, epoch, GroupMessages.ALL.pack(message));
+            cman.broadcast(ManagerMembers.GROUP, epoch, GroupWire.ALL.pack(message));
         } catch (IOException gone) {
             LOG.debug("cmand is gone: {}", gone.getMessage());
         }

@@ -20,8 +20,8 @@ import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
 import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.ServicesEvent;
 import org.quorate.rgmanager.core.part.Part;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.system.Paths;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
@@ -47,7 +47,7 @@ final class DlmLocks implements ServiceLocks {
     private static final Duration ANSWER = Duration.ofSeconds(30);
 
     private final FrameClient<DlmRequest, DlmReply, DlmEvent> dlm;
-    private final Consumer<ServicesEvent> inbox;
+    private final Consumer<ServicesEvent> eventQueue;
     private final AtomicBoolean closing;
     private final Map<ServiceName, Integer> locks = new TreeMap<>();
     private final Map<ServiceName, Integer> arrivals = new TreeMap<>();
@@ -57,10 +57,10 @@ final class DlmLocks implements ServiceLocks {
     /** What this node still holds: locks of services, second locks of guests, and parts, shared or not. */
     record Held(List<ServiceName> services, List<ServiceName> arrivals, Map<Part, Boolean> parts) {}
 
-    private DlmLocks(FrameClient<DlmRequest, DlmReply, DlmEvent> dlm, Consumer<ServicesEvent> inbox,
+    private DlmLocks(FrameClient<DlmRequest, DlmReply, DlmEvent> dlm, Consumer<ServicesEvent> eventQueue,
             AtomicBoolean closing) {
         this.dlm = dlm;
-        this.inbox = inbox;
+        this.eventQueue = eventQueue;
         this.closing = closing;
     }
 
@@ -69,7 +69,7 @@ final class DlmLocks implements ServiceLocks {
      *
      * @throws IOException when no dlmd answers
      */
-    static DlmLocks open(Paths paths, Consumer<ServicesEvent> inbox) throws IOException {
+    static DlmLocks open(Paths paths, Consumer<ServicesEvent> eventQueue) throws IOException {
         var closing = new AtomicBoolean();
         var listener = new FrameClient.Listener<DlmEvent>() {
             @Override
@@ -81,12 +81,12 @@ final class DlmLocks implements ServiceLocks {
             @Override
             public void ended(String why) {
                 if (!closing.get()) {
-                    inbox.accept(new ServicesEvent.ClusterLost("dlmd is gone (" + why + ")"));
+                    eventQueue.accept(new ServicesEvent.ClusterLost("dlmd is gone (" + why + ")"));
                 }
             }
         };
         return new DlmLocks(FrameClient.local(paths.socket("dlmd"), DlmProtocol.LOCAL, Hello.of("rgmanager"),
-                listener), inbox, closing);
+                listener), eventQueue, closing);
     }
 
     /**
@@ -176,11 +176,11 @@ final class DlmLocks implements ServiceLocks {
         locks.put(service, lock);
         dlm.call(request(lock, PREFIX, service, LockMode.EX, LockFlags.of(LockFlag.PERSISTENT)), answer -> {
             if (isGranted(answer)) {
-                inbox.accept(new ServicesEvent.LockGranted(service, number));
+                eventQueue.accept(new ServicesEvent.LockGranted(service, number));
             } else {
-                inbox.accept(new ServicesEvent.LockRefused(service, number, answer.toString()));
+                eventQueue.accept(new ServicesEvent.LockRefused(service, number, answer.toString()));
             }
-        }, refused -> inbox.accept(new ServicesEvent.LockRefused(service, number, refused.getMessage())));
+        }, refused -> eventQueue.accept(new ServicesEvent.LockRefused(service, number, refused.getMessage())));
     }
 
     @Override
@@ -203,10 +203,10 @@ final class DlmLocks implements ServiceLocks {
         parts.put(part, lock);
         var resource = LockResource.of(LOCKSPACE, PART + part.name() + "\"");
         dlm.call(new DlmRequest.Lock(lock, resource, shared ? LockMode.PR : LockMode.EX,
-                LockFlags.of(LockFlag.PERSISTENT), 0, ValueBlock.ZERO), answer -> inbox.accept(isGranted(answer)
+                LockFlags.of(LockFlag.PERSISTENT), 0, ValueBlock.ZERO), answer -> eventQueue.accept(isGranted(answer)
                         ? new ServicesEvent.PartGranted(part, number)
                         : new ServicesEvent.PartRefused(part, number, answer.toString())),
-                refused -> inbox.accept(new ServicesEvent.PartRefused(part, number, refused.getMessage())));
+                refused -> eventQueue.accept(new ServicesEvent.PartRefused(part, number, refused.getMessage())));
     }
 
     @Override
@@ -254,11 +254,11 @@ final class DlmLocks implements ServiceLocks {
     }
 
     private void arrivalAnswered(ServiceName guest, long number, DlmReply answer) {
-        inbox.accept(new ServicesEvent.ArrivalAnswered(guest, number, isGranted(answer), answer.toString()));
+        eventQueue.accept(new ServicesEvent.ArrivalAnswered(guest, number, isGranted(answer), answer.toString()));
     }
 
     private void arrivalRefused(ServiceName guest, long number, String why) {
-        inbox.accept(new ServicesEvent.ArrivalAnswered(guest, number, false, why));
+        eventQueue.accept(new ServicesEvent.ArrivalAnswered(guest, number, false, why));
     }
 
     /** Nothing of it is used here any more: this node may leave the cluster. */

@@ -11,7 +11,7 @@ import org.quorate.agents.OcfFolder;
 import org.quorate.api.rgmanager.RgProtocol;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.UnusedSettings;
+import org.quorate.config.validation.UnusedSettings;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.Daemon;
 import org.quorate.daemon.ExitStatus;
@@ -20,14 +20,14 @@ import org.quorate.daemon.Signals;
 import org.quorate.daemon.StartFailure;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.agent.StrayAgents;
-import org.quorate.rgmanager.core.ServicesEvent;
-import org.quorate.rgmanager.core.request.ServiceConfiguration;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
-import org.quorate.wire.FrameServer;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.LocalAcceptor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +39,7 @@ public final class Rgmanager {
 
     private final Context context;
     private final ConfigurationSource source;
-    private final LogSheet logSheet;
+    private final LogSettingsFile logSheet;
     private final AtomicReference<ServicesLoop> loop = new AtomicReference<>();
 
     private volatile boolean closing;
@@ -47,19 +47,19 @@ public final class Rgmanager {
     private Rgmanager(Context context) {
         this.context = context;
         source = new ConfigurationSource(context.paths());
-        logSheet = new LogSheet(context.paths());
+        logSheet = new LogSettingsFile(context.paths());
     }
 
     /** Runs it. */
     public static void main(String[] args) {
-        Daemon.main("rgmanager", args, Options.HELP, Rgmanager::start);
+        Daemon.main("rgmanager", args, RgmanagerOptions.HELP, Rgmanager::start);
     }
 
     static Closeable start(Context context) throws StartFailure {
-        return new Rgmanager(context).start(Options.of(context.arguments()));
+        return new Rgmanager(context).start(RgmanagerOptions.of(context.arguments()));
     }
 
-    private Closeable start(Options options) throws StartFailure {
+    private Closeable start(RgmanagerOptions options) throws StartFailure {
         LOG.info("Resource Group Manager Starting");
         var cluster = cluster();
         Logs.use(cluster.logging().of("rgmanager"));
@@ -79,7 +79,7 @@ public final class Rgmanager {
             var agents = new AgentRuns(context.paths().agentFolder(), context.paths().logFolder());
             var scripts = new EventScripts(context.paths().agentFolder(), context.paths().runFolder());
             var notifier = new Notifier(context.paths().root());
-            loop.get().start(new ServicesLoop.Doors(cman, locks, agents, scripts, notifier, file, source, fenced,
+            loop.get().start(new ServicesLoop.Links(cman, locks, agents, scripts, notifier, file, source, fenced,
                     machine(options), new DumpFile(context.paths().stateFolder().resolve(DUMP)), this::ended));
             Signals.on("HUP", () -> reconfigure(before.version()));
             Signals.on("USR1", () -> tell(new ServicesEvent.DumpAsked()));
@@ -88,8 +88,8 @@ public final class Rgmanager {
                 tell(new ServicesEvent.Configured(source.services(cluster)));
             }
             cman.subscribe();
-            var server = FrameServer.open(LocalDoor.at(context.paths().socket("rgmanager")), RgProtocol.LOCAL,
-                    new Hello(Hello.PROTOCOL, cluster.name(), "", "rgmanager"), loop.get().door());
+            var server = FrameServer.open(LocalAcceptor.at(context.paths().socket("rgmanager")), RgProtocol.LOCAL,
+                    new Hello(Hello.PROTOCOL, cluster.name(), "", "rgmanager"), loop.get().localRequests());
             logSheet.use(cluster.logging().of("rgmanager"));
             // What came into force after cluster.conf was read and before we listened was told to nobody here.
             Thread.ofVirtual().name("configuration").start(() -> reconfigureUnless(cluster));
@@ -172,9 +172,9 @@ public final class Rgmanager {
         }
     }
 
-    private Machine machine(Options options) {
+    private Rebooter machine(RgmanagerOptions options) {
         boolean real = context.paths().root().equals(Path.of("/")) && "root".equals(System.getProperty("user.name"));
-        return new Machine(real && !options.noWatchdog() && !context.debug());
+        return new Rebooter(real && !options.noWatchdog() && !context.debug());
     }
 
     /** The core has nothing to do any more; if that was not our wish, the process ends with it. */

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.agreement.Versioned;
+import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.system.AtomicFile;
 import org.quorate.wire.Cbor;
 import org.quorate.wire.MalformedFrameException;
@@ -37,7 +37,7 @@ final class RunningFile {
      * @param document the cluster.conf that it runs by; empty if nothing is known
      * @param kept     what runs by another cluster.conf
      */
-    record Content(List<Versioned> running, byte[] document, List<Kept> kept) {
+    record Content(List<VersionedRecord> running, byte[] document, List<Kept> kept) {
         static final Content NOTHING = new Content(List.of(), new byte[0]);
 
         Content {
@@ -46,7 +46,7 @@ final class RunningFile {
             kept = kept == null ? List.of() : List.copyOf(kept);
         }
 
-        Content(List<Versioned> running, byte[] document) {
+        Content(List<VersionedRecord> running, byte[] document) {
             this(running, document, List.of());
         }
     }
@@ -67,7 +67,7 @@ final class RunningFile {
      * @param by       name of the file with the cluster.conf
      * @param others   what runs by another, and the name of its file
      */
-    private record Stored(List<Versioned> running, byte[] document, List<Kept> kept, String by,
+    private record Stored(List<VersionedRecord> running, byte[] document, List<Kept> kept, String by,
             List<KeptBy> others) {}
 
     private record KeptBy(ServiceName service, String by) {}

@@ -11,9 +11,9 @@ import org.quorate.daemon.ClassicLines;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.core.Services;
-import org.quorate.rgmanager.core.ServicesEffect;
-import org.quorate.rgmanager.core.ServicesEvent;
-import org.quorate.rgmanager.core.request.ServiceConfiguration;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
 import org.quorate.system.WriteQueue;
@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Turns events into deeds. Its thread owns the core; everybody else only drops events into the inbox. */
+/** Turns events into effects. Its thread owns the core; everybody else only drops events into the event queue. */
 final class ServicesLoop implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ServicesLoop.class);
     private static final Logger KNOWN = ClassicLines.logger();
@@ -31,11 +31,11 @@ final class ServicesLoop implements Closeable {
     private static final int END_MINUTES = 60;
 
     private final CoreLoop<ServicesEvent, ServicesEffect> loop;
-    private final RgmanagerDoor door;
+    private final LocalRequests localRequests;
     private final CountDownLatch ended = new CountDownLatch(1);
     /** No service waits for a disk. */
     private final WriteQueue files = WriteQueue.open("rgmanager-files", WriteQueue.LIMIT, LOG::error);
-    private Doors doors;
+    private Links links;
     private volatile int running;
 
     /**
@@ -53,31 +53,31 @@ final class ServicesLoop implements Closeable {
      * @param dump   what everything known is written into
      * @param onEnd  called once the core has nothing to do any more: whether that is in order, and why
      */
-    record Doors(CmanLink cman, ServiceLocks locks, AgentRuns agents, EventScripts scripts, Notifier notifier,
+    record Links(CmanLink cman, ServiceLocks locks, AgentRuns agents, EventScripts scripts, Notifier notifier,
             RunningFile file,
-            ConfigurationSource documents, FencedLink fenced, Machine node,
+            ConfigurationSource documents, FencedLink fenced, Rebooter node,
             DumpFile dump, BiConsumer<Boolean, String> onEnd) {}
 
-    ServicesLoop(int self, ServiceConfiguration configuration, RgmanagerDoor.Reading reading) {
+    ServicesLoop(int self, ServiceConfiguration configuration, LocalRequests.Reading reading) {
         var clock = Clock.MONOTONIC;
         var core = new Services(self, configuration, clock.now(), System.currentTimeMillis() / MILLIS);
         loop = new CoreLoop<>("services", core::on, this::carryOut, clock);
-        door = new RgmanagerDoor(this::tell, reading);
+        localRequests = new LocalRequests(this::tell, reading);
     }
 
-    ServicesLoop start(Doors through) {
-        doors = through;
+    ServicesLoop start(Links through) {
+        links = through;
         loop.start();
         return this;
     }
 
-    /** Drops an event into the inbox, from any thread. */
+    /** Drops an event into the event queue, from any thread. */
     void tell(ServicesEvent event) {
         loop.tell(event);
     }
 
-    RgmanagerDoor door() {
-        return door;
+    LocalRequests localRequests() {
+        return localRequests;
     }
 
     /** Whether nothing is written down as running here. */
@@ -88,35 +88,35 @@ final class ServicesLoop implements Closeable {
     private void carryOut(ServicesEffect effect) {
         log(effect);
         switch (effect) {
-            case ServicesEffect.JoinGroup _ -> doors.cman().takePart(true);
-            case ServicesEffect.LeaveGroup _ -> doors.cman().takePart(false);
-            case ServicesEffect.Tell(long epoch, var message) -> doors.cman().tell(epoch, message);
-            case ServicesEffect.KillNode(var node, _) -> doors.cman().kill(node);
-            case ServicesEffect.TakeLock(var service, long number) -> doors.locks().take(service, number);
-            case ServicesEffect.DropLock(var service, _) -> doors.locks().drop(service);
+            case ServicesEffect.JoinGroup _ -> links.cman().takePart(true);
+            case ServicesEffect.LeaveGroup _ -> links.cman().takePart(false);
+            case ServicesEffect.Tell(long epoch, var message) -> links.cman().tell(epoch, message);
+            case ServicesEffect.KillNode(var node, _) -> links.cman().kill(node);
+            case ServicesEffect.TakeLock(var service, long number) -> links.locks().take(service, number);
+            case ServicesEffect.DropLock(var service, _) -> links.locks().drop(service);
             case ServicesEffect.TakePart(var part, boolean shared, long number) ->
-                    doors.locks().takePart(part, shared, number);
-            case ServicesEffect.SharePart(var part) -> doors.locks().sharePart(part);
-            case ServicesEffect.DropPart(var part, _) -> doors.locks().dropPart(part);
-            case ServicesEffect.TakeArrival(var guest, long number) -> doors.locks().takeArrival(guest, number);
-            case ServicesEffect.DropArrival(var guest, _) -> doors.locks().dropArrival(guest);
-            case ServicesEffect.TryArrival(var guest, long number) -> doors.locks().tryArrival(guest, number);
-            case ServicesEffect.RunTheAgent(var service, var agent) -> doors.agents().start(service.text(), agent,
+                    links.locks().takePart(part, shared, number);
+            case ServicesEffect.SharePart(var part) -> links.locks().sharePart(part);
+            case ServicesEffect.DropPart(var part, _) -> links.locks().dropPart(part);
+            case ServicesEffect.TakeArrival(var guest, long number) -> links.locks().takeArrival(guest, number);
+            case ServicesEffect.DropArrival(var guest, _) -> links.locks().dropArrival(guest);
+            case ServicesEffect.TryArrival(var guest, long number) -> links.locks().tryArrival(guest, number);
+            case ServicesEffect.RunTheAgent(var service, var agent) -> links.agents().start(service.text(), agent,
                     code -> tell(new ServicesEvent.AgentEnded(service, agent.node(), code)));
             case ServicesEffect.Remember(var services, int version, var others) -> {
                 var kept = others.entrySet().stream().map(k -> new RunningFile.Kept(k.getKey(),
-                        doors.documents().of(k.getValue()))).toList();
-                var content = new RunningFile.Content(services, doors.documents().of(version), kept);
-                files.write(doors.file().path(), () -> doors.file().write(content));
-                doors.documents().forgetBefore(version, Set.copyOf(others.values()));
+                        links.documents().of(k.getValue()))).toList();
+                var content = new RunningFile.Content(services, links.documents().of(version), kept);
+                files.write(links.file().path(), () -> links.file().write(content));
+                links.documents().forgetBefore(version, Set.copyOf(others.values()));
                 running = services.size();
-                doors.fenced().running(running);
+                links.fenced().running(running);
             }
-            case ServicesEffect.Answer(long client, var reply) -> door.answer(client, reply);
-            case ServicesEffect.Publish(var record) -> door.publish(record);
+            case ServicesEffect.Answer(long client, var reply) -> localRequests.answer(client, reply);
+            case ServicesEffect.Publish(var record) -> localRequests.publish(record);
             case ServicesEffect.WakeAt(var when, var event) -> loop.wakeAt(when, event);
             case ServicesEffect.Say _ -> { /* it is logged */ }
-            case ServicesEffect.RunScript run -> doors.scripts().start(run, new EventScripts.Listener() {
+            case ServicesEffect.RunScript run -> links.scripts().start(run, new EventScripts.Listener() {
                 @Override
                 public void said(String line) {
                     tell(new ServicesEvent.ScriptSaid(run.number(), line));
@@ -127,14 +127,14 @@ final class ServicesLoop implements Closeable {
                     tell(new ServicesEvent.ScriptEnded(run.number(), exitCode));
                 }
             });
-            case ServicesEffect.Notify notice -> doors.notifier().tell(notice);
-            case ServicesEffect.TellScript(long number, var answer) -> doors.scripts().answer(number, answer);
-            case ServicesEffect.EndScript(long number, _, _) -> doors.scripts().end(number);
-            case ServicesEffect.WriteDump(var text) -> files.write(DumpFile.class, () -> doors.dump().write(text));
-            case ServicesEffect.Reboot(var why) -> doors.node().reboot(why);
+            case ServicesEffect.Notify notice -> links.notifier().tell(notice);
+            case ServicesEffect.TellScript(long number, var answer) -> links.scripts().answer(number, answer);
+            case ServicesEffect.EndScript(long number, _, _) -> links.scripts().end(number);
+            case ServicesEffect.WriteDump(var text) -> files.write(DumpFile.class, () -> links.dump().write(text));
+            case ServicesEffect.Reboot(var why) -> links.node().reboot(why);
             case ServicesEffect.End(boolean inOrder, var why) -> {
                 ended.countDown();
-                doors.onEnd().accept(inOrder, why);
+                links.onEnd().accept(inOrder, why);
             }
         }
     }

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.ServicesEvent;
 import org.quorate.rgmanager.core.part.Part;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.system.Paths;
 
 class DlmLocksTest {
@@ -25,16 +25,16 @@ class DlmLocksTest {
     void eachNameThatClusterConfMayHaveIsLockedAndKnownAgain(int bytes) throws Exception {
         var paths = new Paths(root);
         var service = new ServiceName("service:" + "x".repeat(bytes - "service:".length()));
-        var inbox = new LinkedBlockingQueue<ServicesEvent>();
+        var eventQueue = new LinkedBlockingQueue<ServicesEvent>();
         try (var node = new LoneNode(paths)) {
-            try (var locks = DlmLocks.open(paths, inbox::add)) {
+            try (var locks = DlmLocks.open(paths, eventQueue::add)) {
                 locks.take(service, 7);
-                assertThat(inbox.poll(1, TimeUnit.MINUTES)).isEqualTo(new ServicesEvent.LockGranted(service, 7));
+                assertThat(eventQueue.poll(1, TimeUnit.MINUTES)).isEqualTo(new ServicesEvent.LockGranted(service, 7));
                 locks.takePart(ADDRESS, false, 8);
-                assertThat(inbox.poll(1, TimeUnit.MINUTES)).isEqualTo(new ServicesEvent.PartGranted(ADDRESS, 8));
+                assertThat(eventQueue.poll(1, TimeUnit.MINUTES)).isEqualTo(new ServicesEvent.PartGranted(ADDRESS, 8));
             }
             assertThat(node.held()).hasSize(2);
-            try (var next = DlmLocks.open(paths, inbox::add)) {
+            try (var next = DlmLocks.open(paths, eventQueue::add)) {
                 var held = next.adopt();
                 assertThat(held.services()).containsExactly(service);
                 assertThat(held.parts()).containsExactly(Map.entry(ADDRESS, false));

@@ -26,10 +26,10 @@ import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.system.Paths;
-import org.quorate.wire.FrameServer;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
-import org.quorate.wire.Session;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.LocalAcceptor;
+import org.quorate.wire.server.Session;
 
 /** A cmand and a dlmd of a cluster of one node: real sockets, the simplest answers. */
 public final class LoneNode implements Closeable {
@@ -42,11 +42,11 @@ public final class LoneNode implements Closeable {
     private long epoch = 1;
     private long joining;
 
-    /** Opens the doors of both. */
+    /** Opens the sockets of both. */
     public LoneNode(Paths paths) throws IOException {
-        servers.add(FrameServer.open(LocalDoor.at(paths.socket("cmand")), CmanProtocol.LOCAL, Hello.of("cmand"),
+        servers.add(FrameServer.open(LocalAcceptor.at(paths.socket("cmand")), CmanProtocol.LOCAL, Hello.of("cmand"),
                 new Cman()));
-        servers.add(FrameServer.open(LocalDoor.at(paths.socket("dlmd")), DlmProtocol.LOCAL, Hello.of("dlmd"),
+        servers.add(FrameServer.open(LocalAcceptor.at(paths.socket("dlmd")), DlmProtocol.LOCAL, Hello.of("dlmd"),
                 new Dlm()));
     }
 
@@ -113,8 +113,8 @@ public final class LoneNode implements Closeable {
     }
 
     /** Something happens just before rgmanager listens. */
-    synchronized void beforeSubscription(Runnable deed) {
-        beforeSubscription = deed;
+    synchronized void beforeSubscription(Runnable action) {
+        beforeSubscription = action;
     }
 
     /** The cluster may act, or may not. */

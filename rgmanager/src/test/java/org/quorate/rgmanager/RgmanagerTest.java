@@ -31,7 +31,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.StartFailure;
-import org.quorate.rgmanager.core.agreement.Versioned;
+import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.system.Paths;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
@@ -252,7 +252,8 @@ class RgmanagerTest {
     void whatRunsByAnOlderConfigurationIsStoppedByIt() throws Exception {
         Files.createFile(root.resolve("running"));
         new RunningFile(paths.runFolder().resolve("rgmanager.state")).write(new RunningFile.Content(
-                List.of(new Versioned(new ServiceRecord(WEB, 1, 0, ServiceState.STARTED, 0, 1, false, false), 5, 0)),
+                List.of(new VersionedRecord(new ServiceRecord(WEB, 1, 0, ServiceState.STARTED, 0, 1, false, false), 5,
+                        0)),
                 Files.readAllBytes(paths.clusterConf())));
         node.hold("rg=\"service:web\"");
         configure(2, "<service name=\"db\"/>");
@@ -290,7 +291,7 @@ class RgmanagerTest {
     void aNewManagerGoesOnWithWhatRuns() throws Exception {
         Files.createFile(root.resolve("running"));
         var file = new RunningFile(paths.runFolder().resolve("rgmanager.state"));
-        file.write(new RunningFile.Content(List.of(new Versioned(
+        file.write(new RunningFile.Content(List.of(new VersionedRecord(
                 new ServiceRecord(WEB, 1, 0, ServiceState.STARTED, 0, 1, false, false), 5, 0)),
                 Files.readAllBytes(paths.clusterConf())));
         node.hold("rg=\"service:web\"");

@@ -12,17 +12,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
-import org.quorate.rgmanager.core.agreement.Versioned;
+import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.wire.Cbor;
 
 /** What a manager writes down for the next one. */
 class RunningFileTest {
     private static final ServiceName WEB = ServiceName.parse("service:web");
-    private static final Versioned RUNS =
-            new Versioned(new ServiceRecord(WEB, 1, 0, ServiceState.STARTED, 0, 1, false, false), 5, 0);
+    private static final VersionedRecord RUNS =
+            new VersionedRecord(new ServiceRecord(WEB, 1, 0, ServiceState.STARTED, 0, 1, false, false), 5, 0);
 
     /** As it was before services could run by different configurations. */
-    private record Before(List<Versioned> running, byte[] document) {}
+    private record Before(List<VersionedRecord> running, byte[] document) {}
 
     @TempDir
     private Path folder;

@@ -24,7 +24,7 @@ import org.quorate.simulation.invariant.NoTwoOwners;
 import org.quorate.simulation.invariant.OneQuorum;
 import org.quorate.simulation.invariant.OneResourceOneNode;
 import org.quorate.simulation.world.Chance;
-import org.quorate.simulation.world.Happening;
+import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 
 /** Services are renamed, taken apart, frozen and removed while everything else goes wrong as well. */
@@ -69,7 +69,7 @@ public final class Rearranged {
         }
 
         @Override
-        public Optional<String> judge(Happening happening) {
+        public Optional<String> judge(WorldEvent happening) {
             return rule == null ? Optional.empty() : rule.judge(happening);
         }
     }
@@ -102,10 +102,10 @@ public final class Rearranged {
     private static void ask(Site site, ServiceRequest order, ServiceName service) {
         var world = site.world();
         site.nodes().stream().flatMap(node -> node.rgmanager().stream()).findFirst().ifPresent(manager -> {
-            world.happened(new Happening.Ordered(order, service.text()));
+            world.happened(new WorldEvent.Ordered(order, service.text()));
             manager.ask(new RgRequest.Act(order, service, 0, false), reply -> {
                 if (reply instanceof RgReply.Ended(var result, _, _)) {
-                    world.happened(new Happening.OrderEnded(order, service.text(), result));
+                    world.happened(new WorldEvent.OrderEnded(order, service.text(), result));
                 }
             });
         });

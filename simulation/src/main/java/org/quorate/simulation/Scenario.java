@@ -6,9 +6,9 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.daemon.ServiceLocks;
 import org.quorate.simulation.draft.RandomConfiguration;
 import org.quorate.simulation.fault.Commands;
+import org.quorate.simulation.fault.Degradations;
 import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.Faults;
-import org.quorate.simulation.fault.Wear;
 import org.quorate.simulation.invariant.CutOffByMore;
 import org.quorate.simulation.invariant.FencedBeforeRecovered;
 import org.quorate.simulation.invariant.FencedByRight;
@@ -20,9 +20,9 @@ import org.quorate.simulation.invariant.QuorumKept;
 import org.quorate.simulation.lasting.Defect;
 import org.quorate.simulation.lasting.Minority;
 import org.quorate.simulation.lasting.TheOthersGoOn;
+import org.quorate.simulation.policy.AdministrativeHolds;
 import org.quorate.simulation.policy.EveryServiceWhereItsPolicySays;
 import org.quorate.simulation.policy.NothingElseRuns;
-import org.quorate.simulation.policy.Wishes;
 import org.quorate.simulation.world.Chance;
 
 /** The simulation that a seed alone stands for: everything that can go wrong, everything that must hold. */
@@ -63,7 +63,7 @@ public final class Scenario {
         var chance = Chance.of(-seed);
         var policy = new EveryServiceWhereItsPolicySays();
         var remains = new NothingElseRuns();
-        var wishes = new Wishes();
+        var wishes = new AdministrativeHolds();
         return always(Simulation.of(seed, seed + " --random", configuration.document()), configuration.isTwoNode())
                 .faults(Faults.all()).faults(Faults.ofServices()).faults(List.of(edits(configuration)))
                 .with(policy::watch).with(remains::watch)
@@ -94,7 +94,7 @@ public final class Scenario {
     public static Simulation worn(long seed) {
         var fixture = fixture(seed);
         return complete(Simulation.of(seed, fixture).replayedBy(seed + " --worn"), fixture.startsWith("two"))
-                .with(site -> site.fences().answerAtOnce()).faults(Wear.all());
+                .with(site -> site.fences().answerAtOnce()).faults(Degradations.all());
     }
 
     /** People who use {@code cman_tool}, also at the wrong moment. */

@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterFile;
-import org.quorate.rgmanager.core.tree.ResourceRules;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
-import org.quorate.simulation.fault.Caretaker;
+import org.quorate.simulation.fault.Administrator;
 import org.quorate.simulation.fault.Fault;
-import org.quorate.simulation.fault.Scene;
+import org.quorate.simulation.fault.FaultContext;
 import org.quorate.simulation.invariant.Invariant;
 import org.quorate.simulation.world.Chance;
-import org.quorate.simulation.world.Happening;
 import org.quorate.simulation.world.World;
+import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 
 /**
@@ -117,8 +117,8 @@ public final class Simulation {
     }
 
     /** What is done once all is as it must be; after that it must be so again. */
-    public Simulation afterwards(Consumer<Site> deed) {
-        afterwards.add(deed);
+    public Simulation afterwards(Consumer<Site> action) {
+        afterwards.add(action);
         return this;
     }
 
@@ -126,8 +126,8 @@ public final class Simulation {
      * What happens last, once all is as it must be. From then on nobody reboots anything or puts it in order, and other
      * things must be so.
      */
-    public Simulation leftToItselfAfter(Consumer<Site> deed, Eventually... states) {
-        last = Optional.of(deed);
+    public Simulation leftToItselfAfter(Consumer<Site> action, Eventually... states) {
+        last = Optional.of(action);
         alone = List.of(states);
         return this;
     }
@@ -169,31 +169,31 @@ public final class Simulation {
         change.accept(site);
         var end = Moment.START.plus(time);
         powerOn(site, chance);
-        var caretaker = new Caretaker(new Scene(site, chance.branch(), end), !leftAlone);
-        caretaker.begin();
+        var administrator = new Administrator(new FaultContext(site, chance.branch(), end), !leftAlone);
+        administrator.begin();
         // Many kinds at once hide what two of them do together; how often they come differs as well.
         int share = some ? chance.oneOf(SHARES) : EVERY_KIND;
         int times = some ? chance.oneOf(TIMES) : 1;
         for (var fault : faults) {
-            var scene = new Scene(site, chance.branch(), end);
+            var scene = new FaultContext(site, chance.branch(), end);
             if (chance.permille(share)) {
                 fault.oftener(times).begin(scene);
             }
         }
         if (!faults.isEmpty() && chance.permille(500)) {
-            new Fault("orders", Duration.ofSeconds(15), _ -> caretaker.giveOrder())
-                    .begin(new Scene(site, chance.branch(), end));
+            new Fault("orders", Duration.ofSeconds(15), _ -> administrator.giveOrder())
+                    .begin(new FaultContext(site, chance.branch(), end));
         }
         world.time().runUntil(end);
         world.trace().say("simulation", "no more faults");
-        caretaker.tidyUp();
+        administrator.tidyUp();
         calm(world, site, eventually);
-        for (var deed : afterwards) {
-            deed.accept(site);
+        for (var action : afterwards) {
+            action.accept(site);
             calm(world, site, eventually);
         }
         if (last.isPresent()) {
-            caretaker.goHome();
+            administrator.goHome();
             last.get().accept(site);
             // What is well at first may become worse, and must not.
             world.time().runUntil(world.time().now().plus(SETTLING));
@@ -211,7 +211,7 @@ public final class Simulation {
         }
     }
 
-    private void judge(World world, Happening happening) {
+    private void judge(World world, WorldEvent happening) {
         for (var rule : always) {
             var broken = rule.judge(happening);
             if (broken.isPresent()) {

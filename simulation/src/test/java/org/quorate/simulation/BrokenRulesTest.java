@@ -26,7 +26,7 @@ import org.quorate.simulation.invariant.OneQuorum;
 import org.quorate.simulation.lasting.Defect;
 import org.quorate.simulation.policy.EveryServiceWhereItsPolicySays;
 import org.quorate.simulation.policy.NothingElseRuns;
-import org.quorate.simulation.world.Happening;
+import org.quorate.simulation.world.WorldEvent;
 
 /** A world in which a rule is broken on purpose: the invariants must see it, or they would prove nothing. */
 class BrokenRulesTest {
@@ -101,8 +101,8 @@ class BrokenRulesTest {
         assertThat(ends("three-nodes.conf", _ -> { })).isEmpty();
     }
 
-    private static Fault once(String name, Consumer<Site> deed) {
-        return new Fault(name, Duration.ofSeconds(110), scene -> deed.accept(scene.site()));
+    private static Fault once(String name, Consumer<Site> action) {
+        return new Fault(name, Duration.ofSeconds(110), scene -> action.accept(scene.site()));
     }
 
     @Test
@@ -156,7 +156,7 @@ class BrokenRulesTest {
     private static void killWhoeverStartsMail(Site site) {
         var killed = new AtomicBoolean();
         site.world().watch(happening -> {
-            if (happening instanceof Happening.ResourceStarted(var node, _, var resource) && !killed.get()) {
+            if (happening instanceof WorldEvent.ResourceStarted(var node, _, var resource) && !killed.get()) {
                 if (resource.equals("ip:10.1.0.3")) {
                     site.agents().hanging(1000);
                 } else if (resource.equals("script:mail")) {

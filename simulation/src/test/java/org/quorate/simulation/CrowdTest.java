@@ -14,7 +14,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.simulation.daemon.Site;
 import org.quorate.simulation.invariant.Invariant;
 import org.quorate.simulation.invariant.NoTwoOwners;
-import org.quorate.simulation.world.Happening;
+import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 
 /** Many services of one node that fails: how long it takes until the last of them runs again. */
@@ -40,11 +40,11 @@ class CrowdTest {
         }
 
         @Override
-        public Optional<String> judge(Happening happening) {
+        public Optional<String> judge(WorldEvent happening) {
             switch (happening) {
-                case Happening.ReportedFenced report when report.node().equals(LOST) && !lost.isEmpty()
+                case WorldEvent.ReportedFenced report when report.node().equals(LOST) && !lost.isEmpty()
                         && fenced.isEmpty() -> fenced = Optional.of(site.world().time().now());
-                case Happening.ResourceStarted(_, var service, _) when lost.remove(service) -> {
+                case WorldEvent.ResourceStarted(_, var service, _) when lost.remove(service) -> {
                     restarted.add(service);
                     last = site.world().time().now();
                 }

@@ -13,14 +13,14 @@ import java.util.Optional;
 import org.quorate.agents.MissingPrograms;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.config.ClusterFile;
-import org.quorate.config.ClusterValidation;
 import org.quorate.config.Problem;
-import org.quorate.config.SettingAdvice;
-import org.quorate.config.UnusedSettings;
+import org.quorate.config.validation.ClusterValidation;
+import org.quorate.config.validation.SettingAdvice;
+import org.quorate.config.validation.UnusedSettings;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
-import org.quorate.tools.ccs.FileFindings;
-import org.quorate.tools.words.Errno;
+import org.quorate.tools.ccs.query.FileFindings;
+import org.quorate.tools.cli.Errno;
 
 /** {@code ccs_config_validate}: tells everything that is wrong with a cluster.conf, all at once. */
 public final class CcsConfigValidate {

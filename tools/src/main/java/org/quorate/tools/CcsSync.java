@@ -10,13 +10,13 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.ccs.CcsClient;
-import org.quorate.config.ClusterEdit;
 import org.quorate.config.ClusterFile;
+import org.quorate.config.edit.ClusterEdit;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
 import org.quorate.tools.ccs.Updates;
-import org.quorate.tools.words.Errno;
+import org.quorate.tools.cli.Errno;
 
 /** {@code ccs_sync}: brings cluster.conf to all members, as the program of ricci's package did. ccs_sync(8). */
 public final class CcsSync {

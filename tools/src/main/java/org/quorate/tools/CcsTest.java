@@ -13,9 +13,9 @@ import org.quorate.config.ClusterFile;
 import org.quorate.config.Element;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
-import org.quorate.tools.ccs.ConfQuery;
-import org.quorate.tools.ccs.Descriptors;
-import org.quorate.tools.words.Errno;
+import org.quorate.tools.ccs.query.ConfQuery;
+import org.quorate.tools.ccs.query.Descriptors;
+import org.quorate.tools.cli.Errno;
 import org.quorate.wire.RefusedException;
 
 /** {@code ccs_test}: asks ccsd for single values of the configuration, as scripts do. */

@@ -11,13 +11,13 @@ import java.util.Optional;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
-import org.quorate.tools.ccs.Edits;
-import org.quorate.tools.ccs.Queries;
-import org.quorate.tools.ccs.Records;
 import org.quorate.tools.ccs.Updates;
-import org.quorate.tools.words.Errno;
-import org.quorate.wire.ClusterKey;
-import org.quorate.wire.ClusterKeyException;
+import org.quorate.tools.ccs.VersionCommands;
+import org.quorate.tools.ccs.edit.Edits;
+import org.quorate.tools.ccs.query.Queries;
+import org.quorate.tools.cli.Errno;
+import org.quorate.wire.peer.ClusterKey;
+import org.quorate.wire.peer.ClusterKeyException;
 
 /** {@code ccs_tool}: changes cluster.conf, brings it into force, makes the cluster key, shows versions. ccs_tool(8). */
 public final class CcsTool {
@@ -57,7 +57,7 @@ public final class CcsTool {
     private final PrintStream out;
     private final PrintStream err;
     private final Updates updates;
-    private final Records records;
+    private final VersionCommands records;
     private final Edits edits;
 
     CcsTool(Paths paths, PrintStream out, PrintStream err) {
@@ -65,7 +65,7 @@ public final class CcsTool {
         this.out = out;
         this.err = err;
         this.updates = new Updates(paths, out, err);
-        this.records = new Records(paths, out, err);
+        this.records = new VersionCommands(paths, out, err);
         this.edits = new Edits(paths, out, err, updates);
     }
 

@@ -9,17 +9,17 @@ import java.util.Optional;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.cli.CommandLine;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.Errno;
+import org.quorate.tools.service.ClustatFilter;
 import org.quorate.tools.service.ClustatJson;
 import org.quorate.tools.service.ClustatText;
 import org.quorate.tools.service.ClustatXml;
 import org.quorate.tools.service.ClusterView;
-import org.quorate.tools.service.Explained;
-import org.quorate.tools.service.Wanted;
+import org.quorate.tools.service.ExplanationQuery;
 import org.quorate.tools.service.WhyText;
-import org.quorate.tools.words.CommandLine;
-import org.quorate.tools.words.Errno;
 
 /** {@code clustat}: shows members and services. clustat(8). */
 public final class Clustat {
@@ -220,17 +220,17 @@ public final class Clustat {
         return statusOf(view);
     }
 
-    private Wanted wanted() {
-        return new Wanted(Optional.ofNullable(member), Optional.ofNullable(service), details);
+    private ClustatFilter wanted() {
+        return new ClustatFilter(Optional.ofNullable(member), Optional.ofNullable(service), details);
     }
 
     private int explain(ClusterView view) {
-        return switch (Explained.ask(paths, new ServiceName(why))) {
-            case Explained.Unknown(var line) -> {
+        return switch (ExplanationQuery.ask(paths, new ServiceName(why))) {
+            case ExplanationQuery.Unknown(var line) -> {
                 err.println("clustat: " + line);
                 yield UNKNOWN;
             }
-            case Explained.Why(var explanation) -> {
+            case ExplanationQuery.Why(var explanation) -> {
                 out.print(json ? new ClustatJson(view, wanted(), Optional.of(explanation)).document()
                         : new WhyText(view, explanation, clock.getZone()).text());
                 yield ofService(view, why);

@@ -15,12 +15,12 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.cli.CommandLine;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.Errno;
 import org.quorate.tools.service.MemberName;
-import org.quorate.tools.service.StillWaiting;
-import org.quorate.tools.words.CommandLine;
-import org.quorate.tools.words.Errno;
+import org.quorate.tools.service.WaitReporter;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
@@ -235,7 +235,7 @@ public final class Clusvcadm {
             out.println("Could not connect to resource group manager");
             return 1;
         }
-        try (rgmanager; var _ = StillWaiting.watch(paths, name, err)) {
+        try (rgmanager; var _ = WaitReporter.watch(paths, name, err)) {
             int id = node.map(CmanReply.Node::id).orElse(0);
             boolean said = wanted == ServiceRequest.DISABLE ? stopped : domain;
             var reply = rgmanager.call(new RgRequest.Act(wanted, name, id, said), END);

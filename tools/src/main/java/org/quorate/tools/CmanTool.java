@@ -13,15 +13,15 @@ import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
 import org.quorate.tools.cman.Changes;
 import org.quorate.tools.cman.CmanDaemon;
+import org.quorate.tools.cman.CmanStatusText;
+import org.quorate.tools.cman.CmanToolOptions;
 import org.quorate.tools.cman.Deadline;
 import org.quorate.tools.cman.Failure;
 import org.quorate.tools.cman.Join;
 import org.quorate.tools.cman.Leave;
 import org.quorate.tools.cman.NodesText;
-import org.quorate.tools.cman.Options;
 import org.quorate.tools.cman.Reload;
 import org.quorate.tools.cman.ServicesText;
-import org.quorate.tools.cman.StatusText;
 import org.quorate.tools.lock.LockDaemons;
 import org.quorate.wire.RefusedException;
 
@@ -94,7 +94,7 @@ public final class CmanTool {
 
     int run(List<String> line) {
         try {
-            var options = Options.parse(NAME, line.contains("--help") ? List.of("-h") : line);
+            var options = CmanToolOptions.parse(NAME, line.contains("--help") ? List.of("-h") : line);
             if (options.help()) {
                 out.print(HELP);
             } else if (options.programVersion()) {
@@ -113,7 +113,7 @@ public final class CmanTool {
         }
     }
 
-    private void perform(Options options) throws Failure, IOException {
+    private void perform(CmanToolOptions options) throws Failure, IOException {
         switch (options.operation()) {
             case "join" -> new Join(paths, cman, environment, err).run(options);
             case "leave" -> new Leave(cman).run(options);
@@ -132,13 +132,13 @@ public final class CmanTool {
 
     private void status() throws Failure, IOException {
         try (var client = cman.connect()) {
-            out.print(StatusText.of(client.status(), client.nodes()));
+            out.print(CmanStatusText.of(client.status(), client.nodes()));
         } catch (RefusedException refused) {
             throw Failure.refused("can't get status", refused);
         }
     }
 
-    private void nodes(Options options) throws Failure, IOException {
+    private void nodes(CmanToolOptions options) throws Failure, IOException {
         List<CmanReply.Node> nodes;
         try (var client = cman.connect()) {
             nodes = client.nodes();

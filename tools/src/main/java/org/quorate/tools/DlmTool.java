@@ -7,14 +7,14 @@ import java.util.Optional;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.dlm.DlmClient;
+import org.quorate.cli.CommandLine;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.Program;
 import org.quorate.tools.cman.DaemonLog;
 import org.quorate.tools.lock.LockDaemons;
 import org.quorate.tools.lock.LocksText;
 import org.quorate.tools.lock.LockspacesText;
-import org.quorate.tools.words.CommandLine;
-import org.quorate.tools.words.Errno;
-import org.quorate.tools.words.Program;
 import org.quorate.wire.RefusedException;
 
 /** {@code dlm_tool}: shows the lockspaces and locks of this node. dlm_tool(8). */

@@ -8,11 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.fence.FenceClient;
+import org.quorate.cli.CommandLine;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
-import org.quorate.tools.fence.Patience;
-import org.quorate.tools.words.CommandLine;
-import org.quorate.tools.words.Errno;
+import org.quorate.tools.cli.Errno;
+import org.quorate.tools.fence.Polling;
 import org.quorate.wire.RefusedException;
 
 /** {@code fence_ack_manual}: a person vouches that a node is off. fence_ack_manual(8). */
@@ -39,9 +39,9 @@ public final class FenceAckManual {
     private final BufferedReader in;
     private final PrintStream out;
     private final PrintStream err;
-    private final Patience patience;
+    private final Polling patience;
 
-    FenceAckManual(Paths paths, BufferedReader in, PrintStream out, PrintStream err, Patience patience) {
+    FenceAckManual(Paths paths, BufferedReader in, PrintStream out, PrintStream err, Polling patience) {
         this.paths = paths;
         this.in = in;
         this.out = out;
@@ -52,7 +52,7 @@ public final class FenceAckManual {
     /** Runs it. */
     public static void main(String[] args) {
         var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        System.exit(new FenceAckManual(Paths.ofSystem(), in, System.out, System.err, Patience.USUAL)
+        System.exit(new FenceAckManual(Paths.ofSystem(), in, System.out, System.err, Polling.USUAL)
                 .run(List.of(args)));
     }
 

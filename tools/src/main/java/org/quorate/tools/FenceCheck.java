@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.api.fence.FenceClient;
 import org.quorate.api.fence.FenceReply;
+import org.quorate.cli.CommandLine;
 import org.quorate.system.Paths;
 import org.quorate.system.SystemLog;
+import org.quorate.tools.cli.Program;
 import org.quorate.tools.fence.CheckReport;
 import org.quorate.tools.fence.Cman;
-import org.quorate.tools.fence.OwnHands;
-import org.quorate.tools.words.CommandLine;
-import org.quorate.tools.words.Program;
+import org.quorate.tools.fence.LocalAgents;
 import org.quorate.wire.RefusedException;
 
 /** {@code fence_check}: asks all fence devices for the state of their nodes, which changes nothing. fence_check(8). */
@@ -40,11 +40,11 @@ public final class FenceCheck {
     private static final int NOT_HERE = 3;
     private static final int RUNS_ALREADY = 4;
 
-    private final OwnHands hands;
+    private final LocalAgents hands;
     private final Paths paths;
     private final Program program;
 
-    FenceCheck(OwnHands hands, PrintStream out, PrintStream err) {
+    FenceCheck(LocalAgents hands, PrintStream out, PrintStream err) {
         this.hands = hands;
         this.paths = hands.paths();
         this.program = new Program(hands.program(), "hVdvef", HELP, out, err);
@@ -52,7 +52,7 @@ public final class FenceCheck {
 
     /** Runs it. */
     public static void main(String[] args) {
-        System.exit(new FenceCheck(OwnHands.begin("fence_check"), System.out, System.err).run(List.of(args)));
+        System.exit(new FenceCheck(LocalAgents.begin("fence_check"), System.out, System.err).run(List.of(args)));
     }
 
     int run(List<String> arguments) {

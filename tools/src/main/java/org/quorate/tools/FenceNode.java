@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.quorate.api.cman.NodeId;
+import org.quorate.cli.CommandLine;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.fencing.DeviceResult;
 import org.quorate.fencing.ReservationKey;
 import org.quorate.system.Paths;
 import org.quorate.system.SystemLog;
+import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.Program;
 import org.quorate.tools.fence.Cman;
-import org.quorate.tools.fence.Deed;
-import org.quorate.tools.fence.OwnHands;
-import org.quorate.tools.fence.Turn;
-import org.quorate.tools.words.CommandLine;
-import org.quorate.tools.words.Errno;
-import org.quorate.tools.words.Program;
+import org.quorate.tools.fence.FenceAction;
+import org.quorate.tools.fence.FenceClaim;
+import org.quorate.tools.fence.LocalAgents;
 
 /** {@code fence_node}: cuts a node off by hand. fence_node(8). */
 public final class FenceNode {
@@ -40,12 +40,12 @@ public final class FenceNode {
             Exit status: 0 success, 1 failure, 2 nothing is configured for the node.
             """;
 
-    private final OwnHands hands;
+    private final LocalAgents hands;
     private final Paths paths;
     private final PrintStream err;
     private final Program program;
 
-    FenceNode(OwnHands hands, PrintStream out, PrintStream err) {
+    FenceNode(LocalAgents hands, PrintStream out, PrintStream err) {
         this.hands = hands;
         this.paths = hands.paths();
         this.err = err;
@@ -54,7 +54,7 @@ public final class FenceNode {
 
     /** Runs it. */
     public static void main(String[] args) {
-        System.exit(new FenceNode(OwnHands.begin("fence_node"), System.out, System.err).run(List.of(args)));
+        System.exit(new FenceNode(LocalAgents.begin("fence_node"), System.out, System.err).run(List.of(args)));
     }
 
     int run(List<String> arguments) {
@@ -79,10 +79,10 @@ public final class FenceNode {
                 // 2 would say that it has no power.
                 return fail("no node " + wanted + " in cluster.conf");
             }
-            var result = node.isEmpty() ? Deed.Result.UNDEFINED : Deed.Result.FAILED;
+            var result = node.isEmpty() ? FenceAction.Result.UNDEFINED : FenceAction.Result.FAILED;
             var reasons = new ArrayList<String>();
             if (node.isPresent()) {
-                var deed = new Deed(hands.catalogue(), node.get(), (method, device) -> {
+                var action = new FenceAction(hands.catalogue(), node.get(), (method, device) -> {
                     show(line.count('v'), verb, node.get().name(), method, device);
                     if (!device.detail().isEmpty()) {
                         reasons.add((device.agent().isEmpty() ? "method " + (method + 1) : device.agent())
@@ -90,11 +90,11 @@ public final class FenceNode {
                     }
                 });
                 if (line.has('S')) {
-                    return powered(node.get(), deed.powered(deed.methods(line.value('m'))), reasons);
+                    return powered(node.get(), action.powered(action.methods(line.value('m'))), reasons);
                 }
-                result = line.has('U') ? deed.unfence() : alone(cman, deed, line.value('m'));
+                result = line.has('U') ? action.unfence() : alone(cman, action, line.value('m'));
             }
-            if (result == Deed.Result.FAILED && line.count('v') < 2) {
+            if (result == FenceAction.Result.FAILED && line.count('v') < 2) {
                 reasons.forEach(this::fail);
             }
             return say(verb, node.map(NodeConfig::name).orElse(wanted), result);
@@ -143,20 +143,21 @@ public final class FenceNode {
     }
 
     /** With fenced's leave where one runs, so that nobody else operates on the node meanwhile. */
-    private Deed.Result alone(Optional<Cman> cman, Deed deed, Optional<String> method) throws InterruptedException {
-        var methods = deed.methods(method);
+    private FenceAction.Result alone(Optional<Cman> cman, FenceAction action, Optional<String> method)
+            throws InterruptedException {
+        var methods = action.methods(method);
         if (methods.isEmpty()) {
-            return Deed.Result.UNDEFINED;
+            return FenceAction.Result.UNDEFINED;
         }
-        var turn = Turn.take(paths, deed.node().name());
+        var turn = FenceClaim.take(paths, action.node().name());
         try (turn) {
             if (turn.isOver()) {
-                return Deed.Result.SUCCESS;
+                return FenceAction.Result.SUCCESS;
             }
             long began = epoch(cman);
-            var result = deed.fence(methods);
-            if (!turn.end(result == Deed.Result.SUCCESS) && result == Deed.Result.SUCCESS) {
-                report(cman, deed.node(), began);
+            var result = action.fence(methods);
+            if (!turn.end(result == FenceAction.Result.SUCCESS) && result == FenceAction.Result.SUCCESS) {
+                report(cman, action.node(), began);
             }
             return result;
         }
@@ -209,11 +210,11 @@ public final class FenceNode {
         }
     }
 
-    private int say(String verb, String node, Deed.Result result) {
+    private int say(String verb, String node, FenceAction.Result result) {
         var text = verb + " " + node + " " + result.name().toLowerCase(Locale.ROOT);
         err.println(text);
-        if (result != Deed.Result.UNDEFINED || verb.equals("fence")) {
-            SystemLog.write(result == Deed.Result.SUCCESS ? 6 : 3, text);
+        if (result != FenceAction.Result.UNDEFINED || verb.equals("fence")) {
+            SystemLog.write(result == FenceAction.Result.SUCCESS ? 6 : 3, text);
         }
         return result.status();
     }

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.api.fence.FenceClient;
 import org.quorate.api.fence.FenceReply;
+import org.quorate.cli.CommandLine;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.Program;
 import org.quorate.tools.fence.Cman;
-import org.quorate.tools.fence.Patience;
-import org.quorate.tools.words.CommandLine;
-import org.quorate.tools.words.Program;
+import org.quorate.tools.fence.Polling;
 import org.quorate.wire.RefusedException;
 
 /** {@code fence_tool}: enters, leaves and shows the fence domain. fence_tool(8). */
@@ -44,10 +44,10 @@ public final class FenceTool {
     private final Paths paths;
     private final PrintStream out;
     private final PrintStream err;
-    private final Patience patience;
+    private final Polling patience;
     private final Program program;
 
-    FenceTool(Paths paths, PrintStream out, PrintStream err, Patience patience) {
+    FenceTool(Paths paths, PrintStream out, PrintStream err, Polling patience) {
         this.paths = paths;
         this.out = out;
         this.err = err;
@@ -57,7 +57,7 @@ public final class FenceTool {
 
     /** Runs it. */
     public static void main(String[] args) {
-        System.exit(new FenceTool(Paths.ofSystem(), System.out, System.err, Patience.USUAL).run(List.of(args)));
+        System.exit(new FenceTool(Paths.ofSystem(), System.out, System.err, Polling.USUAL).run(List.of(args)));
     }
 
     int run(List<String> arguments) {

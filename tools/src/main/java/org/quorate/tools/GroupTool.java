@@ -7,15 +7,15 @@ import java.util.Locale;
 import java.util.Optional;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanReply;
+import org.quorate.cli.CommandLine;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.Program;
+import org.quorate.tools.cman.DaemonGroup;
 import org.quorate.tools.cman.DaemonLog;
-import org.quorate.tools.cman.Group;
 import org.quorate.tools.cman.ServicesText;
-import org.quorate.tools.fence.Patience;
+import org.quorate.tools.fence.Polling;
 import org.quorate.tools.lock.LockDaemons;
-import org.quorate.tools.words.CommandLine;
-import org.quorate.tools.words.Errno;
-import org.quorate.tools.words.Program;
 import org.quorate.wire.RefusedException;
 
 /** {@code group_tool}: the fence domain and the lockspaces of this node, as scripts of RHEL 5 ask. group_tool(8). */
@@ -107,7 +107,7 @@ public final class GroupTool {
     }
 
     /** A level that is no number counts as 0: {@code ls fence default} is in use. */
-    private static boolean isMeant(Group group, List<String> words) {
+    private static boolean isMeant(DaemonGroup group, List<String> words) {
         int level = words.getFirst().matches("[0-9]{1,9}") ? Integer.parseInt(words.getFirst()) : 0;
         return group.level() == level && words.size() > 1 && group.name().equals(words.get(1));
     }
@@ -121,14 +121,14 @@ public final class GroupTool {
     /** As in RHEL 6: each daemon's own command. */
     private int separate(boolean allNodes) {
         var words = allNodes ? List.of("ls", "-n") : List.of("ls");
-        int fence = new FenceTool(paths, out, err, Patience.USUAL).run(words);
+        int fence = new FenceTool(paths, out, err, Polling.USUAL).run(words);
         int dlm = new DlmTool(paths, out, err).run(words);
         return Math.max(fence, dlm);
     }
 
     private int dump(String whose) throws IOException {
         return switch (whose) {
-            case "fence" -> new FenceTool(paths, out, err, Patience.USUAL).run(List.of("dump"));
+            case "fence" -> new FenceTool(paths, out, err, Polling.USUAL).run(List.of("dump"));
             case "dlm" -> new DlmTool(paths, out, err).run(List.of("dump"));
             case "" -> {
                 DaemonLog.print(paths, "cmand", NAME, out);

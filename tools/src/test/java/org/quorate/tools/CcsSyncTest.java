@@ -15,10 +15,10 @@ import org.quorate.api.ccs.CcsProtocol;
 import org.quorate.api.ccs.CcsReply;
 import org.quorate.api.ccs.CcsRequest;
 import org.quorate.system.Paths;
-import org.quorate.wire.FrameServer;
-import org.quorate.wire.FrameServer.Handler;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.FrameServer.Handler;
+import org.quorate.wire.server.LocalAcceptor;
 
 /** What scripts get that bring cluster.conf to the others by its old program. */
 class CcsSyncTest {
@@ -98,6 +98,6 @@ class CcsSyncTest {
                 default -> session.reply(id, new CcsReply.Document(6, FILE.getBytes(UTF_8)));
             }
         };
-        return FrameServer.open(LocalDoor.at(paths.socket("ccsd")), CcsProtocol.LOCAL, Hello.of("ccsd"), handler);
+        return FrameServer.open(LocalAcceptor.at(paths.socket("ccsd")), CcsProtocol.LOCAL, Hello.of("ccsd"), handler);
     }
 }

@@ -14,11 +14,11 @@ import org.quorate.api.ccs.CcsProtocol;
 import org.quorate.api.ccs.CcsReply;
 import org.quorate.api.ccs.CcsRequest;
 import org.quorate.system.Paths;
-import org.quorate.tools.ccs.Descriptors;
-import org.quorate.wire.FrameServer;
-import org.quorate.wire.FrameServer.Handler;
+import org.quorate.tools.ccs.query.Descriptors;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.FrameServer.Handler;
+import org.quorate.wire.server.LocalAcceptor;
 
 /** What scripts see of the configuration in force, from a ccsd that has one. */
 class CcsTestTest {
@@ -176,6 +176,6 @@ class CcsTestTest {
         Files.createDirectories(paths.runFolder());
         Handler<CcsRequest, CcsReply, CcsEvent> handler =
                 (session, id, _) -> session.reply(id, new CcsReply.Document(6, FILE.getBytes(UTF_8)));
-        return FrameServer.open(LocalDoor.at(paths.socket("ccsd")), CcsProtocol.LOCAL, Hello.of("ccsd"), handler);
+        return FrameServer.open(LocalAcceptor.at(paths.socket("ccsd")), CcsProtocol.LOCAL, Hello.of("ccsd"), handler);
     }
 }

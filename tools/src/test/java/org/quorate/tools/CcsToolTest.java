@@ -15,12 +15,12 @@ import org.quorate.api.ccs.CcsReply;
 import org.quorate.api.ccs.CcsRequest;
 import org.quorate.api.ccs.Change;
 import org.quorate.system.Paths;
-import org.quorate.wire.FrameServer;
-import org.quorate.wire.FrameServer.Handler;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
 import org.quorate.wire.Refused;
-import org.quorate.wire.Session;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.FrameServer.Handler;
+import org.quorate.wire.server.LocalAcceptor;
+import org.quorate.wire.server.Session;
 
 /** What a person or a script sees, against a ccsd that answers as told. */
 class CcsToolTest {
@@ -174,7 +174,7 @@ class CcsToolTest {
                 default -> session.reply(id, new CcsReply.Document(version, content));
             }
         };
-        return FrameServer.open(LocalDoor.at(paths.socket("ccsd")), CcsProtocol.LOCAL, Hello.of("ccsd"), handler);
+        return FrameServer.open(LocalAcceptor.at(paths.socket("ccsd")), CcsProtocol.LOCAL, Hello.of("ccsd"), handler);
     }
 
     private static void answer(Session<CcsReply, CcsEvent> session, long id, Object answer) {

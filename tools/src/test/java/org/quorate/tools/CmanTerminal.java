@@ -25,12 +25,12 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.system.Paths;
-import org.quorate.wire.FrameServer;
-import org.quorate.wire.FrameServer.Handler;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
 import org.quorate.wire.Refused;
-import org.quorate.wire.Session;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.FrameServer.Handler;
+import org.quorate.wire.server.LocalAcceptor;
+import org.quorate.wire.server.Session;
 
 /** A terminal at a node, for cman_tool; cmand and ccsd answer there as told. */
 final class CmanTerminal implements Closeable {
@@ -77,7 +77,7 @@ final class CmanTerminal implements Closeable {
 
     /** It runs, and answers as told. */
     void cmand() throws IOException {
-        cmand = FrameServer.open(LocalDoor.at(paths.socket("cmand")), CmanProtocol.LOCAL, Hello.of("cmand"),
+        cmand = FrameServer.open(LocalAcceptor.at(paths.socket("cmand")), CmanProtocol.LOCAL, Hello.of("cmand"),
                 this::answer);
         open.add(cmand);
     }
@@ -127,7 +127,8 @@ final class CmanTerminal implements Closeable {
                 default -> session.reply(id, new CcsReply.Document(6, new byte[0]));
             }
         };
-        open.add(FrameServer.open(LocalDoor.at(paths.socket("ccsd")), CcsProtocol.LOCAL, Hello.of("ccsd"), handler));
+        open.add(FrameServer.open(LocalAcceptor.at(paths.socket("ccsd")), CcsProtocol.LOCAL, Hello.of("ccsd"),
+                handler));
     }
 
     /** What is started as cmand. */

@@ -11,10 +11,10 @@ import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
 import org.quorate.system.Paths;
-import org.quorate.wire.FrameServer;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
-import org.quorate.wire.Session;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.LocalAcceptor;
+import org.quorate.wire.server.Session;
 
 /** A cmand of node1 in epoch 5, quorate or not; node2 is configured and dead. */
 final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, CmanEvent>, Closeable {
@@ -25,7 +25,7 @@ final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, Cma
     FakeCmand(Paths paths, boolean quorate) throws IOException {
         this.quorate = quorate;
         server = FrameServer.open(
-                LocalDoor.at(paths.socket("cmand")), CmanProtocol.LOCAL, Hello.of("cmand"), this);
+                LocalAcceptor.at(paths.socket("cmand")), CmanProtocol.LOCAL, Hello.of("cmand"), this);
     }
 
     @Override

@@ -9,16 +9,16 @@ import org.quorate.api.dlm.DlmProtocol;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.DlmRequest;
 import org.quorate.system.Paths;
-import org.quorate.wire.FrameServer;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
-import org.quorate.wire.Session;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.LocalAcceptor;
+import org.quorate.wire.server.Session;
 
 /** A dlmd with these lockspaces and locks; the locks of others come only when they are asked for. */
 record FakeDlmd(List<DlmReply.Lockspace> spaces, List<DlmReply.LockLine> own, List<DlmReply.LockLine> others)
         implements FrameServer.Handler<DlmRequest, DlmReply, DlmEvent> {
     Closeable open(Paths paths) throws IOException {
-        return FrameServer.open(LocalDoor.at(paths.socket("dlmd")), DlmProtocol.LOCAL, Hello.of("dlmd"), this);
+        return FrameServer.open(LocalAcceptor.at(paths.socket("dlmd")), DlmProtocol.LOCAL, Hello.of("dlmd"), this);
     }
 
     @Override

@@ -11,11 +11,11 @@ import org.quorate.api.fence.FenceProtocol;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.api.fence.FenceRequest;
 import org.quorate.system.Paths;
-import org.quorate.wire.FrameServer;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
 import org.quorate.wire.Refused;
-import org.quorate.wire.Session;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.LocalAcceptor;
+import org.quorate.wire.server.Session;
 
 /** A fenced that answers as told, the last answer again and again. */
 final class FakeFenced implements FrameServer.Handler<FenceRequest, FenceReply, Void>, Closeable {
@@ -26,7 +26,7 @@ final class FakeFenced implements FrameServer.Handler<FenceRequest, FenceReply, 
     FakeFenced(Paths paths, Object... answers) throws IOException {
         this.answers.addAll(List.of(answers));
         server = FrameServer.open(
-                LocalDoor.at(paths.socket("fenced")), FenceProtocol.LOCAL, Hello.of("fenced"), this);
+                LocalAcceptor.at(paths.socket("fenced")), FenceProtocol.LOCAL, Hello.of("fenced"), this);
     }
 
     @Override

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.api.fence.FenceRequest;
 import org.quorate.system.Paths;
-import org.quorate.tools.fence.Patience;
+import org.quorate.tools.fence.Polling;
 import org.quorate.wire.Refused;
 
 /** What a person sees who vouches for a node. */
@@ -40,7 +40,7 @@ class FenceAckManualTest {
         out.turn();
         err.turn();
         return new FenceAckManual(paths, new BufferedReader(new StringReader(input)), out, err,
-                new Patience(Duration.ofMillis(1), 1000)).run(List.of(arguments));
+                new Polling(Duration.ofMillis(1), 1000)).run(List.of(arguments));
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
-import org.quorate.tools.fence.OwnHands;
+import org.quorate.tools.fence.LocalAgents;
 import org.quorate.wire.Refused;
 
 /** What {@code fence_check} says of real agents, and when it leaves them alone. */
@@ -80,7 +80,7 @@ class FenceCheckTest {
     }
 
     private int run(String... arguments) {
-        return new FenceCheck(new OwnHands("fence_check", paths, new AgentCatalogue(List.of(agents))), out, err)
+        return new FenceCheck(new LocalAgents("fence_check", paths, new AgentCatalogue(List.of(agents))), out, err)
                 .run(List.of(arguments));
     }
 

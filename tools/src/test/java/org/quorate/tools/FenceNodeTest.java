@@ -16,7 +16,7 @@ import org.quorate.api.fence.FenceReply;
 import org.quorate.api.fence.FenceRequest;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
-import org.quorate.tools.fence.OwnHands;
+import org.quorate.tools.fence.LocalAgents;
 
 /** What a person sees who cuts a node off by hand, with real agents. */
 class FenceNodeTest {
@@ -65,7 +65,7 @@ class FenceNodeTest {
 
     private int run(String... arguments) {
         err.turn();
-        return new FenceNode(new OwnHands("fence_node", paths, new AgentCatalogue(List.of(agents))), err, err)
+        return new FenceNode(new LocalAgents("fence_node", paths, new AgentCatalogue(List.of(agents))), err, err)
                 .run(List.of(arguments));
     }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.api.fence.FenceRequest;
 import org.quorate.system.Paths;
-import org.quorate.tools.fence.Patience;
+import org.quorate.tools.fence.Polling;
 import org.quorate.wire.Refused;
 
 /** What a person or a script sees, against daemons that answer as told. */
@@ -35,7 +35,7 @@ class FenceToolTest {
         out.turn();
         err.turn();
         return new FenceTool(paths, out, err,
-                new Patience(Duration.ofMillis(1), 100_000)).run(List.of(arguments));
+                new Polling(Duration.ofMillis(1), 100_000)).run(List.of(arguments));
     }
 
     private static FenceReply.Domain domain(String state) {

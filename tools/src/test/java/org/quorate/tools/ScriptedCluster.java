@@ -24,11 +24,11 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.system.Paths;
-import org.quorate.wire.FrameServer;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
 import org.quorate.wire.Refused;
-import org.quorate.wire.Session;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.LocalAcceptor;
+import org.quorate.wire.server.Session;
 
 /** A cmand and an rgmanager that say what a test wants them to say. */
 final class ScriptedCluster implements Closeable {
@@ -61,7 +61,7 @@ final class ScriptedCluster implements Closeable {
         var epoch = new Epoch(12, members, quorate, 1, members.size(), List.of(), List.of(), List.of());
         var status = new CmanReply.Status("Cluster-Member", 6, "AMHA", 1037, 12, 1, -1, 1, List.of(), 1, List.of(),
                 "amcluster1", 1, List.of(), List.of(), epoch);
-        open.add(FrameServer.open(LocalDoor.at(paths.socket("cmand")), CmanProtocol.LOCAL, Hello.of("cmand"),
+        open.add(FrameServer.open(LocalAcceptor.at(paths.socket("cmand")), CmanProtocol.LOCAL, Hello.of("cmand"),
                 new FrameServer.Handler<CmanRequest, CmanReply, CmanEvent>() {
                     @Override
                     public void received(Session<CmanReply, CmanEvent> session, long id, CmanRequest request) {
@@ -74,7 +74,7 @@ final class ScriptedCluster implements Closeable {
 
     /** Begins to answer; nothing is a refusal. */
     ScriptedCluster rgmanager(Function<RgRequest, RgReply> answers) throws IOException {
-        open.add(FrameServer.open(LocalDoor.at(paths.socket("rgmanager")), RgProtocol.LOCAL, Hello.of("rgmanager"),
+        open.add(FrameServer.open(LocalAcceptor.at(paths.socket("rgmanager")), RgProtocol.LOCAL, Hello.of("rgmanager"),
                 new FrameServer.Handler<RgRequest, RgReply, RgEvent>() {
                     @Override
                     public void received(Session<RgReply, RgEvent> session, long id, RgRequest request) {

@@ -32,13 +32,13 @@ public final class CmanLink implements Closeable {
             .with(4, GroupMessage.Begin.class);
 
     private final Paths paths;
-    private final Consumer<CcsdEvent> inbox;
+    private final Consumer<CcsdEvent> eventQueue;
     private final Thread thread;
     private volatile CmanClient client;
 
-    public CmanLink(Paths paths, Consumer<CcsdEvent> inbox) {
+    public CmanLink(Paths paths, Consumer<CcsdEvent> eventQueue) {
         this.paths = paths;
-        this.inbox = inbox;
+        this.eventQueue = eventQueue;
         this.thread = Thread.ofVirtual().name("cman-link").unstarted(this::keep);
     }
 
@@ -94,21 +94,21 @@ public final class CmanLink implements Closeable {
         String why = ended.take();
         client = null;
         LOG.info("lost cmand: {}", why);
-        inbox.accept(new CcsdEvent.CmanLost());
+        eventQueue.accept(new CcsdEvent.CmanLost());
     }
 
     private void hear(CmanEvent event) {
         switch (event) {
-            case CmanEvent.EpochInstalled(var epoch) -> inbox.accept(new CcsdEvent.EpochInstalled(epoch));
+            case CmanEvent.EpochInstalled(var epoch) -> eventQueue.accept(new CcsdEvent.EpochInstalled(epoch));
             case CmanEvent.Delivered(_, _, var from, var payload) -> {
                 try {
-                    inbox.accept(new CcsdEvent.Told(from, MESSAGES.unpack(payload)));
+                    eventQueue.accept(new CcsdEvent.Told(from, MESSAGES.unpack(payload)));
                 } catch (MalformedFrameException unknown) {
                     LOG.warn("node {} said what this version does not understand: {}", from, unknown.getMessage());
                 }
             }
             case CmanEvent.NodeFenced fenced ->
-                inbox.accept(new CcsdEvent.NodeFenced(fenced.node(), fenced.through()));
+                eventQueue.accept(new CcsdEvent.NodeFenced(fenced.node(), fenced.through()));
             case CmanEvent.ShutdownAsked _, CmanEvent.ConfigurationActive _ -> { }
         }
     }

@@ -47,10 +47,10 @@ public final class Distribution {
     private static final Duration TURN_LIMIT = Duration.ofSeconds(40);
     private static final Duration SAVE_RETRY = Duration.ofSeconds(5);
 
-    private final Standpoint here;
-    private final Preparation preparation;
-    private final Proposals proposals;
-    private final Following following;
+    private final LocalState here;
+    private final UpdateStaging preparation;
+    private final UpdateInitiator proposals;
+    private final CatchUp following;
     private Candidate told;
 
     /**
@@ -61,10 +61,10 @@ public final class Distribution {
      * @param interrupted what an update staged here that was interrupted
      */
     public Distribution(NodeId self, Candidate active, Basis basis, Optional<Candidate> interrupted) {
-        here = new Standpoint(self, active, basis, interrupted);
-        preparation = new Preparation(here);
-        proposals = new Proposals(here, preparation);
-        following = new Following(here);
+        here = new LocalState(self, active, basis, interrupted);
+        preparation = new UpdateStaging(here);
+        proposals = new UpdateInitiator(here, preparation);
+        following = new CatchUp(here);
         told = active;
     }
 
@@ -132,7 +132,7 @@ public final class Distribution {
             case TrialAsked(var ticket, var candidate) -> proposals.tryOut(ticket, candidate);
             case StageAsked asked -> preparation.stage(asked);
             case Stored written -> preparation.stored(written);
-            case Tried tried -> Preparation.tried(tried);
+            case Tried tried -> UpdateStaging.tried(tried);
             case PeerStaged answer -> proposals.collect(answer);
             case Activated(_, var failure) -> activated(failure, now);
             case SaveDue() -> here.trouble().isEmpty() ? List.of() : List.of(new Save(here.active(), here.basis()));

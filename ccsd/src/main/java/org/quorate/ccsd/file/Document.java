@@ -9,8 +9,8 @@ import org.quorate.ccsd.core.Candidate;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterFile;
 import org.quorate.config.ClusterReading;
-import org.quorate.config.ClusterValidation;
 import org.quorate.config.Problem;
+import org.quorate.config.validation.ClusterValidation;
 
 /**
  * A cluster.conf that was found usable.

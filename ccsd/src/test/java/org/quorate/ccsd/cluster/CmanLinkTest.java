@@ -14,10 +14,10 @@ import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
 import org.quorate.ccsd.core.CcsdEvent;
 import org.quorate.system.Paths;
-import org.quorate.wire.FrameServer;
-import org.quorate.wire.FrameServer.Handler;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.FrameServer.Handler;
+import org.quorate.wire.server.LocalAcceptor;
 
 class CmanLinkTest {
     @TempDir
@@ -35,8 +35,8 @@ class CmanLinkTest {
             }
         };
         var heard = new LinkedBlockingQueue<CcsdEvent>();
-        try (var server = FrameServer.open(LocalDoor.at(paths.socket("cmand")), CmanProtocol.LOCAL, Hello.of("cmand"),
-                dying); var link = new CmanLink(paths, heard::add).start()) {
+        try (var server = FrameServer.open(LocalAcceptor.at(paths.socket("cmand")), CmanProtocol.LOCAL,
+                Hello.of("cmand"), dying); var link = new CmanLink(paths, heard::add).start()) {
             assertThat(server).isNotNull();
             assertThat(link).isNotNull();
             assertThat(heard.poll(30, TimeUnit.SECONDS)).isInstanceOf(CcsdEvent.EpochInstalled.class);

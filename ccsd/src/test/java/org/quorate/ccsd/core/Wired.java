@@ -33,7 +33,7 @@ final class Wired {
     private final SortedMap<NodeId, Distribution> cores = new TreeMap<>();
     /** What stands on the disks in the record of the last agreement. */
     private final SortedMap<NodeId, Agreed> records = new TreeMap<>();
-    private final SortedMap<NodeId, List<Runnable>> inboxes = new TreeMap<>();
+    private final SortedMap<NodeId, List<Runnable>> eventQueues = new TreeMap<>();
     final List<String> answers = new ArrayList<>();
     final List<String> lines = new ArrayList<>();
     private final List<Integer> succeeded = new ArrayList<>();
@@ -50,7 +50,7 @@ final class Wired {
     Wired(int... nodes) {
         for (int node : nodes) {
             begins(node, ONE);
-            inboxes.put(new NodeId(node), new ArrayList<>());
+            eventQueues.put(new NodeId(node), new ArrayList<>());
         }
     }
 
@@ -123,22 +123,22 @@ final class Wired {
     void deliverUntilForceIsTakenBy(int node) {
         int before = cores.get(new NodeId(node)).active().version();
         while (cores.get(new NodeId(node)).active().version() == before) {
-            inboxes.values().stream().filter(inbox -> !inbox.isEmpty()).findFirst().orElseThrow()
+            eventQueues.values().stream().filter(eventQueue -> !eventQueue.isEmpty()).findFirst().orElseThrow()
                     .removeFirst().run();
         }
-        inboxes.values().forEach(List::clear);
+        eventQueues.values().forEach(List::clear);
         // What its own disk says comes in any case.
         later(new NodeId(node), new CcsdEvent.Activated(cores.get(new NodeId(node)).active(), Optional.empty()));
     }
 
     private void later(NodeId node, CcsdEvent event) {
-        inboxes.get(node).add(() -> happen(node, event));
+        eventQueues.get(node).add(() -> happen(node, event));
     }
 
     void deliverSome(RandomGenerator random) {
         var node = new NodeId(1 + random.nextInt(cores.size()));
-        if (!inboxes.get(node).isEmpty()) {
-            inboxes.get(node).removeFirst().run();
+        if (!eventQueues.get(node).isEmpty()) {
+            eventQueues.get(node).removeFirst().run();
         }
     }
 
@@ -149,7 +149,7 @@ final class Wired {
     /** Delivers so many, as long as there are any. */
     void deliver(int most) {
         for (int done = 0; done < most; done++) {
-            var next = inboxes.values().stream().filter(inbox -> !inbox.isEmpty()).findFirst();
+            var next = eventQueues.values().stream().filter(eventQueue -> !eventQueue.isEmpty()).findFirst();
             if (next.isEmpty()) {
                 return;
             }
@@ -213,7 +213,7 @@ final class Wired {
         long sentIn = cores.get(from).epoch().number();
         var members = cores.get(from).epoch().members();
         for (var member : members) {
-            inboxes.get(member.id()).add(() -> {
+            eventQueues.get(member.id()).add(() -> {
                 var epoch = cores.get(member.id()).epoch();
                 if (epoch.number() == sentIn && epoch.has(from)) {
                     happen(member.id(), new CcsdEvent.Told(from, message));

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import org.quorate.cman.core.message.Complaint;
+import org.quorate.cman.core.message.Peer;
 
 /**
  * Finds out without whom the members of a view go on, when some complain of others: the fewest that end all complaints,

@@ -6,7 +6,11 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.cman.core.CmanWire.Info;
+import org.quorate.cman.core.message.CmanMessage.Info;
+import org.quorate.cman.core.message.Complaint;
+import org.quorate.cman.core.message.NodeReport;
+import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.message.ViewId;
 import org.quorate.time.Moment;
 
 /**
@@ -48,7 +52,7 @@ final class Exchange {
     }
 
     /** Begins a round with what this peer says of itself. */
-    Info begin(int newRound, Peer self, NodeInfo node, Moment now) {
+    Info begin(int newRound, Peer self, NodeReport node, Moment now) {
         round = newRound;
         completed = false;
         asking.clear();
@@ -130,7 +134,7 @@ final class Exchange {
     }
 
     /** What has been said in this round by all that count but those of whom somebody complains. */
-    List<NodeInfo> heardBut(List<Complaint> complaints) {
+    List<NodeReport> heardBut(List<Complaint> complaints) {
         return counting().stream()
                 .filter(p -> isOfThisRound(heard.get(p)) && complaints.stream().noneMatch(c -> c.of().equals(p)))
                 .map(p -> heard.get(p).node())
@@ -196,7 +200,7 @@ final class Exchange {
     }
 
     /** What all peers that count said; only once they are complete. */
-    List<NodeInfo> nodes() {
+    List<NodeReport> nodes() {
         return counting().stream().map(p -> heard.get(p).node()).toList();
     }
 

@@ -6,23 +6,35 @@ import java.util.List;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
-import org.quorate.cman.core.CmanWire.Info;
-import org.quorate.cman.core.CmanWire.Ordered;
-import org.quorate.cman.core.MembershipEffect.Die;
-import org.quorate.cman.core.MembershipEffect.ReadConfiguration;
-import org.quorate.cman.core.MembershipEffect.Reply;
-import org.quorate.cman.core.MembershipEffect.SendTo;
-import org.quorate.cman.core.MembershipEffect.TellClient;
-import org.quorate.cman.core.MembershipEffect.WakeAt;
-import org.quorate.cman.core.MembershipEvent.ClientAsked;
-import org.quorate.cman.core.MembershipEvent.ClientGone;
-import org.quorate.cman.core.MembershipEvent.ConfigurationRead;
-import org.quorate.cman.core.MembershipEvent.DeviceOverdue;
-import org.quorate.cman.core.MembershipEvent.ExchangeOverdue;
-import org.quorate.cman.core.MembershipEvent.LeaveOverdue;
-import org.quorate.cman.core.MembershipEvent.Received;
-import org.quorate.cman.core.MembershipEvent.ShutdownOverdue;
-import org.quorate.cman.core.MembershipEvent.ViewInstalled;
+import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.CmanMessage.Info;
+import org.quorate.cman.core.message.CmanMessage.Ordered;
+import org.quorate.cman.core.message.Complaint;
+import org.quorate.cman.core.message.EpochId;
+import org.quorate.cman.core.message.FailureRecord;
+import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.message.VoteChange;
+import org.quorate.cman.core.quorum.Agreement;
+import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.state.LocalIdentity;
+import org.quorate.cman.core.state.LocalMember;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.MembershipEffect.Die;
+import org.quorate.cman.core.state.MembershipEffect.ReadConfiguration;
+import org.quorate.cman.core.state.MembershipEffect.Reply;
+import org.quorate.cman.core.state.MembershipEffect.SendTo;
+import org.quorate.cman.core.state.MembershipEffect.TellClient;
+import org.quorate.cman.core.state.MembershipEffect.WakeAt;
+import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.cman.core.state.MembershipEvent.ClientAsked;
+import org.quorate.cman.core.state.MembershipEvent.ClientGone;
+import org.quorate.cman.core.state.MembershipEvent.ConfigurationRead;
+import org.quorate.cman.core.state.MembershipEvent.DeviceOverdue;
+import org.quorate.cman.core.state.MembershipEvent.ExchangeOverdue;
+import org.quorate.cman.core.state.MembershipEvent.LeaveOverdue;
+import org.quorate.cman.core.state.MembershipEvent.Received;
+import org.quorate.cman.core.state.MembershipEvent.ShutdownOverdue;
+import org.quorate.cman.core.state.MembershipEvent.ViewInstalled;
 import org.quorate.time.Moment;
 
 /**
@@ -37,22 +49,22 @@ public final class Membership {
     /** After which a member that was killed is gone, or does not react. */
     private static final Duration KILLED_BY = Duration.ofSeconds(1);
 
-    private final ThisMember me;
-    private final Waiting waiting = new Waiting();
+    private final LocalMember me;
+    private final AdmissionWait waiting = new AdmissionWait();
     private final Rounds rounds;
     private final Ordering ordering = new Ordering();
-    private final Requests requests;
-    private final Departing departing;
+    private final ClientRequests requests;
+    private final LeaveProcedure departing;
     private final DeviceRequests device;
-    private final Neighbour neighbour = new Neighbour();
+    private final NeighbourWatch neighbour = new NeighbourWatch();
     private boolean dead;
 
     /** A node that has not heard of anybody yet. */
-    public Membership(Self self, Settings settings) {
-        me = new ThisMember(self, settings);
+    public Membership(LocalIdentity self, Settings settings) {
+        me = new LocalMember(self, settings);
         rounds = new Rounds(me, waiting);
-        requests = new Requests(me, ordering);
-        departing = new Departing(me, requests, ordering);
+        requests = new ClientRequests(me, ordering);
+        departing = new LeaveProcedure(me, requests, ordering);
         device = new DeviceRequests(me, requests);
     }
 
@@ -92,65 +104,65 @@ public final class Membership {
         return effects;
     }
 
-    private List<MembershipEffect> hear(Peer from, CmanWire message, Moment now) {
+    private List<MembershipEffect> hear(Peer from, CmanMessage message, Moment now) {
         neighbour.heard(from);
         if (waiting.refusal().isPresent() && rounds.completed()) {
             return hearFromOutside(from, message, now);
         }
         return switch (message) {
             case Info info -> rounds.hear(from, info, now);
-            case CmanWire.AskInfo(var view, var round) -> rounds.tellAgain(from, view, round, now);
-            case CmanWire.Submit submit -> ordering.hear(from, submit).map(List::of).orElse(List.of());
+            case CmanMessage.AskInfo(var view, var round) -> rounds.tellAgain(from, view, round, now);
+            case CmanMessage.Submit submit -> ordering.hear(from, submit).map(List::of).orElse(List.of());
             case Ordered ordered -> ordering.isNext(from, ordered) ? deliver(ordered) : List.of();
-            case CmanWire.Leaving(var standing) -> hearLeaving(from, standing);
-            case CmanWire.LeaveHeard(var incarnation) -> departing.heardBy(from, incarnation);
-            case CmanWire.Settled settled -> ordering.isOfMember(from, settled)
+            case CmanMessage.Leaving(var standing) -> hearLeaving(from, standing);
+            case CmanMessage.LeaveHeard(var incarnation) -> departing.heardBy(from, incarnation);
+            case CmanMessage.Settled settled -> ordering.isOfMember(from, settled)
                     ? me.learn(settled.standing())
                     : List.of();
-            case CmanWire.Kill(var node, var by, var why) when ordering.isMember(from)
+            case CmanMessage.Kill(var node, var by, var why) when ordering.isMember(from)
                     && node.equals(me.self().id()) ->
                 List.of(new Die("killed by node " + by + (why.isEmpty() ? " by cman_tool kill or another program"
                         : ": " + why)));
-            case CmanWire.Kill(var node, var by, _) -> ordering.peerOf(node)
+            case CmanMessage.Kill(var node, var by, _) -> ordering.peerOf(node)
                     .filter(_ -> ordering.isMember(from))
                     .<List<MembershipEffect>>map(peer -> List.of(new WakeAt(now.plus(KILLED_BY),
                             new MembershipEvent.KillOverdue(peer, "killed by node " + by + ", but does not react"))))
                     .orElse(List.of());
-            case CmanWire.ExpectedChanged(var epoch, var by, var expected) ->
-                change(from, Change.expected(epoch, by, expected));
-            case CmanWire.VotesChanged(var epoch, var by, var node, var votes) ->
-                change(from, Change.votes(epoch, by, node, votes));
-            case CmanWire.Activate(var version) -> ordering.isMember(from) && version > me.settings().version()
+            case CmanMessage.ExpectedChanged(var epoch, var by, var expected) ->
+                change(from, VoteChange.expected(epoch, by, expected));
+            case CmanMessage.VotesChanged(var epoch, var by, var node, var votes) ->
+                change(from, VoteChange.votes(epoch, by, node, votes));
+            case CmanMessage.Activate(var version) -> ordering.isMember(from) && version > me.settings().version()
                     ? List.of(new ReadConfiguration(version))
                     : List.of();
         };
     }
 
     /** What the members say to each other is nothing to a node that is not admitted. */
-    private List<MembershipEffect> hearFromOutside(Peer from, CmanWire message, Moment now) {
+    private List<MembershipEffect> hearFromOutside(Peer from, CmanMessage message, Moment now) {
         return switch (message) {
             case Info info -> rounds.hear(from, info, now);
-            case CmanWire.AskInfo(var view, var round) -> rounds.tellAgain(from, view, round, now);
-            case CmanWire.Settled _ when waiting.awaitsFencing() -> rounds.next(now);
-            case CmanWire.Leaving(var standing) -> hearLeaving(from, standing);
-            case CmanWire.Settled _, CmanWire.Submit _, Ordered _, CmanWire.LeaveHeard _, CmanWire.Kill _,
-                    CmanWire.ExpectedChanged _, CmanWire.VotesChanged _, CmanWire.Activate _ -> List.of();
+            case CmanMessage.AskInfo(var view, var round) -> rounds.tellAgain(from, view, round, now);
+            case CmanMessage.Settled _ when waiting.awaitsFencing() -> rounds.next(now);
+            case CmanMessage.Leaving(var standing) -> hearLeaving(from, standing);
+            case CmanMessage.Settled _, CmanMessage.Submit _, Ordered _, CmanMessage.LeaveHeard _, CmanMessage.Kill _,
+                    CmanMessage.ExpectedChanged _, CmanMessage.VotesChanged _, CmanMessage.Activate _ -> List.of();
         };
     }
 
-    private List<MembershipEffect> change(Peer from, Change change) {
+    private List<MembershipEffect> change(Peer from, VoteChange change) {
         if (ordering.isMember(from) && change.epoch() == me.epoch().number()) {
-            me.ballot().change(change);
+            me.localVotes().change(change);
         }
         return List.of();
     }
 
-    private List<MembershipEffect> hearLeaving(Peer from, Standing standing) {
+    private List<MembershipEffect> hearLeaving(Peer from, FailureRecord standing) {
         if (from.equals(me.self().peer())) {
             return List.of();
         }
         var effects = new ArrayList<>(me.learn(standing));
-        effects.add(new SendTo(from, new CmanWire.LeaveHeard(standing.left())));
+        effects.add(new SendTo(from, new CmanMessage.LeaveHeard(standing.left())));
         return effects;
     }
 
@@ -216,8 +228,9 @@ public final class Membership {
             case CmanRequest.ReportFenced report -> requests.reportFenced(asked, report);
             case CmanRequest.AnswerShutdown(var attempt, var yes) -> departing.answered(asked, attempt, yes, now);
             case CmanRequest.StatusQuery() -> List.of(new Reply(asked.client(), asked.request(),
-                    Reports.status(me, waiting, departing.underWay(), requests.subscribers())));
-            case CmanRequest.NodesQuery() -> List.of(new Reply(asked.client(), asked.request(), Reports.nodes(me)));
+                    StatusReports.status(me, waiting, departing.underWay(), requests.subscribers())));
+            case CmanRequest.NodesQuery() ->
+                    List.of(new Reply(asked.client(), asked.request(), StatusReports.nodes(me)));
             case CmanRequest.Leave(var force, var remove) -> departing.ask(asked, force, remove, now);
             case CmanRequest.Kill(var node, var why) -> requests.kill(asked, node, why, now);
             case CmanRequest.SetExpectedVotes(var expected) -> requests.setExpected(asked, expected);

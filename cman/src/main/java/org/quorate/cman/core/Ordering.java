@@ -5,11 +5,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
-import org.quorate.cman.core.CmanWire.Ordered;
-import org.quorate.cman.core.CmanWire.Settled;
-import org.quorate.cman.core.CmanWire.Submit;
-import org.quorate.cman.core.MembershipEffect.Multicast;
-import org.quorate.cman.core.MembershipEffect.SendTo;
+import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.CmanMessage.Ordered;
+import org.quorate.cman.core.message.CmanMessage.Settled;
+import org.quorate.cman.core.message.CmanMessage.Submit;
+import org.quorate.cman.core.message.EpochId;
+import org.quorate.cman.core.message.NodeReport;
+import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.MembershipEffect.Multicast;
+import org.quorate.cman.core.state.MembershipEffect.SendTo;
+import org.quorate.cman.core.state.MembershipEvent;
 
 /**
  * Brings the group messages of an epoch into one order: its lowest node multicasts all of them, in the order in which
@@ -22,10 +28,10 @@ final class Ordering {
     private boolean orderHere;
     private Peer orderer;
 
-    private record Arrived(Peer from, CmanWire message) {}
+    private record Arrived(Peer from, CmanMessage message) {}
 
     /** Begins an epoch; gives what came too early for the last one, to be heard again. */
-    void install(EpochId newEpoch, List<NodeInfo> nodes, NodeId self) {
+    void install(EpochId newEpoch, List<NodeReport> nodes, NodeId self) {
         epoch = newEpoch;
         members.clear();
         nodes.forEach(n -> members.put(n.peer(), n.id()));
@@ -63,7 +69,7 @@ final class Ordering {
         return epoch;
     }
 
-    private boolean isEarly(Peer from, EpochId of, CmanWire message) {
+    private boolean isEarly(Peer from, EpochId of, CmanMessage message) {
         boolean tooEarly = of.number() > epoch.number();
         if (tooEarly) {
             early.add(new Arrived(from, message));

@@ -4,13 +4,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.quorate.cman.core.CmanWire.Info;
-import org.quorate.cman.core.MembershipEffect.Die;
-import org.quorate.cman.core.MembershipEffect.Multicast;
-import org.quorate.cman.core.MembershipEffect.SendTo;
-import org.quorate.cman.core.MembershipEffect.WakeAt;
-import org.quorate.cman.core.MembershipEffect.Warn;
-import org.quorate.cman.core.MembershipEvent.ExchangeOverdue;
+import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.CmanMessage.Info;
+import org.quorate.cman.core.message.Complaint;
+import org.quorate.cman.core.message.EpochId;
+import org.quorate.cman.core.message.NodeReport;
+import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.message.ViewId;
+import org.quorate.cman.core.quorum.Admission;
+import org.quorate.cman.core.quorum.Agreement;
+import org.quorate.cman.core.state.LocalMember;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.MembershipEffect.Die;
+import org.quorate.cman.core.state.MembershipEffect.Multicast;
+import org.quorate.cman.core.state.MembershipEffect.SendTo;
+import org.quorate.cman.core.state.MembershipEffect.WakeAt;
+import org.quorate.cman.core.state.MembershipEffect.Warn;
+import org.quorate.cman.core.state.MembershipEvent.ExchangeOverdue;
 import org.quorate.time.Moment;
 
 /**
@@ -18,15 +28,15 @@ import org.quorate.time.Moment;
  * member that says nothing is asked again, and in the end left out.
  */
 final class Rounds {
-    private final ThisMember me;
+    private final LocalMember me;
     private final Exchange exchange = new Exchange();
-    private final Waiting waiting;
+    private final AdmissionWait waiting;
     /** Warnings given before: a view that lasts is exchanged about more than once. */
     private final TreeMap<Peer, String> warned = new TreeMap<>();
     /** What the last complete exchange came to, until somebody takes it. */
     private Optional<Agreement> agreed = Optional.empty();
 
-    Rounds(ThisMember me, Waiting waiting) {
+    Rounds(LocalMember me, AdmissionWait waiting) {
         this.me = me;
         this.waiting = waiting;
     }
@@ -79,7 +89,7 @@ final class Rounds {
             }
         }
         var effects = new ArrayList<MembershipEffect>();
-        exchange.missing().forEach(peer -> effects.add(new SendTo(peer, new CmanWire.AskInfo(view, round))));
+        exchange.missing().forEach(peer -> effects.add(new SendTo(peer, new CmanMessage.AskInfo(view, round))));
         effects.add(new WakeAt(now.plus(me.settings().exchangeRetry()), new ExchangeOverdue(view, round)));
         return effects;
     }
@@ -88,7 +98,7 @@ final class Rounds {
      * Whether these may go on without the others. Those who may not would win nothing, and lose the others: views can
      * differ for a while, and a member that has another one seems to say nothing.
      */
-    private boolean wouldBeQuorate(List<NodeInfo> nodes) {
+    private boolean wouldBeQuorate(List<NodeReport> nodes) {
         if (nodes.isEmpty()) {
             return false;
         }
@@ -176,7 +186,7 @@ final class Rounds {
             boolean told = warn(effects, complaint.of(), "going on without " + name + ": " + complaint.why());
             // An older cmand that wakes up does not find out by itself.
             known.filter(n -> told && n.rules() == 0 && agreement.quorate())
-                    .map(n -> new SendTo(n.peer(), new CmanWire.Kill(n.id(), me.self().id(), complaint.why())))
+                    .map(n -> new SendTo(n.peer(), new CmanMessage.Kill(n.id(), me.self().id(), complaint.why())))
                     .ifPresent(effects::add);
         });
         agreement.admission().refused().forEach((peer, refusal) -> warn(effects, peer, refusal.line()));

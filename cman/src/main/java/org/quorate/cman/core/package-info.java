@@ -7,9 +7,9 @@
  * Whatever is lost is asked for again.
  *
  * <p>For every view, and whenever a member has something new to say, each member multicasts its
- * {@link org.quorate.cman.core.NodeInfo}. Who has heard all members of the view computes from these the next epoch,
- * and from nothing else: whoever completes the same exchange installs the same epoch. What must never be lost
- * ({@link org.quorate.cman.core.Standing}) only grows, so that any order of merging gives the same.
+ * {@link org.quorate.cman.core.message.NodeReport}. Who has heard all members of the view computes from these the next
+ * epoch, and from nothing else: whoever completes the same exchange installs the same epoch. What must never be lost
+ * ({@link org.quorate.cman.core.message.FailureRecord}) only grows, so that any order of merging gives the same.
  *
  * <p><b>Knows:</b> {@code org.quorate.api.cman}, {@code org.quorate.time}. <b>Must not know:</b> threads, clocks,
  * files, sockets, JGroups, cluster.conf.

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.stack.IpAddress;
-import org.quorate.config.LocalHost;
+import org.quorate.config.host.LocalHost;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -27,17 +27,17 @@ import org.jgroups.stack.Protocol;
 import org.jgroups.util.NameCache;
 import org.jgroups.util.UUID;
 import org.jgroups.util.Util;
-import org.quorate.cman.core.CmanWire;
-import org.quorate.cman.core.MembershipEvent;
-import org.quorate.cman.core.Peer;
-import org.quorate.cman.core.ViewId;
+import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.message.ViewId;
+import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.config.Transport;
 import org.quorate.wire.MalformedFrameException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A JGroups channel; its views and messages go into the inbox. */
-public final class JGroupsGroup implements Group {
+/** A JGroups channel; its views and messages go into the event queue. */
+public final class JGroupsGroup implements GroupTransport {
     private static final Logger LOG = LoggerFactory.getLogger(JGroupsGroup.class);
 
     /** How often partitions that hear each other again are looked for. */
@@ -99,7 +99,7 @@ public final class JGroupsGroup implements Group {
                         ? new TCPPING().setPortRange(0).setInitialHosts2(settings.hosts().addresses())
                         : new PING(),
                 new MERGE3().setMinInterval(LEAST_MERGE_MILLIS).setMaxInterval(MOST_MERGE_MILLIS),
-                new Ring(settings),
+                new SocketRing(settings),
                 new Heartbeats(settings.token()),
                 new NAKACK2().setXmitInterval(RESEND_MILLIS),
                 new UNICAST3().setXmitInterval(RESEND_MILLIS),
@@ -117,12 +117,12 @@ public final class JGroupsGroup implements Group {
     }
 
     /**
-     * Connects: from now on views and messages go into the inbox.
+     * Connects: from now on views and messages go into the event queue.
      *
      * @throws IOException when the network cannot be used
      */
-    public void connect(Consumer<MembershipEvent> inbox) throws IOException {
-        connect(inbox, member -> { });
+    public void connect(Consumer<MembershipEvent> eventQueue) throws IOException {
+        connect(eventQueue, member -> { });
     }
 
     /**
@@ -131,13 +131,13 @@ public final class JGroupsGroup implements Group {
      * @param quiet gets the name of each member that falls silent, well before it counts as failed
      * @throws IOException when the network cannot be used
      */
-    public void connect(Consumer<MembershipEvent> inbox, Consumer<String> quiet) throws IOException {
+    public void connect(Consumer<MembershipEvent> eventQueue, Consumer<String> quiet) throws IOException {
         channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class)
                 .whenQuiet(member -> Optional.ofNullable(NameCache.get(member)).ifPresent(quiet));
         channel.setReceiver(new Receiver() {
             @Override
             public void viewAccepted(View view) {
-                inbox.accept(installed(view));
+                eventQueue.accept(installed(view));
             }
 
             @Override
@@ -146,7 +146,7 @@ public final class JGroupsGroup implements Group {
                 try {
                     var bytes = Arrays.copyOfRange(message.getArray(), message.getOffset(),
                             message.getOffset() + message.getLength());
-                    inbox.accept(new MembershipEvent.Received(from, GroupWire.MESSAGES.unpack(bytes)));
+                    eventQueue.accept(new MembershipEvent.Received(from, GroupWire.MESSAGES.unpack(bytes)));
                 } catch (MalformedFrameException unknown) {
                     if (!toldOfUnknown.getAndSet(true)) {
                         LOG.warn("messages that this version does not understand are passed over, the first: {}",
@@ -187,12 +187,12 @@ public final class JGroupsGroup implements Group {
     }
 
     @Override
-    public void multicast(CmanWire message) {
+    public void multicast(CmanMessage message) {
         send(null, message);
     }
 
     @Override
-    public void sendTo(Peer peer, CmanWire message) {
+    public void sendTo(Peer peer, CmanMessage message) {
         var address = addresses.get(peer);
         if (address != null) {
             send(address, message);
@@ -201,14 +201,14 @@ public final class JGroupsGroup implements Group {
 
     @Override
     public void isOff(String node) {
-        var ring = channel.getProtocolStack().<Ring>findProtocol(Ring.class);
+        var ring = channel.getProtocolStack().<SocketRing>findProtocol(SocketRing.class);
         var heartbeats = channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class);
         // Started again meanwhile, it is heard by the same name.
         addresses.values().stream().filter(member -> node.equals(NameCache.get(member)) && heartbeats.isQuiet(member))
                 .forEach(ring::isOff);
     }
 
-    private void send(Address to, CmanWire message) {
+    private void send(Address to, CmanMessage message) {
         try {
             channel.send(new BytesMessage(to, GroupWire.MESSAGES.pack(message)));
         } catch (Exception failed) {

@@ -16,8 +16,8 @@ public final class OwnName extends InetAddressResolverProvider {
     private static final ScopedValue<InetAddress> ANSWER = ScopedValue.newInstance();
 
     /** Does something in which this host's name stands for one of its addresses, and nobody is asked for it. */
-    static void answeredBy(InetAddress address, Runnable deed) {
-        ScopedValue.where(ANSWER, address).run(deed);
+    static void answeredBy(InetAddress address, Runnable action) {
+        ScopedValue.where(ANSWER, address).run(action);
     }
 
     @Override

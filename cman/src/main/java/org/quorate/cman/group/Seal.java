@@ -49,7 +49,7 @@ public final class Seal extends Protocol {
     private final Function<Address, Optional<InetAddress>> origin;
     private final SecureRandom random = new SecureRandom();
     private final AtomicLong lastNumber = new AtomicLong();
-    private final Replays replays = new Replays();
+    private final ReplayFilter replays = new ReplayFilter();
     /** Addresses that the log has named, each once. */
     private final Set<String> strangers = new HashSet<>();
 

@@ -10,7 +10,16 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
-import org.quorate.cman.core.NodeInfo.Start;
+import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.EpochId;
+import org.quorate.cman.core.message.FailureRecord;
+import org.quorate.cman.core.message.NodeReport;
+import org.quorate.cman.core.message.NodeReport.Start;
+import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.message.ViewId;
+import org.quorate.cman.core.quorum.Admission;
+import org.quorate.cman.core.quorum.Agreement;
+import org.quorate.cman.core.quorum.Quorum;
 import org.quorate.wire.Cbor;
 
 /** RHEL 5's limit of nodes in one cluster must not be felt. */
@@ -18,28 +27,28 @@ class LargeClusterTest {
     private static final int NODES = 128;
 
     /** What one of many says when another has just failed. */
-    private static NodeInfo node(int id, List<Start> last) {
+    private static NodeReport node(int id, List<Start> last) {
         var groups = new TreeMap<String, Long>();
         groups.put("fence", 1L);
         groups.put("dlm", 2L);
         groups.put("rgmanager", 3L);
-        return new NodeInfo(new Peer("peer" + id), new NodeId(id), new NodeName("amcluster" + id), 1000 + id, "AMHA", 7,
-                7, 1, NODES, false, -1, 65, List.of(), true, true, true, 40, 40, 40, 40, last,
+        return new NodeReport(new Peer("peer" + id), new NodeId(id), new NodeName("amcluster" + id), 1000 + id, "AMHA",
+                7, 7, 1, NODES, false, -1, 65, List.of(), true, true, true, 40, 40, 40, 40, last,
                 last.stream().map(_ -> 39L).toList(), 3, groups, List.of("192.168.110." + id), 1, standings(),
-                NodeInfo.RULES, true, false, 1, last.stream().map(_ -> 1).toList(),
+                NodeReport.RULES, true, false, 1, last.stream().map(_ -> 1).toList(),
                 List.of());
     }
 
-    private static List<Standing> standings() {
-        var standings = new ArrayList<Standing>();
+    private static List<FailureRecord> standings() {
+        var standings = new ArrayList<FailureRecord>();
         for (int i = 1; i <= NODES; i += 4) {
-            standings.add(new Standing(new NodeId(i), new NodeName("amcluster" + i), 20, 900 + i, 21, "agent", 3, 1,
-                    0, false));
+            standings.add(new FailureRecord(new NodeId(i), new NodeName("amcluster" + i), 20, 900 + i, 21, "agent", 3,
+                    1, 0, false));
         }
         return standings;
     }
 
-    private static List<NodeInfo> allBut(int failed) {
+    private static List<NodeReport> allBut(int failed) {
         var last = IntStream.rangeClosed(1, NODES)
                 .mapToObj(i -> new Start(new NodeId(i), new NodeName("amcluster" + i), 1000 + i))
                 .toList();
@@ -61,19 +70,19 @@ class LargeClusterTest {
 
     @Test
     void whatANodeSaysOfItselfIsSmallAndSurvivesTheWire() throws Exception {
-        var info = new CmanWire.Info(new ViewId("creator", 9), 2, allBut(NODES).getFirst(), List.of());
+        var info = new CmanMessage.Info(new ViewId("creator", 9), 2, allBut(NODES).getFirst(), List.of());
         var bytes = Cbor.write(info);
-        assertThat(Cbor.read(bytes, CmanWire.Info.class)).isEqualTo(info);
+        assertThat(Cbor.read(bytes, CmanMessage.Info.class)).isEqualTo(info);
         assertThat(bytes.length).isLessThan(8 * 1024);
     }
 
     @Test
     void whatIsOrderedSurvivesTheWire() throws Exception {
-        var ordered = new CmanWire.Ordered(new EpochId(7, new ViewId("creator", 9), 2), new NodeId(3), "fence", 0,
+        var ordered = new CmanMessage.Ordered(new EpochId(7, new ViewId("creator", 9), 2), new NodeId(3), "fence", 0,
                 new byte[] {1, 2, 3});
-        var read = Cbor.read(Cbor.write(ordered), CmanWire.Ordered.class);
+        var read = Cbor.read(Cbor.write(ordered), CmanMessage.Ordered.class);
         assertThat(read).usingRecursiveComparison().isEqualTo(ordered);
-        var settled = new CmanWire.Settled(EpochId.NONE, standings().getFirst());
-        assertThat(Cbor.read(Cbor.write(settled), CmanWire.Settled.class)).isEqualTo(settled);
+        var settled = new CmanMessage.Settled(EpochId.NONE, standings().getFirst());
+        assertThat(Cbor.read(Cbor.write(settled), CmanMessage.Settled.class)).isEqualTo(settled);
     }
 }

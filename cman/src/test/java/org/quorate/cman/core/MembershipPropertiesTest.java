@@ -19,6 +19,8 @@ import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.StoredCounters;
 
 /** What holds whatever happens: crashes, restarts, partitions, merges, lost messages, stopped nodes, by seed. */
 class MembershipPropertiesTest {
@@ -26,7 +28,7 @@ class MembershipPropertiesTest {
     private static final int STEPS = 120;
 
     private final SimulatedCluster cluster = new SimulatedCluster();
-    private final Map<Integer, Remembered> remembered = new HashMap<>();
+    private final Map<Integer, StoredCounters> remembered = new HashMap<>();
     private final Map<Long, List<Installed>> installed = new HashMap<>();
 
     private record Installed(String by, Set<String> members) {}
@@ -112,7 +114,7 @@ class MembershipPropertiesTest {
 
     private void start(int number) {
         var settings = SimulatedCluster.settings(1, NODES, s -> s);
-        cluster.start(number, number, "AMHA", settings, remembered.getOrDefault(number, Remembered.NOTHING));
+        cluster.start(number, number, "AMHA", settings, remembered.getOrDefault(number, StoredCounters.NOTHING));
     }
 
     private void doSomething(Random random) {

@@ -22,6 +22,10 @@ import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.cman.core.state.StoredCounters;
 
 /**
  * Courses of events as plain files: at the margin what is fed in, indented what must come out, with the numbers of the
@@ -77,7 +81,7 @@ class MembershipScenariosTest {
     private static final class Player {
         private final SimulatedCluster cluster = new SimulatedCluster();
         private final TreeMap<String, String> given = new TreeMap<>();
-        private final TreeMap<Integer, Remembered> remembered = new TreeMap<>();
+        private final TreeMap<Integer, StoredCounters> remembered = new TreeMap<>();
 
         String play(String scenario) {
             var out = new StringBuilder();
@@ -129,7 +133,7 @@ class MembershipScenariosTest {
             var keep = new TreeMap<>(given);
             given.putAll(with);
             cluster.start(n, Integer.parseInt(with.getOrDefault("id", "" + n)), with.getOrDefault("cluster", "AMHA"),
-                    settings(), remembered.getOrDefault(n, Remembered.NOTHING),
+                    settings(), remembered.getOrDefault(n, StoredCounters.NOTHING),
                     Integer.parseInt(with.getOrDefault("behind", "0")));
             given.clear();
             given.putAll(keep);

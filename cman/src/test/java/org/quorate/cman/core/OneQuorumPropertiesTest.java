@@ -18,6 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
+import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.StoredCounters;
 
 /**
  * Two partitions are never quorate at once, whatever administrators say and whenever: the network falls apart, and
@@ -28,7 +31,7 @@ class OneQuorumPropertiesTest {
     private static final int STEPS = 60;
 
     private final SimulatedCluster cluster = new SimulatedCluster();
-    private final Map<Integer, Remembered> remembered = new HashMap<>();
+    private final Map<Integer, StoredCounters> remembered = new HashMap<>();
     /** Which part of the network each node is in. */
     private final TreeMap<Integer, Integer> parts = new TreeMap<>();
     private final List<String> course = new ArrayList<>();
@@ -75,7 +78,7 @@ class OneQuorumPropertiesTest {
     private void start(int number) {
         int version = this.version;
         var settings = SimulatedCluster.settings(version, NODES, s -> with(s, version, expected));
-        cluster.start(number, number, "AMHA", settings, remembered.getOrDefault(number, Remembered.NOTHING));
+        cluster.start(number, number, "AMHA", settings, remembered.getOrDefault(number, StoredCounters.NOTHING));
         parts.putIfAbsent(number, 0);
         for (int other : parts.keySet()) {
             connect(number, other);

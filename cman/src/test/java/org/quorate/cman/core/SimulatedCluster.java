@@ -13,6 +13,14 @@ import java.util.function.UnaryOperator;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.message.ViewId;
+import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.state.LocalIdentity;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.time.Moment;
 
 /** Several memberships and a transport between them whose views, losses and delays are said from outside. */
@@ -30,7 +38,7 @@ final class SimulatedCluster {
     /** What a node did that matters. */
     record Told(int node, MembershipEffect effect) {}
 
-    private record Transfer(Peer from, Peer to, CmanWire message) {}
+    private record Transfer(Peer from, Peer to, CmanMessage message) {}
 
     private record Due(Moment when, MembershipEvent event) {}
 
@@ -41,11 +49,11 @@ final class SimulatedCluster {
         final Membership membership;
         final Settings settings;
         final List<Due> timers = new ArrayList<>();
-        final ArrayDeque<MembershipEvent> inbox = new ArrayDeque<>();
+        final ArrayDeque<MembershipEvent> eventQueue = new ArrayDeque<>();
         List<Peer> view = List.of();
         boolean dead;
 
-        private Node(int number, Self self, Settings settings) {
+        private Node(int number, LocalIdentity self, Settings settings) {
             this.number = number;
             this.peer = self.peer();
             this.settings = settings;
@@ -53,14 +61,15 @@ final class SimulatedCluster {
         }
     }
 
-    Node start(int number, int id, String cluster, Settings settings, Remembered remembered) {
+    Node start(int number, int id, String cluster, Settings settings, StoredCounters remembered) {
         return start(number, id, cluster, settings, remembered, 0);
     }
 
     /** Starts a node whose clock is so many starts behind. */
-    Node start(int number, int id, String cluster, Settings settings, Remembered remembered, int behind) {
+    Node start(int number, int id, String cluster, Settings settings, StoredCounters remembered, int behind) {
         incarnations++;
-        var self = new Self(new Peer(number + "#" + incarnations), new NodeId(id), new NodeName("node" + number),
+        var self = new LocalIdentity(new Peer(number + "#" + incarnations), new NodeId(id),
+                new NodeName("node" + number),
                 incarnations - behind, cluster, 1037, List.of("10.0.0." + number), List.of("225.0.0.1"), incarnations,
                 remembered);
         var node = new Node(number, self, settings);
@@ -103,7 +112,7 @@ final class SimulatedCluster {
     }
 
     void post(Node node, MembershipEvent event) {
-        node.inbox.add(event);
+        node.eventQueue.add(event);
     }
 
     void crash(int number) {
@@ -136,15 +145,15 @@ final class SimulatedCluster {
         while (busy) {
             busy = false;
             for (var node : List.copyOf(nodes.values())) {
-                if (!node.inbox.isEmpty() && !stopped.contains(node.number)) {
+                if (!node.eventQueue.isEmpty() && !stopped.contains(node.number)) {
                     busy = true;
-                    handle(node, node.inbox.remove());
+                    handle(node, node.eventQueue.remove());
                 }
             }
             if (!underWay.isEmpty()) {
                 busy = true;
                 var next = next();
-                nodeOf(next.to()).ifPresent(n -> n.inbox.add(
+                nodeOf(next.to()).ifPresent(n -> n.eventQueue.add(
                         new MembershipEvent.Received(next.from(), next.message())));
             }
         }
@@ -220,7 +229,7 @@ final class SimulatedCluster {
         }
     }
 
-    private void transfer(Node from, Peer to, CmanWire message) {
+    private void transfer(Node from, Peer to, CmanMessage message) {
         var receiver = nodeOf(to);
         if (receiver.isPresent() && !cut.contains(from.number + ">" + receiver.get().number)) {
             underWay.add(new Transfer(from.peer, to, message));

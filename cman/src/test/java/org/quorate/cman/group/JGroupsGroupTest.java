@@ -14,10 +14,10 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.quorate.cman.core.CmanWire;
-import org.quorate.cman.core.MembershipEvent;
-import org.quorate.cman.core.MembershipEvent.Received;
-import org.quorate.cman.core.MembershipEvent.ViewInstalled;
+import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.cman.core.state.MembershipEvent.Received;
+import org.quorate.cman.core.state.MembershipEvent.ViewInstalled;
 
 /** Real channels that multicast on the loopback interface. */
 class JGroupsGroupTest {
@@ -25,7 +25,7 @@ class JGroupsGroupTest {
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
     private static final SecretKey OURS = key(1);
 
-    private final List<Group> open = new ArrayList<>();
+    private final List<GroupTransport> open = new ArrayList<>();
 
     /** A channel and what it told. */
     private record Heard(JGroupsGroup group, List<MembershipEvent> events) {
@@ -34,7 +34,7 @@ class JGroupsGroupTest {
                     .reduce((first, second) -> second);
         }
 
-        List<CmanWire> messages() {
+        List<CmanMessage> messages() {
             return events.stream().filter(Received.class::isInstance).map(event -> ((Received) event).message())
                     .toList();
         }
@@ -42,7 +42,7 @@ class JGroupsGroupTest {
 
     @AfterEach
     void leave() {
-        open.forEach(Group::close);
+        open.forEach(GroupTransport::close);
     }
 
     @Test
@@ -52,14 +52,14 @@ class JGroupsGroupTest {
         await().atMost(LIMIT).until(() -> sees(one, two) && sees(two, one));
         assertThat(one.view().orElseThrow().view()).isEqualTo(two.view().orElseThrow().view());
         for (int i = 0; i < 200; i++) {
-            one.group().multicast(new CmanWire.Activate(i));
+            one.group().multicast(new CmanMessage.Activate(i));
         }
-        one.group().sendTo(two.group().self(), new CmanWire.Activate(200));
+        one.group().sendTo(two.group().self(), new CmanMessage.Activate(200));
         await().atMost(LIMIT).until(() -> two.messages().size() == 201 && one.messages().size() == 200);
         for (int i = 0; i < 200; i++) {
-            assertThat(one.messages().get(i)).isEqualTo(new CmanWire.Activate(i));
+            assertThat(one.messages().get(i)).isEqualTo(new CmanMessage.Activate(i));
         }
-        assertThat(two.messages().stream().filter(m -> !m.equals(new CmanWire.Activate(200))))
+        assertThat(two.messages().stream().filter(m -> !m.equals(new CmanMessage.Activate(200))))
                 .isEqualTo(one.messages());
     }
 

@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 public final class Blade {
     private static final Duration USUAL = Duration.ofSeconds(30);
 
-    private final Ground ground;
+    private final SiteNamespaces ground;
     private final String name;
     private final int number;
 
-    Blade(Ground ground, String name, int number) {
+    Blade(SiteNamespaces ground, String name, int number) {
         this.ground = ground;
         this.name = name;
         this.number = number;

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * {@code ready} when it can be called, and logs each power switch with the moment of {@link System#nanoTime}.
  */
 public final class BladeCenter implements AutoCloseable {
-    private final ServerSocket door;
+    private final ServerSocket acceptor;
     private final Chassis chassis;
     private final String user;
     private final String password;
@@ -34,7 +34,7 @@ public final class BladeCenter implements AutoCloseable {
         this.chassis = chassis;
         this.user = user;
         this.password = password;
-        door = new ServerSocket(port);
+        acceptor = new ServerSocket(port);
     }
 
     /** Runs the module until it is killed. */
@@ -52,18 +52,18 @@ public final class BladeCenter implements AutoCloseable {
 
     /** Where it can be called. */
     public int port() {
-        return door.getLocalPort();
+        return acceptor.getLocalPort();
     }
 
-    /** Serves callers, each in a virtual thread, until the door is closed. */
+    /** Serves callers, each in a virtual thread, until the acceptor is closed. */
     public void serve() {
         try {
             while (true) {
-                Socket caller = door.accept();
+                Socket caller = acceptor.accept();
                 Thread.ofVirtual().name("caller-" + caller.getPort()).start(() -> serve(caller));
             }
         } catch (IOException e) {
-            if (!door.isClosed()) {
+            if (!acceptor.isClosed()) {
                 System.err.println("management module: " + e.getMessage());
             }
         }
@@ -91,7 +91,7 @@ public final class BladeCenter implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        door.close();
+        acceptor.close();
     }
 
     /** Tells the log what was switched, and when it was done. */

@@ -111,7 +111,7 @@ public final class Demo {
     private void powerCut(Client client, Blade victim, Blade survivor) throws Missing {
         String node = node(victim);
         long cut;
-        try (Watch watch = new Watch(survivor, onTheWayBack(node), this::milestone)) {
+        try (LogWatch watch = new LogWatch(survivor, onTheWayBack(node), this::milestone)) {
             cut = System.nanoTime();
             began(watch);
             victim.powerOff();
@@ -145,7 +145,7 @@ public final class Demo {
         Map<String, String> noticed = Map.of("the death of cmand alone is noticed",
                 "cmand .*epoch .*" + node + " failed");
         long kill;
-        try (Watch watch = new Watch(survivor, noticed, this::milestone)) {
+        try (LogWatch watch = new LogWatch(survivor, noticed, this::milestone)) {
             kill = System.nanoTime();
             began(watch);
             victim.signal("cmand", "KILL");
@@ -172,7 +172,7 @@ public final class Demo {
         show(to, "clustat");
     }
 
-    private void began(Watch watch) {
+    private void began(LogWatch watch) {
         lastBegan = watch.since();
     }
 
@@ -182,7 +182,7 @@ public final class Demo {
     }
 
     /** What is logged last may come after the service was seen to answer. */
-    private void mustHaveCome(Watch watch) throws Missing {
+    private void mustHaveCome(LogWatch watch) throws Missing {
         await("in the logs all that leads to it", LOGGED, () -> watch.missing().isEmpty());
     }
 

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  * 192.168.110.47 and a client at 192.168.100.2. Closing it leaves nothing behind.
  */
 public final class Site implements AutoCloseable {
-    private final Ground ground;
-    private final Claim claim;
+    private final SiteNamespaces ground;
+    private final SiteLock claim;
     private final SortedMap<String, Blade> blades = new TreeMap<>();
     private final Station module;
     private final Station client;
@@ -42,7 +42,7 @@ public final class Site implements AutoCloseable {
         }
     }
 
-    private Site(Ground ground, Claim claim, int blades) throws IOException {
+    private Site(SiteNamespaces ground, SiteLock claim, int blades) throws IOException {
         this.ground = ground;
         this.claim = claim;
         IntStream.rangeClosed(1, blades).forEach(n -> {
@@ -65,10 +65,10 @@ public final class Site implements AutoCloseable {
 
     /** Builds the site. Refuses with one line if one stands already. */
     public static Site build(Plan plan) throws IOException {
-        Claim claim = Claim.take(plan.claim());
-        Ground ground = null;
+        SiteLock claim = SiteLock.take(plan.claim());
+        SiteNamespaces ground = null;
         try {
-            ground = Ground.lay(plan.home().resolve("dist/src/main/site/site.sh"), plan.tree(), plan.disks(),
+            ground = SiteNamespaces.lay(plan.home().resolve("dist/src/main/site/site.sh"), plan.tree(), plan.disks(),
                     plan.userNamespace());
             claim.write(ground.holder(), ground.pid(), plan.userNamespace());
             return new Site(ground, claim, plan.blades());

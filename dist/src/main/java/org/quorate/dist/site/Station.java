@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 
 /** A host on one of the networks that is not a blade: it has an address, and processes of this machine run at it. */
 public final class Station {
-    private final Ground ground;
+    private final SiteNamespaces ground;
     private final String name;
 
-    Station(Ground ground, String name) {
+    Station(SiteNamespaces ground, String name) {
         this.ground = ground;
         this.name = name;
     }

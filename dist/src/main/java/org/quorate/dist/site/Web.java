@@ -25,10 +25,10 @@ public final class Web {
         // Joined, not added: the machinery behind + would take longer to start than all the rest here.
         byte[] answer = String.join("\r\n", "HTTP/1.0 200 OK", "Content-Type: text/plain", "", name, "")
                 .getBytes(StandardCharsets.US_ASCII);
-        try (ServerSocket door = new ServerSocket(Integer.parseInt(words[0]))) {
+        try (ServerSocket acceptor = new ServerSocket(Integer.parseInt(words[0]))) {
             System.out.println("ready");
             while (true) {
-                serve(door.accept(), answer);
+                serve(acceptor.accept(), answer);
             }
         }
     }

@@ -24,7 +24,7 @@ import org.quorate.dist.site.Links;
 import org.quorate.dist.site.Output;
 
 /**
- * After each blow the service runs once and answers, and at no moment did two blades have anything of it.
+ * After each fault the service runs once and answers, and at no moment did two blades have anything of it.
  *
  * <p>One site for all cases, because booting it is the most of each. What came out is in {@code target/amha}.
  */

@@ -23,7 +23,7 @@ import org.quorate.dist.site.Links;
  * Faults and requests at random, on real nodes: nothing ever runs twice, and when the storm is over everything runs
  * where the cluster says that it does.
  *
- * <p>It takes as long as one likes: {@code -Dquorate.strikes=40 -Dquorate.seed=1}. Without strikes it does not run.
+ * <p>It takes as long as one likes: {@code -Dquorate.strikes=40 -Dquorate.seed=1}. Without that it does not run.
  */
 class StormTest {
     private static final List<String> SERVICES =
@@ -42,15 +42,15 @@ class StormTest {
 
     @Test
     void nothingRunsTwiceWhateverHappens() throws Exception {
-        int strikes = Integer.getInteger("quorate.strikes", 0);
-        assumeTrue(strikes > 0, "a storm is asked for by -Dquorate.strikes=N");
+        int faults = Integer.getInteger("quorate.strikes", 0);
+        assumeTrue(faults > 0, "a storm is asked for by -Dquorate.strikes=N");
         chance = new Random(Long.getLong("quorate.seed", 1));
         try (Trio booted = Trio.boot(folder); ExecutorService people = Executors.newVirtualThreadPerTaskExecutor()) {
             trio = booted;
             try {
                 trio.settle();
-                for (int strike = 0; strike < strikes; strike++) {
-                    strike(people);
+                for (int fault = 0; fault < faults; fault++) {
+                    injectFault(people);
                     LockSupport.parkNanos(Duration.ofMillis(chance.nextInt(4000)).toNanos());
                 }
                 calm();
@@ -62,7 +62,7 @@ class StormTest {
         }
     }
 
-    private void strike(ExecutorService people) {
+    private void injectFault(ExecutorService people) {
         int node = 1 + chance.nextInt(3);
         Blade blade = trio.blade(node);
         String service = SERVICES.get(chance.nextInt(SERVICES.size()));

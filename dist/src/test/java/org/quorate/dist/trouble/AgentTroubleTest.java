@@ -40,21 +40,21 @@ class AgentTroubleTest {
 
     @TempDir
     private Path folder;
-    private Harbour harbour;
+    private NamespaceHosts namespaces;
     private Host one;
     private Host two;
 
     @BeforeEach
     void twoNodes() throws Exception {
-        harbour = Harbour.open(folder);
-        one = harbour.a().withKey();
-        two = harbour.b();
+        namespaces = NamespaceHosts.open(folder);
+        one = namespaces.a().withKey();
+        two = namespaces.b();
         Files.copy(one.key(), two.key());
         for (var host : List.of(one, two)) {
             host.with(Host.good("grid", 1).replace("  <rm/>", SERVICE));
             Files.createDirectories(agents(host));
             for (var name : List.of("service.sh", "ocf-shellfuncs")) {
-                Files.copy(Harbour.TREE.resolve("usr/share/cluster").resolve(name), agents(host).resolve(name));
+                Files.copy(NamespaceHosts.TREE.resolve("usr/share/cluster").resolve(name), agents(host).resolve(name));
             }
         }
         assertThat(Files.writeString(agents(two).resolve("jobqueue.sh"), JOB_QUEUE).toFile().setExecutable(true))
@@ -63,8 +63,8 @@ class AgentTroubleTest {
 
     @AfterEach
     void close() throws IOException {
-        if (harbour != null) {
-            harbour.close();
+        if (namespaces != null) {
+            namespaces.close();
             one.logsArePlain();
             two.logsArePlain();
         }

@@ -19,17 +19,17 @@ class ChangeTroubleTest {
 
     @TempDir
     private Path folder;
-    private Harbour harbour;
+    private NamespaceHosts namespaces;
     private List<Host> hosts;
     private Host one;
     private Host three;
 
     @BeforeEach
     void aCluster() throws Exception {
-        harbour = Harbour.open(folder);
-        one = harbour.a().withKey();
-        three = harbour.c();
-        hosts = List.of(one, harbour.b(), three);
+        namespaces = NamespaceHosts.open(folder);
+        one = namespaces.a().withKey();
+        three = namespaces.c();
+        hosts = List.of(one, namespaces.b(), three);
         for (var host : hosts) {
             if (host != one) {
                 Files.copy(one.key(), host.key());
@@ -55,8 +55,8 @@ class ChangeTroubleTest {
 
     @AfterEach
     void close() throws IOException {
-        if (harbour != null) {
-            harbour.close();
+        if (namespaces != null) {
+            namespaces.close();
         }
     }
 

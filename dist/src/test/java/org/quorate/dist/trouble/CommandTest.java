@@ -61,19 +61,19 @@ class CommandTest {
 
     @TempDir
     private static Path folder;
-    private static Harbour harbour;
+    private static NamespaceHosts namespaces;
     private static Host one;
     private static Host two;
 
     @BeforeAll
     static void aCluster() throws Exception {
-        harbour = Harbour.open(folder);
-        one = harbour.a().withKey();
-        two = harbour.b();
+        namespaces = NamespaceHosts.open(folder);
+        one = namespaces.a().withKey();
+        two = namespaces.b();
         Files.copy(one.key(), two.key());
         var agent = Files.writeString(folder.resolve("fence_test"), AGENT);
         assertThat(agent.toFile().setExecutable(true)).isTrue();
-        var joins = new ArrayList<Harbour.Running>();
+        var joins = new ArrayList<NamespaceHosts.Running>();
         for (var host : List.of(one, two)) {
             host.with(CONF.replace("AGENT", agent.toString())).run("ccsd").well();
             joins.add(host.begin("cman_tool", "-t", "30", "-w", "-q", "join"));
@@ -91,8 +91,8 @@ class CommandTest {
 
     @AfterAll
     static void close() throws IOException {
-        if (harbour != null) {
-            harbour.close();
+        if (namespaces != null) {
+            namespaces.close();
             one.logsArePlain();
             two.logsArePlain();
         }

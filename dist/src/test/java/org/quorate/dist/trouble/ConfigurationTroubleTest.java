@@ -21,7 +21,7 @@ class ConfigurationTroubleTest {
 
     @TempDir
     private Path folder;
-    private Harbour harbour;
+    private NamespaceHosts namespaces;
     private Host host;
 
     /** A file, and what is said about it: a line each, after the file's name. */
@@ -34,14 +34,14 @@ class ConfigurationTroubleTest {
 
     @BeforeEach
     void aHost() throws IOException {
-        harbour = Harbour.open(folder);
-        host = harbour.a();
+        namespaces = NamespaceHosts.open(folder);
+        host = namespaces.a();
     }
 
     @AfterEach
     void nothingIsLeft() throws IOException {
-        if (harbour != null) {
-            harbour.close();
+        if (namespaces != null) {
+            namespaces.close();
             assertThat(host.leftovers()).isEmpty();
             host.logsArePlain();
         }

@@ -19,19 +19,19 @@ class DaemonTroubleTest {
 
     @TempDir
     private Path folder;
-    private Harbour harbour;
+    private NamespaceHosts namespaces;
     private Host host;
 
     @BeforeEach
     void aHost() throws Exception {
-        harbour = Harbour.open(folder);
-        host = harbour.a().with(Host.good("trouble", 3)).withKey();
+        namespaces = NamespaceHosts.open(folder);
+        host = namespaces.a().with(Host.good("trouble", 3)).withKey();
     }
 
     @AfterEach
     void close() throws IOException {
-        if (harbour != null) {
-            harbour.close();
+        if (namespaces != null) {
+            namespaces.close();
             host.logsArePlain();
         }
     }

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A host in a {@link Harbour}: runs the programs of the tree as if installed below its root. */
-record Host(Harbour harbour, String name, Path root) {
+/** A host in a {@link NamespaceHosts}: runs the programs of the tree as if installed below its root. */
+record Host(NamespaceHosts namespaces, String name, Path root) {
     /** A configuration of both hosts that is good. */
     static String good(String cluster, int version) {
         return """
@@ -52,16 +52,16 @@ record Host(Harbour harbour, String name, Path root) {
 
     /** Runs a program of the tree, or a command of the system. */
     Ended run(String program, String... words) throws IOException, InterruptedException {
-        return harbour.run(this, command(program, words));
+        return namespaces.run(this, command(program, words));
     }
 
     /** Begins one of them, and goes on while it runs. */
-    Harbour.Running begin(String program, String... words) throws IOException {
-        return harbour.start(this, command(program, words));
+    NamespaceHosts.Running begin(String program, String... words) throws IOException {
+        return namespaces.start(this, command(program, words));
     }
 
     private static List<String> command(String program, String... words) {
-        var sbin = Harbour.TREE.resolve("usr/sbin").resolve(program);
+        var sbin = NamespaceHosts.TREE.resolve("usr/sbin").resolve(program);
         var command = new ArrayList<>(List.of(Files.exists(sbin) ? sbin.toString() : program));
         command.addAll(List.of(words));
         return command;

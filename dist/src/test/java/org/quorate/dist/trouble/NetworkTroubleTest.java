@@ -32,13 +32,13 @@ class NetworkTroubleTest {
 
     @TempDir
     private Path folder;
-    private Harbour harbour;
+    private NamespaceHosts namespaces;
     private List<Host> hosts;
 
     @BeforeEach
     void threeHosts() throws Exception {
-        harbour = Harbour.open(folder);
-        hosts = List.of(harbour.a().withKey(), harbour.b(), harbour.c());
+        namespaces = NamespaceHosts.open(folder);
+        hosts = List.of(namespaces.a().withKey(), namespaces.b(), namespaces.c());
         assumeTrue(hosts.getFirst().run("sh", "-c", "command -v nft").status() == 0, "needs nftables");
         for (var host : hosts.subList(1, 3)) {
             Files.copy(hosts.getFirst().key(), host.key());
@@ -47,8 +47,8 @@ class NetworkTroubleTest {
 
     @AfterEach
     void close() throws IOException {
-        if (harbour != null) {
-            harbour.close();
+        if (namespaces != null) {
+            namespaces.close();
             for (var host : hosts) {
                 host.logsArePlain();
             }
@@ -109,7 +109,7 @@ class NetworkTroubleTest {
 
     private void joinAll(String cman) throws Exception {
         start(cman);
-        var joins = new ArrayList<Harbour.Running>();
+        var joins = new ArrayList<NamespaceHosts.Running>();
         for (var host : hosts) {
             joins.add(host.begin("cman_tool", "join", "-w", "-t", "50"));
         }

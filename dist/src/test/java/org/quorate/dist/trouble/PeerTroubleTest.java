@@ -20,22 +20,22 @@ class PeerTroubleTest {
 
     @TempDir
     private Path folder;
-    private Harbour harbour;
+    private NamespaceHosts namespaces;
     private Host ours;
     private Host theirs;
 
     @BeforeEach
     void twoHosts() throws Exception {
-        harbour = Harbour.open(folder);
-        ours = harbour.a().withKey();
-        theirs = harbour.b();
+        namespaces = NamespaceHosts.open(folder);
+        ours = namespaces.a().withKey();
+        theirs = namespaces.b();
         Files.copy(ours.key(), theirs.key());
     }
 
     @AfterEach
     void close() throws IOException {
-        if (harbour != null) {
-            harbour.close();
+        if (namespaces != null) {
+            namespaces.close();
             ours.logsArePlain();
             theirs.logsArePlain();
         }

@@ -40,13 +40,13 @@ class SwitchedOffTest {
 
     @TempDir
     private Path folder;
-    private Harbour harbour;
+    private NamespaceHosts namespaces;
     private List<Host> hosts;
 
     @BeforeEach
     void twoMembers() throws Exception {
-        harbour = Harbour.open(folder);
-        hosts = List.of(harbour.a().withKey(), harbour.b());
+        namespaces = NamespaceHosts.open(folder);
+        hosts = List.of(namespaces.a().withKey(), namespaces.b());
         Files.copy(hosts.getFirst().key(), hosts.getLast().key());
         Files.writeString(folder.resolve("switch"), AGENT);
         assertThat(folder.resolve("switch").toFile().setExecutable(true)).isTrue();
@@ -78,8 +78,8 @@ class SwitchedOffTest {
 
     @AfterEach
     void close() throws IOException {
-        if (harbour != null) {
-            harbour.close();
+        if (namespaces != null) {
+            namespaces.close();
         }
     }
 

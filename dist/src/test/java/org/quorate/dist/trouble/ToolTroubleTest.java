@@ -19,19 +19,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ToolTroubleTest {
     @TempDir
     private static Path folder;
-    private static Harbour harbour;
+    private static NamespaceHosts namespaces;
     private static Host host;
 
     @BeforeAll
     static void aHostWithoutDaemons() throws IOException {
-        harbour = Harbour.open(folder);
-        host = harbour.a().with(Host.good("trouble", 1));
+        namespaces = NamespaceHosts.open(folder);
+        host = namespaces.a().with(Host.good("trouble", 1));
     }
 
     @AfterAll
     static void close() {
-        if (harbour != null) {
-            harbour.close();
+        if (namespaces != null) {
+            namespaces.close();
         }
     }
 
@@ -58,7 +58,8 @@ class ToolTroubleTest {
             """)
     void saysThatNothingRuns(String line, int status, String said) throws Exception {
         var words = line.split(" ");
-        assumeTrue(Files.exists(Harbour.TREE.resolve("usr/sbin").resolve(words[0])), words[0] + " is not installed");
+        assumeTrue(Files.exists(NamespaceHosts.TREE.resolve("usr/sbin").resolve(words[0])),
+                words[0] + " is not installed");
         var ended = host.run(words[0], Arrays.copyOfRange(words, 1, words.length)).plain();
         assertThat(ended.status()).as("%s", ended).isEqualTo(status);
         assertThat((ended.err() + ended.out()).lines().filter(text -> !text.isBlank())).as("%s", ended)
@@ -77,7 +78,7 @@ class ToolTroubleTest {
     void whoIsNotRootIsToldSo(String line, String said) throws Exception {
         var words = new ArrayList<>(List.of("--reuid=65534", "--clear-groups"));
         words.addAll(List.of(line.split(" ")));
-        words.set(2, Harbour.TREE.resolve("usr/sbin").resolve(words.get(2)).toString());
+        words.set(2, NamespaceHosts.TREE.resolve("usr/sbin").resolve(words.get(2)).toString());
         assumeTrue(host.run("setpriv", "--reuid=65534", "--clear-groups", "test", "-x", words.get(2)).status() == 0,
                 "needs root, and a tree that others can read");
         var ended = host.run("setpriv", words.toArray(String[]::new)).plain();

@@ -23,7 +23,7 @@ class UpdateTroubleTest {
 
     @TempDir
     private Path folder;
-    private Harbour harbour;
+    private NamespaceHosts namespaces;
     private List<Host> hosts;
     private Host one;
     private Host two;
@@ -31,10 +31,10 @@ class UpdateTroubleTest {
 
     @BeforeEach
     void aCluster() throws Exception {
-        harbour = Harbour.open(folder);
-        one = harbour.a().withKey();
-        two = harbour.b();
-        three = harbour.c();
+        namespaces = NamespaceHosts.open(folder);
+        one = namespaces.a().withKey();
+        two = namespaces.b();
+        three = namespaces.c();
         hosts = List.of(one, two, three);
         for (var host : hosts) {
             if (host != one) {
@@ -46,8 +46,8 @@ class UpdateTroubleTest {
 
     @AfterEach
     void close() throws IOException {
-        if (harbour != null) {
-            harbour.close();
+        if (namespaces != null) {
+            namespaces.close();
             for (var host : hosts) {
                 host.logsArePlain();
             }
@@ -82,7 +82,7 @@ class UpdateTroubleTest {
         allHave(1);
     }
 
-    private Harbour.Running join(Host host) {
+    private NamespaceHosts.Running join(Host host) {
         try {
             return host.begin("cman_tool", "-t", "30", "-w", "-q", "join");
         } catch (IOException failed) {
@@ -106,7 +106,7 @@ class UpdateTroubleTest {
         return Files.writeString(one.root().resolve("version-" + version + ".conf"), file(version));
     }
 
-    private Harbour.Running updateThatWaitsFor(Host stopped, int version) throws Exception {
+    private NamespaceHosts.Running updateThatWaitsFor(Host stopped, int version) throws Exception {
         stopped.signal("ccsd", "STOP");
         var update = one.begin("ccs_tool", "update", write(version).toString());
         for (var host : hosts) {

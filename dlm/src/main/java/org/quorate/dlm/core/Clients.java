@@ -15,14 +15,17 @@ import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.dlm.core.LocalLock.Phase;
-import org.quorate.dlm.core.PeerMessage.Kind;
+import org.quorate.dlm.core.message.PeerMessage.Kind;
+import org.quorate.dlm.core.state.LockEffect;
+import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.dlm.core.state.Outbox;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 
 /** The programs of this node that use locks: which lockspaces they have open, and which locks are theirs. */
 final class Clients {
     private final Outbox outbox;
-    private final Holdings holdings;
+    private final LocalLocks localLocks;
     private final Map<Long, Client> clients = new LinkedHashMap<>();
     private final List<Opening> openings = new ArrayList<>();
     private long holdAsked;
@@ -38,9 +41,9 @@ final class Clients {
     /** An answer that waits until cmand knows that this node holds state. */
     private record Opening(long client, long request, long after) {}
 
-    Clients(Outbox outbox, Holdings holdings) {
+    Clients(Outbox outbox, LocalLocks localLocks) {
         this.outbox = outbox;
-        this.holdings = holdings;
+        this.localLocks = localLocks;
     }
 
     /** A lock is no more. */
@@ -60,7 +63,7 @@ final class Clients {
         changed = false;
         var spaces = new TreeSet<String>();
         clients.values().forEach(client -> spaces.addAll(client.spaces));
-        holdings.all().forEach(lock -> spaces.add(lock.resource.lockspace()));
+        localLocks.all().forEach(lock -> spaces.add(lock.resource.lockspace()));
         return Optional.of(List.copyOf(spaces));
     }
 
@@ -85,7 +88,7 @@ final class Clients {
 
     /** cmand is told before the first lock can be had: a dlmd that dies with locks must take its node with it. */
     void holdStateIfNeeded() {
-        boolean needed = !holdings.isEmpty()
+        boolean needed = !localLocks.isEmpty()
                 || clients.values().stream().anyMatch(client -> !client.spaces.isEmpty());
         if (needed != held) {
             held = needed;
@@ -124,7 +127,7 @@ final class Clients {
         locks.forEach(lock -> {
             lock.persistent = false;
             client.locks.remove(lock.clientLock);
-            holdings.leaveBehind(lock);
+            localLocks.leaveBehind(lock);
         });
         client.spaces.remove(asked.name());
         changed = true;
@@ -140,7 +143,7 @@ final class Clients {
         changed = true;
         var client = clients.remove(id);
         if (client != null) {
-            List.copyOf(client.locks.values()).forEach(holdings::leaveBehind);
+            List.copyOf(client.locks.values()).forEach(localLocks::leaveBehind);
         }
     }
 
@@ -152,21 +155,21 @@ final class Clients {
             return;
         }
         boolean sensible = asked.resource().isValid() && !client.locks.containsKey(asked.lock())
-                && Arguments.areSensible(asked.mode(), asked.flags());
+                && ArgumentRules.areSensible(asked.mode(), asked.flags());
         if (!sensible) {
             answer(id, request, asked.lock(), LockStatus.EINVAL, LockMode.IV);
         } else if (asked.flags().has(LockFlag.ORPHAN)) {
             adopt(id, client, request, asked);
         } else {
-            var lock = holdings.create(asked.resource(), id, asked.lock());
+            var lock = localLocks.create(asked.resource(), id, asked.lock());
             client.locks.put(asked.lock(), lock);
-            holdings.begin(lock, Kind.REQUEST, asked.mode(), asked.flags(), asked.value(), request);
+            localLocks.begin(lock, Kind.REQUEST, asked.mode(), asked.flags(), asked.value(), request);
             limit(lock, asked.flags(), asked.timeoutCentis(), now);
         }
     }
 
     private void adopt(long id, Client client, long request, DlmRequest.Lock asked) {
-        var orphans = holdings.orphans(asked.resource().lockspace()).stream()
+        var orphans = localLocks.orphans(asked.resource().lockspace()).stream()
                 .filter(lock -> lock.resource.equals(asked.resource())).toList();
         var same = orphans.stream().filter(lock -> lock.granted == asked.mode()).toList();
         var idle = same.stream().filter(lock -> lock.phase == Phase.IDLE).findFirst();
@@ -191,12 +194,12 @@ final class Clients {
         }
         var flags = asked.flags().with(LockFlag.CONVERT);
         var mode = lock.get().granted;
-        if (!Arguments.areSensible(mode, asked.mode(), flags)) {
+        if (!ArgumentRules.areSensible(mode, asked.mode(), flags)) {
             answer(id, request, asked.lock(), LockStatus.EINVAL, mode);
         } else if (lock.get().phase != Phase.IDLE) {
             answer(id, request, asked.lock(), LockStatus.EBUSY, mode);
         } else {
-            holdings.begin(lock.get(), Kind.CONVERT, asked.mode(), flags, asked.value(), request);
+            localLocks.begin(lock.get(), Kind.CONVERT, asked.mode(), flags, asked.value(), request);
             limit(lock.get(), flags, asked.timeoutCentis(), now);
         }
     }
@@ -205,12 +208,12 @@ final class Clients {
         var lock = find(id, asked.lock());
         if (lock.isEmpty()) {
             answer(id, request, asked.lock(), LockStatus.ENOENT, LockMode.IV);
-        } else if (!Arguments.areSensibleForUnlock(asked.flags())) {
+        } else if (!ArgumentRules.areSensibleForUnlock(asked.flags())) {
             answer(id, request, asked.lock(), LockStatus.EINVAL, lock.get().granted);
         } else if (asked.flags().has(LockFlag.CANCEL)) {
-            holdings.cancel(lock.get(), request);
+            localLocks.cancel(lock.get(), request);
         } else {
-            holdings.unlock(lock.get(), asked.flags(), asked.value(), request);
+            localLocks.unlock(lock.get(), asked.flags(), asked.value(), request);
         }
     }
 
@@ -222,14 +225,14 @@ final class Clients {
     }
 
     void orphans(long id, long request, String lockspace) {
-        outbox.answer(id, request, new DlmReply.Orphans(holdings.orphans(lockspace).stream()
+        outbox.answer(id, request, new DlmReply.Orphans(localLocks.orphans(lockspace).stream()
                 .map(lock -> new DlmReply.Orphan(lock.resource, lock.granted)).toList()));
     }
 
     void purge(long id, long request, String lockspace) {
-        holdings.orphans(lockspace).forEach(lock -> {
+        localLocks.orphans(lockspace).forEach(lock -> {
             lock.persistent = false;
-            holdings.release(lock);
+            localLocks.release(lock);
         });
         outbox.answer(id, request, new DlmReply.Done());
     }

@@ -9,17 +9,21 @@ import java.util.SortedSet;
 import java.util.function.BiConsumer;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.dlm.core.message.Region;
+import org.quorate.dlm.core.state.EpochMembers;
+import org.quorate.dlm.core.state.UnfencedNodes;
 
 /** This node's part of the directory: who masters the resources whose names fall to it. */
 final class Directory {
-    private final Victims victims;
+    private final UnfencedNodes victims;
     private final Map<LockResource, NodeId> masters = new LinkedHashMap<>();
     private final Map<LockResource, SortedSet<NodeId>> lost = new LinkedHashMap<>();
     private final Map<LockResource, List<NodeId>> deferred = new LinkedHashMap<>();
     private List<Region> regions = List.of();
     private boolean choosing;
 
-    Directory(Victims victims) {
+    Directory(UnfencedNodes victims) {
         this.victims = victims;
     }
 
@@ -82,7 +86,7 @@ final class Directory {
     }
 
     /** What must be told to the directory of a new epoch about resources whose master is not in it any more. */
-    List<PeerMessage.Lost> lostSince(Roster before, Roster now, boolean more) {
+    List<PeerMessage.Lost> lostSince(EpochMembers before, EpochMembers now, boolean more) {
         var told = new ArrayList<PeerMessage.Lost>();
         lost.forEach((resource, until) -> {
             var still = victims.carried(until, more);

@@ -5,6 +5,9 @@ import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.ValueBlock;
+import org.quorate.dlm.core.message.HeldLock;
+import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.dlm.core.message.StoredValue;
 
 /** A lock of this node: the process copy. What it says is granted is the truth about this node. */
 final class LocalLock {

@@ -11,16 +11,23 @@ import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.DlmRequest;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.dlm.core.LocalLock.Phase;
-import org.quorate.dlm.core.LockEvent.Asked;
-import org.quorate.dlm.core.LockEvent.ClientGone;
-import org.quorate.dlm.core.LockEvent.EpochInstalled;
-import org.quorate.dlm.core.LockEvent.Heard;
-import org.quorate.dlm.core.LockEvent.LookDue;
-import org.quorate.dlm.core.LockEvent.NodeFenced;
-import org.quorate.dlm.core.LockEvent.StateHeld;
-import org.quorate.dlm.core.LockEvent.SweepDue;
-import org.quorate.dlm.core.LockEvent.TimePassed;
-import org.quorate.dlm.core.LockEvent.Told;
+import org.quorate.dlm.core.message.GroupMessage;
+import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.dlm.core.message.Rendezvous;
+import org.quorate.dlm.core.state.LockEffect;
+import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.dlm.core.state.LockEvent.Asked;
+import org.quorate.dlm.core.state.LockEvent.ClientGone;
+import org.quorate.dlm.core.state.LockEvent.EpochInstalled;
+import org.quorate.dlm.core.state.LockEvent.Heard;
+import org.quorate.dlm.core.state.LockEvent.LookDue;
+import org.quorate.dlm.core.state.LockEvent.NodeFenced;
+import org.quorate.dlm.core.state.LockEvent.StateHeld;
+import org.quorate.dlm.core.state.LockEvent.SweepDue;
+import org.quorate.dlm.core.state.LockEvent.TimePassed;
+import org.quorate.dlm.core.state.LockEvent.Told;
+import org.quorate.dlm.core.state.Outbox;
+import org.quorate.dlm.core.state.UnfencedNodes;
 import org.quorate.time.Moment;
 
 /** The lock daemon of one node: clients' requests and other dlmds' messages come in, answers and messages go out. */
@@ -28,7 +35,7 @@ public final class LockDaemon {
     private final Outbox outbox;
     private final Directory directory;
     private final Masters masters;
-    private final Holdings holdings;
+    private final LocalLocks localLocks;
     private final Clients clients;
     private final Recovery recovery;
     private final RollCall rollCall;
@@ -44,15 +51,15 @@ public final class LockDaemon {
      * @param tuning {@link Tuning#of} in production
      */
     public LockDaemon(NodeId self, Tuning tuning) {
-        var victims = new Victims();
-        var unanswered = new Unanswered();
+        var victims = new UnfencedNodes();
+        var unanswered = new PendingRequests();
         outbox = new Outbox(self);
         directory = new Directory(victims);
         masters = new Masters(outbox, victims);
-        holdings = new Holdings(outbox, unanswered, masters::has, lock -> clients().forget(lock));
-        clients = new Clients(outbox, holdings);
-        recovery = new Recovery(outbox, victims, directory, masters, holdings, tuning.part());
-        rollCall = new RollCall(outbox, recovery, unanswered, holdings, tuning.round());
+        localLocks = new LocalLocks(outbox, unanswered, masters::has, lock -> clients().forget(lock));
+        clients = new Clients(outbox, localLocks);
+        recovery = new Recovery(outbox, victims, directory, masters, localLocks, tuning.part());
+        rollCall = new RollCall(outbox, recovery, unanswered, localLocks, tuning.round());
         keptUnused = tuning.keptUnused();
     }
 
@@ -70,7 +77,7 @@ public final class LockDaemon {
             case Asked asked -> ask(asked, now);
             case ClientGone(var client) -> clients.gone(client);
             case TimePassed(var lock, var turn) ->
-                holdings.find(lock).filter(known -> known.turn == turn).ifPresent(holdings::timeOut);
+                localLocks.find(lock).filter(known -> known.turn == turn).ifPresent(localLocks::timeOut);
             case SweepDue() -> sweep();
             case Told(var epoch, var from, GroupMessage.Present said) when epoch == recovery.epoch() ->
                 rollCall.heard(from, said, now);
@@ -144,13 +151,13 @@ public final class LockDaemon {
                 if (master.equals(outbox.self())) {
                     masters.begin(resource);
                 }
-                holdings.mastered(resource, master);
+                localLocks.mastered(resource, master);
             }
             case PeerMessage.Remove(var resource) -> directory.remove(resource, from);
             case PeerMessage.Operate asked -> masters.operate(from, asked);
-            case PeerMessage.Answer answer -> holdings.answered(from, answer);
-            case PeerMessage.Blocking(var lock, var mode) -> holdings.blocks(lock, mode);
-            case PeerMessage.NotMaster(var lock, var turn) -> holdings.notMaster(from, lock, turn);
+            case PeerMessage.Answer answer -> localLocks.answered(from, answer);
+            case PeerMessage.Blocking(var lock, var mode) -> localLocks.blocks(lock, mode);
+            case PeerMessage.NotMaster(var lock, var turn) -> localLocks.notMaster(from, lock, turn);
             case PeerMessage.Spaces(var open) -> recovery.spaces(from, open);
         }
     }
@@ -181,11 +188,11 @@ public final class LockDaemon {
 
     private DlmReply locks(String lockspace, boolean mastered) {
         var lines = new ArrayList<DlmReply.LockLine>();
-        for (var lock : holdings.all()) {
+        for (var lock : localLocks.all()) {
             if (lock.resource.lockspace().equals(lockspace)) {
                 boolean asks = lock.phase != Phase.IDLE && lock.kind != PeerMessage.Kind.UNLOCK;
                 lines.add(new DlmReply.LockLine(lock.number, outbox.self().number(),
-                        holdings.masterOf(lock.resource).map(NodeId::number).orElse(0), lock.resource, lock.granted,
+                        localLocks.masterOf(lock.resource).map(NodeId::number).orElse(0), lock.resource, lock.granted,
                         asks ? lock.mode : LockMode.IV, lock.client == LocalLock.NOBODY));
             }
         }
@@ -200,21 +207,21 @@ public final class LockDaemon {
     private void sweep() {
         sweeping = false;
         if (recovery.isOpen()) {
-            masters.sweep(holdings::isAsking).forEach(resource -> outbox.send(Rendezvous.directoryOf(
+            masters.sweep(localLocks::isAsking).forEach(resource -> outbox.send(Rendezvous.directoryOf(
                     resource, recovery.roster().members().keySet()), new PeerMessage.Remove(resource)));
         }
     }
 
     /** Whether this dlmd has what no other node must be given. */
     boolean holdsState() {
-        return !holdings.isEmpty() || !spaces.isEmpty();
+        return !localLocks.isEmpty() || !spaces.isEmpty();
     }
 
     List<LocalLock> orphans(String lockspace) {
-        return holdings.orphans(lockspace);
+        return localLocks.orphans(lockspace);
     }
 
     int locksHere() {
-        return holdings.all().size();
+        return localLocks.all().size();
     }
 }

@@ -13,11 +13,20 @@ import java.util.function.Predicate;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.dlm.core.message.HeldLock;
+import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.dlm.core.queue.LockId;
+import org.quorate.dlm.core.queue.LockQueues;
+import org.quorate.dlm.core.queue.QueueOutcome;
+import org.quorate.dlm.core.state.EpochMembers;
+import org.quorate.dlm.core.state.LockEffect;
+import org.quorate.dlm.core.state.Outbox;
+import org.quorate.dlm.core.state.UnfencedNodes;
 
 /** The resources that this node masters. */
 final class Masters {
     private final Outbox outbox;
-    private final Victims victims;
+    private final UnfencedNodes victims;
     private final Map<LockResource, Mastered> resources = new LinkedHashMap<>();
     private boolean granting;
 
@@ -32,7 +41,7 @@ final class Masters {
         }
     }
 
-    Masters(Outbox outbox, Victims victims) {
+    Masters(Outbox outbox, UnfencedNodes victims) {
         this.outbox = outbox;
         this.victims = victims;
     }
@@ -58,11 +67,11 @@ final class Masters {
         return mastered;
     }
 
-    private void tell(Verdict verdict) {
+    private void tell(QueueOutcome verdict) {
         switch (verdict) {
-            case Verdict.Answered a -> outbox.send(a.lock().node(), new PeerMessage.Answer(
+            case QueueOutcome.Answered a -> outbox.send(a.lock().node(), new PeerMessage.Answer(
                     a.lock().number(), a.turn(), a.status(), a.mode(), a.flags(), a.value(), a.ticket()));
-            case Verdict.Blocks b -> outbox.send(b.lock().node(),
+            case QueueOutcome.Blocks b -> outbox.send(b.lock().node(),
                     new PeerMessage.Blocking(b.lock().number(), b.mode()));
         }
     }
@@ -125,8 +134,8 @@ final class Masters {
      * @param more      whether whatever waits for a victim has to wait for all of them now
      * @param lostTo    whom the resources that come to this node have to wait for
      */
-    void rebuild(Roster before, Roster now, Map<NodeId, List<HeldLock>> held, Predicate<LockResource> elsewhere,
-            boolean more, SortedSet<NodeId> lostTo) {
+    void rebuild(EpochMembers before, EpochMembers now, Map<NodeId, List<HeldLock>> held,
+            Predicate<LockResource> elsewhere, boolean more, SortedSet<NodeId> lostTo) {
         granting = false;
         resources.values().forEach(mastered -> {
             mastered.queues.open(false);
@@ -154,7 +163,7 @@ final class Masters {
         return sorted;
     }
 
-    private void align(Mastered mastered, Roster before, Roster now, Map<LockId, HeldLock> told) {
+    private void align(Mastered mastered, EpochMembers before, EpochMembers now, Map<LockId, HeldLock> told) {
         var queues = mastered.queues;
         queues.drop(id -> !id.node().equals(outbox.self()) && !victims.has(id.node()) && !told.containsKey(id)
                 && now.hasStill(id.node(), before), false);

@@ -14,6 +14,15 @@ import java.util.function.Function;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.dlm.core.message.BaseEpoch;
+import org.quorate.dlm.core.message.HeldLock;
+import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.dlm.core.message.Region;
+import org.quorate.dlm.core.message.Rendezvous;
+import org.quorate.dlm.core.state.EpochMembers;
+import org.quorate.dlm.core.state.LockEffect;
+import org.quorate.dlm.core.state.Outbox;
+import org.quorate.dlm.core.state.UnfencedNodes;
 
 /**
  * What the dlmds of a new epoch tell each other before a lock is granted in it: first of which epoch their knowledge
@@ -27,24 +36,24 @@ final class Recovery {
     enum Phase { OUT, HERE, REPORTS, READY, OPEN }
 
     private final Outbox outbox;
-    private final Victims victims;
+    private final UnfencedNodes victims;
     private final Directory directory;
     private final Masters masters;
-    private final Holdings holdings;
+    private final LocalLocks localLocks;
     /** Most items in one message of a report. */
     private final int part;
 
     private Phase phase = Phase.OUT;
     private Epoch epoch = Epoch.NONE;
-    private Roster roster = Roster.NONE;
+    private EpochMembers roster = EpochMembers.NONE;
     private boolean more;
     private final SortedMap<NodeId, PeerMessage.Here> here = new TreeMap<>();
     private SortedMap<NodeId, Told> told = new TreeMap<>();
     private final SortedSet<NodeId> ready = new TreeSet<>();
 
     /** The last roster whose knowledge is ours, and those installed since, of which somebody may have acted on any. */
-    private Roster opened = Roster.NONE;
-    private final List<Roster> since = new ArrayList<>();
+    private EpochMembers opened = EpochMembers.NONE;
+    private final List<EpochMembers> since = new ArrayList<>();
     private SortedMap<NodeId, Long> accounted = new TreeMap<>();
     private Optional<Prepared> prepared = Optional.empty();
     private List<String> spaces = List.of();
@@ -57,15 +66,16 @@ final class Recovery {
     }
 
     /** What can be acted on as soon as it is known that everybody can. */
-    private record Prepared(Roster roster, boolean more, SortedMap<NodeId, Long> failures,
+    private record Prepared(EpochMembers roster, boolean more, SortedMap<NodeId, Long> failures,
             SortedMap<NodeId, Told> told) {}
 
-    Recovery(Outbox outbox, Victims victims, Directory directory, Masters masters, Holdings holdings, int part) {
+    Recovery(Outbox outbox, UnfencedNodes victims, Directory directory, Masters masters, LocalLocks localLocks,
+            int part) {
         this.outbox = outbox;
         this.victims = victims;
         this.directory = directory;
         this.masters = masters;
-        this.holdings = holdings;
+        this.localLocks = localLocks;
         this.part = part;
     }
 
@@ -77,7 +87,7 @@ final class Recovery {
         return epoch.quorate();
     }
 
-    Roster roster() {
+    EpochMembers roster() {
         return roster;
     }
 
@@ -141,7 +151,7 @@ final class Recovery {
         if (!roster.members().isEmpty() && !roster.equals(opened)) {
             since.add(roster);
         }
-        roster = Roster.of(installed);
+        roster = EpochMembers.of(installed);
         victims.install(installed);
         accounted.entrySet().removeIf(known -> !known.getValue().equals(victims.failures().get(known.getKey())));
         // Without quorum, or with a newcomer who may have helped another partition to its quorum, others may have
@@ -151,7 +161,7 @@ final class Recovery {
         told = new TreeMap<>();
         ready.clear();
         outbox.enter(installed.number());
-        holdings.interrupt();
+        localLocks.interrupt();
         masters.grant(false);
         directory.forgetAskers();
         directory.choose(installed.quorate());
@@ -163,7 +173,7 @@ final class Recovery {
         roster.members().keySet().forEach(node -> {
             told.put(node, new Told());
             outbox.send(node, new PeerMessage.Here(opened.basis(),
-                    prepared.map(one -> one.roster().basis()).orElse(Basis.NONE), holdings.holdsAny()));
+                    prepared.map(one -> one.roster().basis()).orElse(BaseEpoch.NONE), localLocks.holdsAny()));
         });
     }
 
@@ -203,9 +213,9 @@ final class Recovery {
             more = !epoch.quorate();
             told = new TreeMap<>();
             masters.grant(epoch.quorate());
-            holdings.open();
+            localLocks.open();
             outbox.add(new LockEffect.Opened(epoch.number(), List.copyOf(roster.members().keySet()),
-                    epoch.quorate(), holdings.all().size(), masters.names().size(),
+                    epoch.quorate(), localLocks.all().size(), masters.names().size(),
                     masters.frozen() + directory.frozen(), List.copyOf(victims.all())));
         }
     }
@@ -227,7 +237,7 @@ final class Recovery {
         }
         prepared = Optional.empty();
         var regions = regions(common);
-        var locks = holdings.report(opened, roster);
+        var locks = localLocks.report(opened, roster);
         var lost = byDirectory(directory.lostSince(opened, roster, more), PeerMessage.Lost::resource);
         var mastered = byDirectory(List.copyOf(masters.names()), name -> name);
         for (var node : roster.members().keySet()) {
@@ -237,11 +247,11 @@ final class Recovery {
     }
 
     private void reset() {
-        assert !holdings.holdsAny() : "locks are held here of which the others cannot know";
+        assert !localLocks.holdsAny() : "locks are held here of which the others cannot know";
         masters.reset();
-        holdings.forgetMasters();
+        localLocks.forgetMasters();
         directory.rebuild(Collections.emptyMap(), List.of(), List.of());
-        opened = Roster.NONE;
+        opened = EpochMembers.NONE;
         since.clear();
         accounted.clear();
     }
@@ -259,14 +269,14 @@ final class Recovery {
         if (victims.isEmpty()) {
             return List.of();
         }
-        if (common.isMixed() || common.basis().equals(Basis.NONE)) {
+        if (common.isMixed() || common.basis().equals(BaseEpoch.NONE)) {
             return List.of(Region.everything(victims.all()));
         }
         var regions = new ArrayList<Region>();
-        if (!opened.equals(Roster.NONE)) {
+        if (!opened.equals(EpochMembers.NONE)) {
             regions.addAll(directory.regionsCarried(more));
             var listed = new TreeSet<>(accounted.keySet());
-            var rosters = new ArrayList<Roster>();
+            var rosters = new ArrayList<EpochMembers>();
             rosters.add(opened);
             rosters.addAll(since);
             for (var one : rosters) {
@@ -324,7 +334,7 @@ final class Recovery {
                 outbox.self().equals(Rendezvous.directoryOf(name, on.roster().members().keySet()))
                         && masters.has(name)).forEach(name -> mastered.put(name, outbox.self())));
         directory.rebuild(mastered, lost, regions.stream().distinct().toList());
-        holdings.repoint(opened, on.roster());
+        localLocks.repoint(opened, on.roster());
         opened = on.roster();
         since.removeIf(one -> one.epoch() <= opened.epoch());
         accounted = new TreeMap<>(on.failures());

@@ -9,7 +9,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
-import org.quorate.dlm.core.GroupMessage.Present;
+import org.quorate.dlm.core.message.GroupMessage.Present;
+import org.quorate.dlm.core.state.LockEffect;
+import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.dlm.core.state.Outbox;
 import org.quorate.time.Moment;
 
 /**
@@ -23,8 +26,8 @@ import org.quorate.time.Moment;
 final class RollCall {
     private final Outbox outbox;
     private final Recovery recovery;
-    private final Unanswered unanswered;
-    private final Holdings holdings;
+    private final PendingRequests unanswered;
+    private final LocalLocks localLocks;
     private final Duration length;
 
     /** Whether a look is due some time, and its number: one with another was put off. */
@@ -46,11 +49,11 @@ final class RollCall {
     /** What was said last in this epoch of a dlmd that nothing can be done about; once is enough. */
     private String warned = "";
 
-    RollCall(Outbox outbox, Recovery recovery, Unanswered unanswered, Holdings holdings, Duration length) {
+    RollCall(Outbox outbox, Recovery recovery, PendingRequests unanswered, LocalLocks localLocks, Duration length) {
         this.outbox = outbox;
         this.recovery = recovery;
         this.unanswered = unanswered;
-        this.holdings = holdings;
+        this.localLocks = localLocks;
         this.length = length;
     }
 
@@ -122,7 +125,7 @@ final class RollCall {
         List<NodeId> missed = phase == recovery.phase() ? List.copyOf(silent) : List.of();
         complained = !missed.isEmpty();
         outbox.add(new LockEffect.Say(recovery.epoch(), new Present(inRound, recovery.phase().ordinal(),
-                !holdings.isEmpty(), missed)));
+                !localLocks.isEmpty(), missed)));
     }
 
     void heard(NodeId from, Present said, Moment now) {

@@ -3,8 +3,8 @@
  * fenced.
  *
  * <p>{@link org.quorate.dlm.core.LockDaemon} takes events and gives back effects. A resource is mastered by the node
- * that asked for it first ({@link org.quorate.dlm.core.LockQueues} are its queues there); a directory spread over all
- * dlmds says which node that is. Every node keeps a process copy of each of its own locks. At each epoch the copies
+ * that asked for it first ({@link org.quorate.dlm.core.queue.LockQueues} are its queues there); a directory spread over
+ * all dlmds says which node that is. Every node keeps a process copy of each of its own locks. At each epoch the copies
  * are the truth: what a node believes to hold is what it tells, and whatever was under way is begun anew.
  *
  * <p>A victim cannot be asked. Its locks on surviving masters stay until it is fenced, and a resource whose master or

@@ -17,22 +17,22 @@ import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
-import org.quorate.dlm.core.Basis;
-import org.quorate.dlm.core.HeldLock;
-import org.quorate.dlm.core.PeerMessage;
-import org.quorate.dlm.core.Region;
-import org.quorate.dlm.core.StoredValue;
+import org.quorate.dlm.core.message.BaseEpoch;
+import org.quorate.dlm.core.message.HeldLock;
+import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.dlm.core.message.Region;
+import org.quorate.dlm.core.message.StoredValue;
 import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Messages;
 import org.quorate.wire.Protocol;
 
 /** How the messages between dlmds look on the wire: fixed fields, since there are many of them. */
-final class PeerLayout implements Messages.Layout<Numbered> {
+final class PeerLayout implements Messages.Layout<SequencedMessage> {
     /** What may be said between dlmds: numbered messages one way, what has been received the other. */
-    static final Protocol<Numbered, Void, Numbered.Received> PROTOCOL = new Protocol<>(
-            new Messages<Numbered>().with(1, Numbered.class, new PeerLayout()),
+    static final Protocol<SequencedMessage, Void, SequencedMessage.Received> PROTOCOL = new Protocol<>(
+            new Messages<SequencedMessage>().with(1, SequencedMessage.class, new PeerLayout()),
             new Messages<>(),
-            new Messages<Numbered.Received>().with(1, Numbered.Received.class));
+            new Messages<SequencedMessage.Received>().with(1, SequencedMessage.Received.class));
 
     private static final PeerMessage.Kind[] KINDS = PeerMessage.Kind.values();
 
@@ -45,7 +45,7 @@ final class PeerLayout implements Messages.Layout<Numbered> {
     }
 
     @Override
-    public byte[] write(Numbered numbered) {
+    public byte[] write(SequencedMessage numbered) {
         var bytes = new ByteArrayOutputStream(160);
         try {
             var out = new DataOutputStream(bytes);
@@ -171,7 +171,7 @@ final class PeerLayout implements Messages.Layout<Numbered> {
         putAll(out, List.copyOf(nodes), (to, node) -> to.writeInt(node.number()));
     }
 
-    private static void putBasis(DataOutputStream out, Basis basis) throws IOException {
+    private static void putBasis(DataOutputStream out, BaseEpoch basis) throws IOException {
         out.writeLong(basis.epoch());
         out.writeInt(basis.lowest());
     }
@@ -198,9 +198,9 @@ final class PeerLayout implements Messages.Layout<Numbered> {
     }
 
     @Override
-    public Numbered read(byte[] payload) throws MalformedFrameException {
+    public SequencedMessage read(byte[] payload) throws MalformedFrameException {
         try (var in = new DataInputStream(new ByteArrayInputStream(payload))) {
-            return new Numbered(in.readLong(), in.readLong(), message(in));
+            return new SequencedMessage(in.readLong(), in.readLong(), message(in));
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException wrong) {
             throw new MalformedFrameException("a message between dlmds that is none: " + wrong);
         }
@@ -276,8 +276,8 @@ final class PeerLayout implements Messages.Layout<Numbered> {
         return new TreeSet<>(all(in, from -> new NodeId(from.readInt())));
     }
 
-    private static Basis basis(DataInputStream in) throws IOException {
-        return new Basis(in.readLong(), in.readInt());
+    private static BaseEpoch basis(DataInputStream in) throws IOException {
+        return new BaseEpoch(in.readLong(), in.readInt());
     }
 
     private static LockMode mode(DataInputStream in) throws IOException {

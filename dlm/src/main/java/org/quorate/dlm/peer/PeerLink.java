@@ -8,7 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import org.quorate.dlm.core.PeerMessage;
+import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.wire.FrameClient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,9 +26,10 @@ final class PeerLink implements Closeable {
     private final Dialer dialer;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private final ArrayDeque<Numbered> unsent = new ArrayDeque<>();
-    private final ArrayDeque<Numbered> unconfirmed = new ArrayDeque<>();
-    private volatile Optional<FrameClient<Numbered, Void, Numbered.Received>> connection = Optional.empty();
+    private final ArrayDeque<SequencedMessage> unsent = new ArrayDeque<>();
+    private final ArrayDeque<SequencedMessage> unconfirmed = new ArrayDeque<>();
+    private volatile Optional<FrameClient<SequencedMessage, Void, SequencedMessage.Received>> connection =
+            Optional.empty();
     private long dialledAt = System.nanoTime() - TimeUnit.HOURS.toNanos(1);
     private volatile long pauseMillis = FIRST_PAUSE_MILLIS;
     private long epoch;
@@ -44,7 +45,8 @@ final class PeerLink implements Closeable {
          *
          * @throws IOException when the node cannot be reached
          */
-        FrameClient<Numbered, Void, Numbered.Received> dial(FrameClient.Listener<Numbered.Received> listener)
+        FrameClient<SequencedMessage, Void, SequencedMessage.Received> dial(
+                FrameClient.Listener<SequencedMessage.Received> listener)
                 throws IOException;
     }
 
@@ -64,7 +66,7 @@ final class PeerLink implements Closeable {
                 unsent.clear();
                 unconfirmed.clear();
             }
-            unsent.add(new Numbered(epoch, ++lastSequence, message));
+            unsent.add(new SequencedMessage(epoch, ++lastSequence, message));
             changed.signal();
         } finally {
             lock.unlock();
@@ -104,7 +106,7 @@ final class PeerLink implements Closeable {
     }
 
     /** The next message to send, in whichever epoch; nothing if what there was is void. */
-    private Optional<Numbered> next() {
+    private Optional<SequencedMessage> next() {
         lock.lock();
         try {
             var next = Optional.ofNullable(unsent.poll());
@@ -115,7 +117,8 @@ final class PeerLink implements Closeable {
         }
     }
 
-    private FrameClient<Numbered, Void, Numbered.Received> connected() throws IOException, InterruptedException {
+    private FrameClient<SequencedMessage, Void, SequencedMessage.Received> connected()
+            throws IOException, InterruptedException {
         // One that has ended would swallow what is written: it is asked before, and tells when it ends after.
         if (connection.isPresent() && connection.get().isOpen() && !broken) {
             return connection.get();
@@ -165,11 +168,11 @@ final class PeerLink implements Closeable {
         connection = Optional.empty();
     }
 
-    private final class Confirmations implements FrameClient.Listener<Numbered.Received> {
+    private final class Confirmations implements FrameClient.Listener<SequencedMessage.Received> {
         final CountDownLatch first = new CountDownLatch(1);
 
         @Override
-        public void told(Numbered.Received received) {
+        public void told(SequencedMessage.Received received) {
             // It hears us: a break is no reason to wait.
             pauseMillis = FIRST_PAUSE_MILLIS;
             lock.lock();

@@ -10,17 +10,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
-import org.quorate.dlm.core.LockEvent;
-import org.quorate.dlm.core.PeerMessage;
+import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.wire.FrameClient;
-import org.quorate.wire.FrameServer;
 import org.quorate.wire.Hello;
-import org.quorate.wire.PeerSockets;
-import org.quorate.wire.Session;
+import org.quorate.wire.peer.PeerSockets;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.Session;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The other dlmds: links to those of the present epoch, and the door for theirs. */
+/** The other dlmds: links to those of the present epoch, and the acceptor for theirs. */
 public final class Peers implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Peers.class);
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
@@ -28,32 +28,32 @@ public final class Peers implements Closeable {
     private final PeerSockets sockets;
     private final InetSocketAddress local;
     private final Hello self;
-    private final Inbox inbox;
-    private final FrameServer<Numbered, Void, Numbered.Received> server;
+    private final EventQueue eventQueue;
+    private final FrameServer<SequencedMessage, Void, SequencedMessage.Received> server;
     private final Map<NodeId, PeerLink> links = new ConcurrentHashMap<>();
     private final Map<NodeId, Incoming> incoming = new ConcurrentHashMap<>();
     private volatile Epoch epoch = Epoch.NONE;
 
     /** Where messages go. */
     @FunctionalInterface
-    public interface Inbox {
+    public interface EventQueue {
         /** A message of another dlmd has come, in order. */
         void heard(LockEvent.Heard heard);
     }
 
     /**
-     * Opens the door.
+     * Opens the acceptor.
      *
      * @param local  this node's address in the cluster, and the port that all dlmds use
      * @param self   what this dlmd says of itself
      * @throws IOException when the port is taken
      */
-    public Peers(PeerSockets sockets, InetSocketAddress local, Hello self, Inbox inbox) throws IOException {
+    public Peers(PeerSockets sockets, InetSocketAddress local, Hello self, EventQueue eventQueue) throws IOException {
         this.sockets = sockets;
         this.local = local;
         this.self = self;
-        this.inbox = inbox;
-        this.server = FrameServer.open(sockets.listen(local), PeerLayout.PROTOCOL, self, new Door());
+        this.eventQueue = eventQueue;
+        this.server = FrameServer.open(sockets.listen(local), PeerLayout.PROTOCOL, self, new IncomingMessages());
     }
 
     /** Another epoch: links to those who are not in it end. */
@@ -74,8 +74,8 @@ public final class Peers implements Closeable {
                 _ -> new PeerLink(member.name().name(), listener -> dial(to, listener))).send(number, message));
     }
 
-    private FrameClient<Numbered, Void, Numbered.Received> dial(NodeId to,
-            FrameClient.Listener<Numbered.Received> listener) throws IOException {
+    private FrameClient<SequencedMessage, Void, SequencedMessage.Received> dial(NodeId to,
+            FrameClient.Listener<SequencedMessage.Received> listener) throws IOException {
         var member = epoch.member(to).orElseThrow(() -> new IOException("node " + to + " is no member"));
         if (member.addresses().isEmpty()) {
             throw new IOException("node " + to + " has no address");
@@ -97,7 +97,7 @@ public final class Peers implements Closeable {
         private long sequence;
 
         /** Whether the message is the next one; one that came before is none. */
-        synchronized boolean isNext(Numbered numbered) throws GapException {
+        synchronized boolean isNext(SequencedMessage numbered) throws GapException {
             if (numbered.epoch() < epoch || numbered.epoch() == epoch && numbered.sequence() <= sequence) {
                 return false;
             }
@@ -110,8 +110,8 @@ public final class Peers implements Closeable {
             return true;
         }
 
-        synchronized Numbered.Received soFar() {
-            return new Numbered.Received(epoch, sequence);
+        synchronized SequencedMessage.Received soFar() {
+            return new SequencedMessage.Received(epoch, sequence);
         }
     }
 
@@ -120,21 +120,22 @@ public final class Peers implements Closeable {
     }
 
     /** Takes the others' links in. */
-    private final class Door implements FrameServer.Handler<Numbered, Void, Numbered.Received> {
+    private final class IncomingMessages
+            implements FrameServer.Handler<SequencedMessage, Void, SequencedMessage.Received> {
         /** Confirmed are this many messages at a time: the sender can well keep so few. */
         private static final int CONFIRMED = 32;
 
         @Override
-        public void opened(Session<Void, Numbered.Received> session) {
+        public void opened(Session<Void, SequencedMessage.Received> session) {
             // A name that is not a member's (yet) has sent nothing that we have.
             session.tell(epoch.members().stream()
                     .filter(member -> member.name().name().equals(session.client().node())).findFirst()
                     .map(member -> incoming.computeIfAbsent(member.id(), _ -> new Incoming()).soFar())
-                    .orElse(new Numbered.Received(0, 0)));
+                    .orElse(new SequencedMessage.Received(0, 0)));
         }
 
         @Override
-        public void received(Session<Void, Numbered.Received> session, long id, Numbered numbered) {
+        public void received(Session<Void, SequencedMessage.Received> session, long id, SequencedMessage numbered) {
             var from = epoch.members().stream()
                     .filter(member -> member.name().name().equals(session.client().node())).findFirst();
             if (from.isEmpty() || !speaksFrom(from.get(), session.caller().user())) {
@@ -149,7 +150,7 @@ public final class Peers implements Closeable {
                 // Under its lock, so that a link that came back cannot overtake what the old one still delivers.
                 synchronized (known) {
                     if (known.isNext(numbered)) {
-                        inbox.heard(new LockEvent.Heard(node, numbered.epoch(), numbered.message()));
+                        eventQueue.heard(new LockEvent.Heard(node, numbered.epoch(), numbered.message()));
                     }
                 }
             } catch (GapException gap) {
@@ -159,7 +160,7 @@ public final class Peers implements Closeable {
                 return;
             }
             if (numbered.sequence() % CONFIRMED == 0) {
-                session.tell(new Numbered.Received(numbered.epoch(), numbered.sequence()));
+                session.tell(new SequencedMessage.Received(numbered.epoch(), numbered.sequence()));
             }
         }
 

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.cman.NodeId;
-import org.quorate.dlm.core.GroupMessage.Present;
+import org.quorate.dlm.core.message.GroupMessage.Present;
 
 /** Whom the others can do without, by what each says of itself: NODE@STAGE misses NODES; a newcomer has no locks. */
 class AbsenteesTest {

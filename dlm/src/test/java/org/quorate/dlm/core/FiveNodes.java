@@ -8,8 +8,9 @@ import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.dlm.core.message.Rendezvous;
 
-/** Five nodes, and a resource whose directory is one of them. Before the next deed all have heard of the last. */
+/** Five nodes, and a resource whose directory is one of them. Before the next action all have heard of the last. */
 final class FiveNodes {
     static final NodeId DIRECTORY = new NodeId(4);
     private static final List<NodeId> NODES = IntStream.rangeClosed(1, 5).mapToObj(NodeId::new).toList();

@@ -16,6 +16,8 @@ import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
+import org.quorate.dlm.core.message.StoredValue;
+import org.quorate.dlm.core.state.LockEvent;
 
 /** A program that uses locks as it likes, and knows what it can rely on. */
 final class SimulatedClient {

@@ -11,6 +11,7 @@ import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.dlm.core.state.LockEvent;
 
 /**
  * Lock daemons of several nodes, wired in memory: messages between two nodes keep their order, all else is chance.

@@ -15,6 +15,8 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
+import org.quorate.dlm.core.state.EpochMembers;
+import org.quorate.dlm.core.state.LockEvent;
 
 /** Membership as cmand would tell it: epochs of a partition, victims, fencing. Each node hears of it when it likes. */
 final class SimulatedCman {
@@ -123,7 +125,7 @@ final class SimulatedCman {
             var other = nodes.get(id);
             var groups = new TreeMap<String, Long>();
             if (other.inGroup) {
-                groups.put(Roster.GROUP, other.joining);
+                groups.put(EpochMembers.GROUP, other.joining);
             }
             members.add(new Member(id, new NodeName("node" + id), other.incarnation, 1, 1, groups, List.of(), 0));
             boolean known = node.installed.member(id)

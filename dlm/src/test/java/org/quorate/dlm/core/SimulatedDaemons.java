@@ -13,6 +13,8 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmRequest;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.dlm.core.state.LockEffect;
+import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.time.Moment;
 
 /** The lock daemons of the nodes that are on, the programs that use them, and what must hold between these. */

@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.api.cman.NodeId;
+import org.quorate.dlm.core.state.LockEffect;
+import org.quorate.dlm.core.state.LockEvent;
 
 /** What nodes have said and others have not heard yet: messages between two nodes keep their order. */
 final class Wires {

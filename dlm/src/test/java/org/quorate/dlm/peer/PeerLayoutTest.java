@@ -17,11 +17,11 @@ import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
-import org.quorate.dlm.core.Basis;
-import org.quorate.dlm.core.HeldLock;
-import org.quorate.dlm.core.PeerMessage;
-import org.quorate.dlm.core.Region;
-import org.quorate.dlm.core.StoredValue;
+import org.quorate.dlm.core.message.BaseEpoch;
+import org.quorate.dlm.core.message.HeldLock;
+import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.dlm.core.message.Region;
+import org.quorate.dlm.core.message.StoredValue;
 import org.quorate.wire.MalformedFrameException;
 
 class PeerLayoutTest {
@@ -36,7 +36,7 @@ class PeerLayoutTest {
 
     static List<PeerMessage> messages() {
         return List.of(
-                new PeerMessage.Here(new Basis(3, 1), Basis.NONE, true),
+                new PeerMessage.Here(new BaseEpoch(3, 1), BaseEpoch.NONE, true),
                 new PeerMessage.Report(List.of(NAME), List.of(new PeerMessage.Lost(NAME, nodes(2, 3))),
                         List.of(new HeldLock(5, 2, NAME, LockMode.PR, LockMode.EX,
                                 LockFlags.of(LockFlag.VALBLK), true, VALUE, -4, true, false)),
@@ -57,7 +57,7 @@ class PeerLayoutTest {
     @MethodSource("messages")
     void eachMessageComesOutAsItWentIn(PeerMessage message) throws Exception {
         var layout = new PeerLayout();
-        var numbered = new Numbered(12, 34, message);
+        var numbered = new SequencedMessage(12, 34, message);
         assertThat(layout.read(layout.write(numbered))).isEqualTo(numbered);
     }
 
@@ -66,7 +66,7 @@ class PeerLayoutTest {
         var layout = new PeerLayout();
         var random = new Random(1);
         for (var message : messages()) {
-            var good = layout.write(new Numbered(1, 2, message));
+            var good = layout.write(new SequencedMessage(1, 2, message));
             for (int i = 0; i < 300; i++) {
                 var bad = Arrays.copyOf(good, random.nextInt(good.length + 1));
                 if (bad.length > 0) {

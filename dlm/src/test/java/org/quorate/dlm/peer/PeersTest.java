@@ -24,10 +24,10 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.dlm.LockMode;
-import org.quorate.dlm.core.LockEvent;
-import org.quorate.dlm.core.PeerMessage;
+import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.wire.Hello;
-import org.quorate.wire.PeerSockets;
+import org.quorate.wire.peer.PeerSockets;
 
 @Timeout(30)
 class PeersTest {

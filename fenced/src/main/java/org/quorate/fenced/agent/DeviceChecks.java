@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
-import org.quorate.fenced.core.FenceEvent.DevicesChecked;
+import org.quorate.fenced.core.state.FenceEvent.DevicesChecked;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.ReservationKey;
 import org.quorate.fencing.StatusCheck;

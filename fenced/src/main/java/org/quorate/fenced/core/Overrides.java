@@ -6,11 +6,14 @@ import java.util.List;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.api.fence.FenceReply;
-import org.quorate.fenced.core.FenceEffect.Answer;
-import org.quorate.fenced.core.FenceEffect.Refuse;
-import org.quorate.fenced.core.FenceEffect.ReportFenced;
-import org.quorate.fenced.core.FenceEffect.WakeAt;
-import org.quorate.fenced.core.FenceEvent.Acknowledged;
+import org.quorate.fenced.core.state.DomainView;
+import org.quorate.fenced.core.state.FenceEffect;
+import org.quorate.fenced.core.state.FenceEffect.Answer;
+import org.quorate.fenced.core.state.FenceEffect.Refuse;
+import org.quorate.fenced.core.state.FenceEffect.ReportFenced;
+import org.quorate.fenced.core.state.FenceEffect.WakeAt;
+import org.quorate.fenced.core.state.FenceEvent.Acknowledged;
+import org.quorate.fenced.core.state.Reason;
 import org.quorate.time.Moment;
 
 /**
@@ -28,15 +31,15 @@ final class Overrides {
 
     private record Word(long ask, Victim victim, String by, Moment said) {}
 
-    void said(Standing standing, Victims victims, Acknowledged word, Moment now, List<FenceEffect> todo) {
+    void said(DomainView view, Victims victims, Acknowledged word, Moment now, List<FenceEffect> todo) {
         var name = word.node();
-        var victim = standing.victim(name);
+        var victim = view.victim(name);
         if (victim.isEmpty() && word.failure() > 0) {
             // What it was given for is settled; a later failure would be another matter.
             todo.add(new Answer(word.ask(), new FenceReply.Done()));
-        } else if (victim.isEmpty() && standing.node(name).isEmpty() && standing.policy().node(name).isEmpty()) {
+        } else if (victim.isEmpty() && view.node(name).isEmpty() && view.policy().node(name).isEmpty()) {
             todo.add(unknown(word.ask(), name));
-        } else if (!standing.epoch().quorate()) {
+        } else if (!view.epoch().quorate()) {
             todo.add(new Refuse(word.ask(), "not-quorate", "this node has no quorum: nothing waits for " + name
                     + " here", "say it on a node that has quorum",
                     victim.map(Victim::failedAt).orElse(Acknowledged.NO_FAILURE)));
@@ -66,9 +69,9 @@ final class Overrides {
         waiting.removeIf(word -> word.ask() == ask);
     }
 
-    void advance(Standing standing, Victims victims, Moment now, List<FenceEffect> todo) {
+    void advance(DomainView view, Victims victims, Moment now, List<FenceEffect> todo) {
         for (var word : List.copyOf(waiting)) {
-            var answer = answer(standing, victims, word, now, todo);
+            var answer = answer(view, victims, word, now, todo);
             if (answer != null) {
                 waiting.remove(word);
                 todo.add(answer);
@@ -77,26 +80,26 @@ final class Overrides {
     }
 
     /** What is to be answered now; null while it has to wait. */
-    private static FenceEffect answer(Standing standing, Victims victims, Word word, Moment now,
+    private static FenceEffect answer(DomainView view, Victims victims, Word word, Moment now,
             List<FenceEffect> todo) {
         var name = word.victim().name();
-        var victim = standing.epoch().victims().stream().filter(v -> v.id().equals(word.victim().id())).findFirst();
+        var victim = view.epoch().victims().stream().filter(v -> v.id().equals(word.victim().id())).findFirst();
         if (victim.isEmpty()) {
             return new Answer(word.ask(), new FenceReply.Done());
         }
         if (victim.get().failedAt() != word.victim().failedAt()) {
             return later(word.ask(), name);
         }
-        if (standing.epoch().quorate() && victims.hasFailed(standing, victim.get().id(), now)) {
-            todo.add(new ReportFenced(victim.get().id(), name, standing.epoch().number(), "override",
-                    Why.BY_OVERRIDE, word.by().isEmpty() ? "" : "(" + word.by() + ")"));
+        if (view.epoch().quorate() && victims.hasFailed(view, victim.get().id(), now)) {
+            todo.add(new ReportFenced(victim.get().id(), name, view.epoch().number(), "override",
+                    Reason.BY_OVERRIDE, word.by().isEmpty() ? "" : "(" + word.by() + ")"));
             return new Answer(word.ask(), new FenceReply.Done());
         }
         if (now.isBefore(word.said().plus(ANSWER))) {
             return null;
         }
         return new Refuse(word.ask(), "not-tried", "no agent has failed to fence " + name + " yet",
-                standing.isMaster() ? "" : standing.master().map(standing::nameOf)
+                view.isMaster() ? "" : view.master().map(view::nameOf)
                         .map(master -> "it is tried at once where this is said on " + master).orElse(""),
                 word.victim().failedAt());
     }

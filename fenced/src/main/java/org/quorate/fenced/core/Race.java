@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
+import org.quorate.fenced.core.state.FencePolicy;
+import org.quorate.fenced.core.state.Reason;
 
 /**
  * Which of two nodes that lost each other goes first: the one that runs more services, then the lower id.
@@ -40,7 +42,7 @@ final class Race {
      * @param slot   how long each of the two then has for itself, in turns; zero where nobody else acts
      * @param asking whether the other's fence device can say meanwhile that it is off
      */
-    record Turn(Duration later, Optional<Why> why, Duration slot, boolean asking) {
+    record Turn(Duration later, Optional<Reason> why, Duration slot, boolean asking) {
         static final Turn FIRST = new Turn(Duration.ZERO, Optional.empty(), Duration.ZERO, false);
     }
 
@@ -137,8 +139,8 @@ final class Race {
         if (slot.isZero() || firstAtLeast) {
             return new Turn(Duration.ZERO, Optional.empty(), slot, false);
         }
-        return firstAtMost ? new Turn(unsure, Optional.of(Why.RACE_UNSURE), slot, asking)
-                : new Turn(second, Optional.of(Why.RACE_SECOND), slot, asking);
+        return firstAtMost ? new Turn(unsure, Optional.of(Reason.RACE_UNSURE), slot, asking)
+                : new Turn(second, Optional.of(Reason.RACE_SECOND), slot, asking);
     }
 
     private boolean isFirst(int own, NodeId other) {

@@ -10,8 +10,11 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
-import org.quorate.fenced.core.FenceEffect.AskPower;
-import org.quorate.fenced.core.FenceEffect.ReportOff;
+import org.quorate.fenced.core.state.DomainView;
+import org.quorate.fenced.core.state.FenceEffect;
+import org.quorate.fenced.core.state.FenceEffect.AskPower;
+import org.quorate.fenced.core.state.FenceEffect.ReportOff;
+import org.quorate.fenced.core.state.Power;
 import org.quorate.time.Moment;
 
 /**
@@ -45,16 +48,16 @@ final class SilentMembers {
     }
 
     /** One fell silent; all are asked about whose turn it is with that. */
-    void fell(Standing standing, NodeId node, Moment now, List<FenceEffect> todo) {
+    void fell(DomainView view, NodeId node, Moment now, List<FenceEffect> todo) {
         since.put(node, now);
-        if (!standing.inDomain() || !standing.epoch().quorate() || !isNext(standing, now)) {
+        if (!view.inDomain() || !view.epoch().quorate() || !isNext(view, now)) {
             return;
         }
         for (var silent : since.keySet()) {
-            var member = standing.epoch().member(silent);
+            var member = view.epoch().member(silent);
             boolean lately = Optional.ofNullable(asked.get(silent))
                     .filter(before -> now.isBefore(before.plus(BETWEEN_QUESTIONS))).isPresent();
-            if (member.isPresent() && !lately && standing.policy().lastLevelOf(member.get().name()) > 0) {
+            if (member.isPresent() && !lately && view.policy().lastLevelOf(member.get().name()) > 0) {
                 long attempt = attempts.getAsLong();
                 asked.put(silent, now);
                 open.put(attempt, silent);
@@ -64,11 +67,11 @@ final class SilentMembers {
     }
 
     /** Whether this node works the victims off if all that are silent have failed. */
-    private boolean isNext(Standing standing, Moment now) {
-        return standing.epoch().groupMembers(FenceDomain.GROUP).stream()
-                .filter(id -> !standing.silent().contains(id))
+    private boolean isNext(DomainView view, Moment now) {
+        return view.epoch().groupMembers(DomainView.GROUP).stream()
+                .filter(id -> !view.silent().contains(id))
                 .filter(id -> !isSilent(id, now))
-                .min(NodeId::compareTo).filter(standing.self()::equals).isPresent();
+                .min(NodeId::compareTo).filter(view.self()::equals).isPresent();
     }
 
     private boolean isSilent(NodeId node, Moment now) {
@@ -77,14 +80,14 @@ final class SilentMembers {
     }
 
     /** A fence device has answered; false when that was no question of ours. */
-    boolean told(Standing standing, long attempt, Power power, List<FenceEffect> todo) {
+    boolean told(DomainView view, long attempt, Power power, List<FenceEffect> todo) {
         var node = open.remove(attempt);
         if (node == null) {
             return false;
         }
         if (power == Power.OFF) {
             off.add(node);
-            standing.epoch().member(node).ifPresent(member -> todo.add(new ReportOff(member.name())));
+            view.epoch().member(node).ifPresent(member -> todo.add(new ReportOff(member.name())));
         }
         return true;
     }

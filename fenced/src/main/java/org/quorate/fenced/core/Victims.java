@@ -8,22 +8,26 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.Victim;
-import org.quorate.fenced.core.Course.Stage;
-import org.quorate.fenced.core.FenceEffect.AllFailed;
-import org.quorate.fenced.core.FenceEffect.AskPower;
-import org.quorate.fenced.core.FenceEffect.Deferred;
-import org.quorate.fenced.core.FenceEffect.Helpless;
-import org.quorate.fenced.core.FenceEffect.MethodFailed;
-import org.quorate.fenced.core.FenceEffect.ReportFenced;
-import org.quorate.fenced.core.FenceEffect.RunMethod;
-import org.quorate.fenced.core.FenceEffect.Say;
-import org.quorate.fenced.core.FenceEffect.StopMethod;
-import org.quorate.fenced.core.FenceEffect.SwitchOn;
-import org.quorate.fenced.core.FenceEffect.Waiting;
-import org.quorate.fenced.core.FenceEffect.WakeAt;
-import org.quorate.fenced.core.FenceWord.Claim;
-import org.quorate.fenced.core.FenceWord.Operation;
-import org.quorate.fenced.core.FenceWord.Release;
+import org.quorate.fenced.core.VictimProgress.Stage;
+import org.quorate.fenced.core.state.DomainView;
+import org.quorate.fenced.core.state.FenceEffect;
+import org.quorate.fenced.core.state.FenceEffect.AllFailed;
+import org.quorate.fenced.core.state.FenceEffect.AskPower;
+import org.quorate.fenced.core.state.FenceEffect.Deferred;
+import org.quorate.fenced.core.state.FenceEffect.Helpless;
+import org.quorate.fenced.core.state.FenceEffect.MethodFailed;
+import org.quorate.fenced.core.state.FenceEffect.ReportFenced;
+import org.quorate.fenced.core.state.FenceEffect.RunMethod;
+import org.quorate.fenced.core.state.FenceEffect.Say;
+import org.quorate.fenced.core.state.FenceEffect.StopMethod;
+import org.quorate.fenced.core.state.FenceEffect.SwitchOn;
+import org.quorate.fenced.core.state.FenceEffect.Waiting;
+import org.quorate.fenced.core.state.FenceEffect.WakeAt;
+import org.quorate.fenced.core.state.FenceMessage.Claim;
+import org.quorate.fenced.core.state.FenceMessage.Operation;
+import org.quorate.fenced.core.state.FenceMessage.Release;
+import org.quorate.fenced.core.state.Power;
+import org.quorate.fenced.core.state.Reason;
 import org.quorate.time.Moment;
 
 /**
@@ -31,16 +35,16 @@ import org.quorate.time.Moment;
  * victim is never given up, since what it held stays locked until it is known to be off.
  */
 final class Victims {
-    private final SortedMap<NodeId, Course> courses = new TreeMap<>();
+    private final SortedMap<NodeId, VictimProgress> progressByVictim = new TreeMap<>();
     private final LongSupplier turns;
     private final LongSupplier attempts;
-    private final Acquaintances acquaintances;
+    private final HeardNodes heardNodes;
     private final SilentMembers silentMembers;
 
-    Victims(LongSupplier turns, LongSupplier attempts, Acquaintances acquaintances, SilentMembers silentMembers) {
+    Victims(LongSupplier turns, LongSupplier attempts, HeardNodes heardNodes, SilentMembers silentMembers) {
         this.turns = turns;
         this.attempts = attempts;
-        this.acquaintances = acquaintances;
+        this.heardNodes = heardNodes;
         this.silentMembers = silentMembers;
     }
 
@@ -50,284 +54,285 @@ final class Victims {
      * @param delayed why victims are left alone for some time now: POST_FAIL, JOIN or QUORUM_REACHED
      * @param failed  nodes that failed with this epoch
      */
-    void install(Standing standing, Why delayed, Collection<NodeId> failed, Race race, Moment now,
+    void install(DomainView view, Reason delayed, Collection<NodeId> failed, Race race, Moment now,
             List<FenceEffect> todo) {
-        if (!standing.inDomain() || !standing.epoch().quorate()) {
-            var why = standing.inDomain() ? Why.QUORUM_LOST : Why.LEFT_DOMAIN;
-            courses.values().forEach(course -> stop(course, why, todo));
-            courses.clear();
+        if (!view.inDomain() || !view.epoch().quorate()) {
+            var why = view.inDomain() ? Reason.QUORUM_LOST : Reason.LEFT_DOMAIN;
+            progressByVictim.values().forEach(progress -> stop(progress, why, todo));
+            progressByVictim.clear();
             return;
         }
-        for (var course : List.copyOf(courses.values())) {
-            if (!standing.epoch().isVictim(course.node())) {
-                settle(standing, course, todo);
-            } else if (course.stage == Stage.CLAIMED) {
-                course.stage = Stage.WAITING;
+        for (var progress : List.copyOf(progressByVictim.values())) {
+            if (!view.epoch().isVictim(progress.node())) {
+                settle(view, progress, todo);
+            } else if (progress.stage == Stage.CLAIMED) {
+                progress.stage = Stage.WAITING;
             }
         }
-        for (var victim : standing.epoch().victims()) {
-            var known = Optional.ofNullable(courses.get(victim.id()));
-            known.ifPresent(course -> course.victim = victim);
+        for (var victim : view.epoch().victims()) {
+            var known = Optional.ofNullable(progressByVictim.get(victim.id()));
+            known.ifPresent(progress -> progress.victim = victim);
             if (known.isEmpty() || known.get().stage == Stage.CUT && !known.get().isCovered()) {
-                var why = failed.contains(victim.id()) ? Why.FAILED : Why.UNSEEN;
-                take(standing, victim, why, delayed, race, now, todo);
+                var why = failed.contains(victim.id()) ? Reason.FAILED : Reason.UNSEEN;
+                take(view, victim, why, delayed, race, now, todo);
             } else {
-                goOn(standing, known.get(), delayed, now, todo);
+                goOn(view, known.get(), delayed, now, todo);
             }
         }
     }
 
-    private void take(Standing standing, Victim victim, Why why, Why delayed, Race race, Moment now,
+    private void take(DomainView view, Victim victim, Reason why, Reason delayed, Race race, Moment now,
             List<FenceEffect> todo) {
-        var policy = standing.policy();
-        boolean stranger = acquaintances.isStranger(standing, victim.id());
-        var turn = standing.isRace() && !stranger ? race.against(victim.id(), policy) : Race.Turn.FIRST;
-        var power = stranger ? PowerQuestion.ofStranger(acquaintances.cutUnheard(), now)
-                : turn.asking() ? PowerQuestion.ofRival(now) : PowerQuestion.none();
-        var course = new Course(victim, why, delayed, turn, power, now);
-        course.off = silentMembers.wasOff(victim.id());
-        courses.put(victim.id(), course);
-        if (!course.delay(policy).isZero() && standing.isMaster() && !stranger) {
-            todo.add(new Waiting(victim.name(), course.delay(policy), course.delayReason()));
+        var policy = view.policy();
+        boolean stranger = heardNodes.isStranger(view, victim.id());
+        var turn = view.isRace() && !stranger ? race.against(victim.id(), policy) : Race.Turn.FIRST;
+        var power = stranger ? PowerQuery.ofStranger(heardNodes.cutUnheard(), now)
+                : turn.asking() ? PowerQuery.ofRival(now) : PowerQuery.none();
+        var progress = new VictimProgress(victim, why, delayed, turn, power, now);
+        progress.off = silentMembers.wasOff(victim.id());
+        progressByVictim.put(victim.id(), progress);
+        if (!progress.delay(policy).isZero() && view.isMaster() && !stranger) {
+            todo.add(new Waiting(victim.name(), progress.delay(policy), progress.delayReason()));
         }
-        wakeFor(standing, course, now, todo);
+        wakeFor(view, progress, now, todo);
     }
 
-    private void goOn(Standing standing, Course course, Why delayed, Moment now, List<FenceEffect> todo) {
-        if (course.isCovered()) {
-            if (standing.isMaster()) {
-                todo.add(new ReportFenced(course.node(), course.victim.name(), course.through, "agent",
-                        Why.STILL_LISTED, ""));
+    private void goOn(DomainView view, VictimProgress progress, Reason delayed, Moment now, List<FenceEffect> todo) {
+        if (progress.isCovered()) {
+            if (view.isMaster()) {
+                todo.add(new ReportFenced(progress.node(), progress.victim.name(), progress.through, "agent",
+                        Reason.STILL_LISTED, ""));
             }
-        } else if (delayed != Why.POST_FAIL && course.putOff(delayed, now)) {
-            wakeFor(standing, course, now, todo);
+        } else if (delayed != Reason.POST_FAIL && progress.putOff(delayed, now)) {
+            wakeFor(view, progress, now, todo);
         }
     }
 
-    private static void wakeFor(Standing standing, Course course, Moment now, List<FenceEffect> todo) {
-        course.due(standing.policy()).filter(now::isBefore).ifPresent(due -> todo.add(new WakeAt(due)));
+    private static void wakeFor(DomainView view, VictimProgress progress, Moment now, List<FenceEffect> todo) {
+        progress.due(view.policy()).filter(now::isBefore).ifPresent(due -> todo.add(new WakeAt(due)));
     }
 
     /** Delays may be others now. */
-    void policyRead(Standing standing, Moment now, List<FenceEffect> todo) {
-        courses.values().forEach(course -> wakeFor(standing, course, now, todo));
+    void policyRead(DomainView view, Moment now, List<FenceEffect> todo) {
+        progressByVictim.values().forEach(progress -> wakeFor(view, progress, now, todo));
     }
 
     /** What this node's agents work at, to be said again in a new epoch. */
     List<Operation> operations() {
-        return courses.values().stream().filter(c -> c.stage == Stage.RUNNING)
+        return progressByVictim.values().stream().filter(c -> c.stage == Stage.RUNNING)
                 .map(c -> new Operation(c.node(), c.turn)).toList();
     }
 
     /** Claims every victim whose moment has come. */
-    void advance(Standing standing, Claims claims, Moment now, List<FenceEffect> todo) {
-        for (var course : courses.values()) {
-            if (course.stage != Stage.WAITING) {
+    void advance(DomainView view, Claims claims, Moment now, List<FenceEffect> todo) {
+        for (var progress : progressByVictim.values()) {
+            if (progress.stage != Stage.WAITING) {
                 continue;
             }
-            if (standing.mayFence() && course.off) {
-                foundOff(standing, course, todo);
+            if (view.mayFence() && progress.off) {
+                foundOff(view, progress, todo);
                 continue;
             }
-            if (standing.mayFence() && course.power.isDue(now)) {
+            if (view.mayFence() && progress.power.isDue(now)) {
                 long attempt = attempts.getAsLong();
-                course.power.ask(attempt);
-                todo.add(new AskPower(attempt, course.node(), course.victim.name()));
+                progress.power.ask(attempt);
+                todo.add(new AskPower(attempt, progress.node(), progress.victim.name()));
             }
-            if (standing.inDomain() && !standing.isMaster()) {
-                defer(standing, course, standing.master(), todo);
-            } else if (standing.mayFence() && course.isDue(standing.policy(), now)) {
-                claim(standing, claims, course, todo);
+            if (view.inDomain() && !view.isMaster()) {
+                defer(view, progress, view.master(), todo);
+            } else if (view.mayFence() && progress.isDue(view.policy(), now)) {
+                claim(view, claims, progress, todo);
             }
         }
     }
 
-    private void claim(Standing standing, Claims claims, Course course, List<FenceEffect> todo) {
-        var holder = claims.holder(course.node());
+    private void claim(DomainView view, Claims claims, VictimProgress progress, List<FenceEffect> todo) {
+        var holder = claims.holder(progress.node());
         if (holder.isPresent()) {
-            defer(standing, course, holder, todo);
-        } else if (standing.policy().lastLevelOf(course.victim.name()) == 0) {
-            sayHelpless(course, todo);
+            defer(view, progress, holder, todo);
+        } else if (view.policy().lastLevelOf(progress.victim.name()) == 0) {
+            sayHelpless(progress, todo);
         } else {
-            course.turn = turns.getAsLong();
-            course.stage = Stage.CLAIMED;
-            todo.add(new Say(new Claim(course.node(), course.turn)));
+            progress.turn = turns.getAsLong();
+            progress.stage = Stage.CLAIMED;
+            todo.add(new Say(new Claim(progress.node(), progress.turn)));
         }
     }
 
-    private static void defer(Standing standing, Course course, Optional<NodeId> to, List<FenceEffect> todo) {
-        if (!course.deferredTo.equals(to)) {
-            course.deferredTo = to;
+    private static void defer(DomainView view, VictimProgress progress, Optional<NodeId> to, List<FenceEffect> todo) {
+        if (!progress.deferredTo.equals(to)) {
+            progress.deferredTo = to;
             to.ifPresent(other -> todo.add(
-                    new Deferred(course.victim.name(), standing.nameOf(other))));
+                    new Deferred(progress.victim.name(), view.nameOf(other))));
         }
     }
 
-    private static void sayHelpless(Course course, List<FenceEffect> todo) {
-        course.tried = true;
-        if (!course.helplessSaid) {
-            course.helplessSaid = true;
-            todo.add(new Helpless(course.victim.name()));
+    private static void sayHelpless(VictimProgress progress, List<FenceEffect> todo) {
+        progress.tried = true;
+        if (!progress.helplessSaid) {
+            progress.helplessSaid = true;
+            todo.add(new Helpless(progress.victim.name()));
         }
     }
 
     /** This node's claim came back; whether it was one of these. */
-    boolean claimCame(Standing standing, NodeId node, long turn, boolean won, List<FenceEffect> todo) {
-        var course = courses.get(node);
-        if (course == null || course.stage != Stage.CLAIMED || course.turn != turn) {
+    boolean claimCame(DomainView view, NodeId node, long turn, boolean won, List<FenceEffect> todo) {
+        var progress = progressByVictim.get(node);
+        if (progress == null || progress.stage != Stage.CLAIMED || progress.turn != turn) {
             return false;
         }
         if (won) {
-            if (course.power.isStranger() && course.round == 1) {
-                acquaintances.cutting(todo);
+            if (progress.power.isStranger() && progress.round == 1) {
+                heardNodes.cutting(todo);
             }
-            course.through = standing.epoch().number();
-            run(course, 1, course.round == 1 ? course.why : Why.AGAIN, todo);
+            progress.through = view.epoch().number();
+            run(progress, 1, progress.round == 1 ? progress.why : Reason.AGAIN, todo);
         } else {
-            course.stage = Stage.WAITING;
+            progress.stage = Stage.WAITING;
         }
         return true;
     }
 
-    private void run(Course course, int level, Why why, List<FenceEffect> todo) {
-        course.stage = Stage.RUNNING;
-        course.deferredTo = Optional.empty();
-        course.level = level;
-        course.attempt = attempts.getAsLong();
-        todo.add(new RunMethod(course.attempt, course.node(), course.victim.name(), level, course.round, why));
+    private void run(VictimProgress progress, int level, Reason why, List<FenceEffect> todo) {
+        progress.stage = Stage.RUNNING;
+        progress.deferredTo = Optional.empty();
+        progress.level = level;
+        progress.attempt = attempts.getAsLong();
+        todo.add(new RunMethod(progress.attempt, progress.node(), progress.victim.name(), level, progress.round, why));
     }
 
     /** Agents have ended, well or not. */
-    void methodEnded(Standing standing, long attempt, boolean success, String result, Moment now,
+    void methodEnded(DomainView view, long attempt, boolean success, String result, Moment now,
             List<FenceEffect> todo) {
-        var running = courses.values().stream()
+        var running = progressByVictim.values().stream()
                 .filter(c -> c.stage == Stage.RUNNING && c.attempt == attempt).findFirst();
         if (running.isEmpty()) {
             return;
         }
-        var course = running.get();
-        assert standing.epoch().quorate() : "an agent runs without quorum";
+        var progress = running.get();
+        assert view.epoch().quorate() : "an agent runs without quorum";
         if (success) {
-            course.cutOff(course.through);
-            todo.add(new ReportFenced(course.node(), course.victim.name(), course.through, "agent", Why.BY_AGENT,
-                    Integer.toString(course.level)));
-            todo.add(new Say(new Release(course.node(), course.turn, course.through, true)));
+            progress.cutOff(progress.through);
+            todo.add(new ReportFenced(progress.node(), progress.victim.name(), progress.through, "agent",
+                    Reason.BY_AGENT, Integer.toString(progress.level)));
+            todo.add(new Say(new Release(progress.node(), progress.turn, progress.through, true)));
         } else {
-            todo.add(new MethodFailed(course.victim.name(), course.level, result, course.round));
-            nextAfterFailure(standing, course, now, todo);
+            todo.add(new MethodFailed(progress.victim.name(), progress.level, result, progress.round));
+            nextAfterFailure(view, progress, now, todo);
         }
     }
 
-    private void nextAfterFailure(Standing standing, Course course, Moment now, List<FenceEffect> todo) {
-        int last = standing.policy().lastLevelOf(course.victim.name());
-        if (course.level < last) {
-            run(course, course.level + 1, Why.METHOD_FAILED, todo);
+    private void nextAfterFailure(DomainView view, VictimProgress progress, Moment now, List<FenceEffect> todo) {
+        int last = view.policy().lastLevelOf(progress.victim.name());
+        if (progress.level < last) {
+            run(progress, progress.level + 1, Reason.METHOD_FAILED, todo);
             return;
         }
-        int round = course.round;
-        var next = course.failed(now.plus(standing.policy().retryDelay()), true);
-        todo.add(new AllFailed(course.victim.name(), course.level, round, now.until(next)));
-        todo.add(new Say(new Release(course.node(), course.turn, course.through, false)));
+        int round = progress.round;
+        var next = progress.failed(now.plus(view.policy().retryDelay()), true);
+        todo.add(new AllFailed(progress.victim.name(), progress.level, round, now.until(next)));
+        todo.add(new Say(new Release(progress.node(), progress.turn, progress.through, false)));
         todo.add(new WakeAt(next));
     }
 
     /** Somebody's agents or hands are at work on a node now. */
     void workedOn(NodeId node, Moment now, List<FenceEffect> todo) {
-        var course = courses.get(node);
-        if (course != null && course.workedOnSince.isEmpty()) {
-            course.workedOnSince = Optional.of(now);
+        var progress = progressByVictim.get(node);
+        if (progress != null && progress.workedOnSince.isEmpty()) {
+            progress.workedOnSince = Optional.of(now);
             todo.add(new WakeAt(now.plus(Overrides.LONGEST_TRY)));
         }
     }
 
     /** A fence device has told whether its node is off. */
-    void powerTold(Standing standing, long attempt, Power power, Moment now, List<FenceEffect> todo) {
-        var asked = courses.values().stream().filter(c -> c.power.awaits(attempt)).findFirst();
+    void powerTold(DomainView view, long attempt, Power power, Moment now, List<FenceEffect> todo) {
+        var asked = progressByVictim.values().stream().filter(c -> c.power.awaits(attempt)).findFirst();
         if (asked.isEmpty()) {
             return;
         }
-        var course = asked.get();
-        boolean news = course.power.told(power, now);
-        if (course.stage != Stage.WAITING || !standing.mayFence()) {
+        var progress = asked.get();
+        boolean news = progress.power.told(power, now);
+        if (progress.stage != Stage.WAITING || !view.mayFence()) {
             return;
         }
         if (power == Power.OFF) {
-            foundOff(standing, course, todo);
+            foundOff(view, progress, todo);
             return;
         }
-        if (news && course.power.isStranger()) {
-            todo.add(new Waiting(course.victim.name(), course.power.patience(now),
-                    power == Power.ON ? Why.STRANGER_ON : Why.STRANGER_UNKNOWN));
+        if (news && progress.power.isStranger()) {
+            todo.add(new Waiting(progress.victim.name(), progress.power.patience(now),
+                    power == Power.ON ? Reason.STRANGER_ON : Reason.STRANGER_UNKNOWN));
         }
-        course.power.next().ifPresent(next -> todo.add(new WakeAt(next)));
-        wakeFor(standing, course, now, todo);
+        progress.power.next().ifPresent(next -> todo.add(new WakeAt(next)));
+        wakeFor(view, progress, now, todo);
     }
 
-    private static void foundOff(Standing standing, Course course, List<FenceEffect> todo) {
-        course.cutOff(standing.epoch().number());
-        todo.add(new ReportFenced(course.node(), course.victim.name(), course.through, "agent", Why.FOUND_OFF, ""));
-        todo.add(new SwitchOn(course.node(), course.victim.name()));
+    private static void foundOff(DomainView view, VictimProgress progress, List<FenceEffect> todo) {
+        progress.cutOff(view.epoch().number());
+        todo.add(new ReportFenced(progress.node(), progress.victim.name(), progress.through, "agent", Reason.FOUND_OFF,
+                ""));
+        todo.add(new SwitchOn(progress.node(), progress.victim.name()));
     }
 
     /** A person says that it is off: there is no use in waiting for it. */
     void hurry(NodeId node) {
-        Optional.ofNullable(courses.get(node)).ifPresent(Course::hurry);
+        Optional.ofNullable(progressByVictim.get(node)).ifPresent(VictimProgress::hurry);
     }
 
     /** Whether agents have failed to cut a victim off, or hang, or nobody has any: then a person's word counts. */
-    boolean hasFailed(Standing standing, NodeId node, Moment now) {
-        var course = courses.get(node);
-        if (course == null) {
-            return standing.master().isEmpty();
+    boolean hasFailed(DomainView view, NodeId node, Moment now) {
+        var progress = progressByVictim.get(node);
+        if (progress == null) {
+            return view.master().isEmpty();
         }
-        return course.tried || course.workedOnSince
+        return progress.tried || progress.workedOnSince
                 .filter(since -> !now.isBefore(since.plus(Overrides.LONGEST_TRY))).isPresent();
     }
 
     /** A person at this node is done with one of them. */
     void releasedByHand(Release release) {
-        var course = courses.get(release.node());
-        if (course != null && course.stage == Stage.WAITING) {
-            course.workedOnSince = Optional.empty();
-            course.tried |= !release.success() && release.through() > 0;
+        var progress = progressByVictim.get(release.node());
+        if (progress != null && progress.stage == Stage.WAITING) {
+            progress.workedOnSince = Optional.empty();
+            progress.tried |= !release.success() && release.through() > 0;
         }
     }
 
     /** Another node is done with one of them. */
-    void releasedElsewhere(Standing standing, Release release, Moment now, List<FenceEffect> todo) {
-        var course = courses.get(release.node());
-        if (course == null || course.stage == Stage.RUNNING || course.stage == Stage.CUT) {
+    void releasedElsewhere(DomainView view, Release release, Moment now, List<FenceEffect> todo) {
+        var progress = progressByVictim.get(release.node());
+        if (progress == null || progress.stage == Stage.RUNNING || progress.stage == Stage.CUT) {
             return;
         }
-        course.deferredTo = Optional.empty();
+        progress.deferredTo = Optional.empty();
         if (release.success()) {
             // Also when our own claim is on its way: it will find nobody who wants the node.
-            course.cutOff(release.through());
-        } else if (course.stage == Stage.WAITING) {
-            course.failed(now.plus(standing.policy().retryDelay()), release.through() > 0);
-            wakeFor(standing, course, now, todo);
+            progress.cutOff(release.through());
+        } else if (progress.stage == Stage.WAITING) {
+            progress.failed(now.plus(view.policy().retryDelay()), release.through() > 0);
+            wakeFor(view, progress, now, todo);
         }
     }
 
     /** The cluster was told that failures up to this epoch are settled. */
-    void settled(Standing standing, NodeId node, long through, List<FenceEffect> todo) {
-        var course = courses.get(node);
-        if (course != null && course.victim.failedAt() <= through) {
-            settle(standing, course, todo);
+    void settled(DomainView view, NodeId node, long through, List<FenceEffect> todo) {
+        var progress = progressByVictim.get(node);
+        if (progress != null && progress.victim.failedAt() <= through) {
+            settle(view, progress, todo);
         }
     }
 
-    private void settle(Standing standing, Course course, List<FenceEffect> todo) {
-        if (course.stage == Stage.RUNNING && standing.inDomain()) {
-            todo.add(new Say(new Release(course.node(), course.turn, course.through, false)));
+    private void settle(DomainView view, VictimProgress progress, List<FenceEffect> todo) {
+        if (progress.stage == Stage.RUNNING && view.inDomain()) {
+            todo.add(new Say(new Release(progress.node(), progress.turn, progress.through, false)));
         }
-        stop(course, Why.SETTLED, todo);
-        courses.remove(course.node());
+        stop(progress, Reason.SETTLED, todo);
+        progressByVictim.remove(progress.node());
     }
 
-    private static void stop(Course course, Why why, List<FenceEffect> todo) {
-        if (course.stage == Stage.RUNNING) {
-            todo.add(new StopMethod(course.attempt, course.victim.name(), why));
+    private static void stop(VictimProgress progress, Reason why, List<FenceEffect> todo) {
+        if (progress.stage == Stage.RUNNING) {
+            todo.add(new StopMethod(progress.attempt, progress.victim.name(), why));
         }
     }
 }

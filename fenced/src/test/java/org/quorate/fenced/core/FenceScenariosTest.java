@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.fenced.core.state.FenceEffect;
+import org.quorate.fenced.core.state.Reason;
 
 /** Plays every course of events in the folder {@code scenarios}. */
 class FenceScenariosTest {
@@ -32,12 +34,12 @@ class FenceScenariosTest {
     }
 
     @Test
-    void everyReasonAndEveryDeedOccursInSomeScenario() throws IOException, URISyntaxException {
+    void everyReasonAndEffectOccursInSomeScenario() throws IOException, URISyntaxException {
         var effects = new ArrayList<FenceEffect>();
         for (var name : names()) {
             play(name, effects::add);
         }
-        assertThat(effects.stream().flatMap(effect -> effect.reason().stream())).contains(Why.values());
+        assertThat(effects.stream().flatMap(effect -> effect.reason().stream())).contains(Reason.values());
         assertThat(effects.stream().<Class<?>>map(Object::getClass).distinct().toList())
                 .containsAll(Arrays.asList(FenceEffect.class.getPermittedSubclasses()));
         assertThat(effects).allSatisfy(effect -> {

@@ -19,11 +19,15 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
-import org.quorate.fenced.core.FenceEffect.Answer;
-import org.quorate.fenced.core.FenceEffect.ReportFenced;
-import org.quorate.fenced.core.FenceEffect.RunMethod;
-import org.quorate.fenced.core.FenceEffect.Say;
-import org.quorate.fenced.core.FenceEffect.StopMethod;
+import org.quorate.fenced.core.state.DomainView;
+import org.quorate.fenced.core.state.FenceEffect;
+import org.quorate.fenced.core.state.FenceEffect.Answer;
+import org.quorate.fenced.core.state.FenceEffect.ReportFenced;
+import org.quorate.fenced.core.state.FenceEffect.RunMethod;
+import org.quorate.fenced.core.state.FenceEffect.Say;
+import org.quorate.fenced.core.state.FenceEffect.StopMethod;
+import org.quorate.fenced.core.state.FenceEvent;
+import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.time.Moment;
 
 /**
@@ -144,7 +148,7 @@ class ManyDomainsTest {
     private void install(List<Departure> left, List<NodeId> joined) {
         bus.clear();
         var members = domains.keySet().stream().map(id -> new Member(id, name(id), 1, 1, 1,
-                new TreeMap<>(Map.of(FenceDomain.GROUP, joinings.get(id))), List.of(), 0)).toList();
+                new TreeMap<>(Map.of(DomainView.GROUP, joinings.get(id))), List.of(), 0)).toList();
         epoch = new Epoch(epoch.number() + 1, members, members.size() > NODES / 2, 3, members.size(), joined, left,
                 List.copyOf(victims.values()));
         tell(new FenceEvent.EpochInstalled(epoch));

@@ -10,8 +10,9 @@ import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.quorate.api.cman.NodeId;
-import org.quorate.fenced.core.FenceWord.Confirmed;
-import org.quorate.fenced.core.FenceWord.Services;
+import org.quorate.fenced.core.state.FenceMessage;
+import org.quorate.fenced.core.state.FenceMessage.Confirmed;
+import org.quorate.fenced.core.state.FenceMessage.Services;
 
 /** Wherever the split comes, the two halves never act at the same moment. */
 class RaceTest {
@@ -21,7 +22,7 @@ class RaceTest {
         private final NodeId id;
         private final NodeId other;
         private final Race race;
-        private final Deque<FenceWord> sent = new ArrayDeque<>();
+        private final Deque<FenceMessage> sent = new ArrayDeque<>();
 
         Half(int id, int other) {
             this.id = new NodeId(id);
@@ -35,7 +36,7 @@ class RaceTest {
             }
         }
 
-        void hear(FenceWord word) {
+        void hear(FenceMessage word) {
             if (word instanceof Services(var count, var revision)) {
                 race.heard(other, count);
                 sent.add(new Confirmed(other, revision));

@@ -20,12 +20,18 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
-import org.quorate.fenced.core.FenceEffect.AskPower;
-import org.quorate.fenced.core.FenceEffect.Say;
-import org.quorate.fenced.core.FenceEffect.WakeAt;
-import org.quorate.fenced.core.FenceWord.Confirmed;
-import org.quorate.fenced.core.FenceWord.Operation;
-import org.quorate.fenced.core.FenceWord.Present;
+import org.quorate.fenced.core.state.DomainView;
+import org.quorate.fenced.core.state.FenceEffect;
+import org.quorate.fenced.core.state.FenceEffect.AskPower;
+import org.quorate.fenced.core.state.FenceEffect.Say;
+import org.quorate.fenced.core.state.FenceEffect.WakeAt;
+import org.quorate.fenced.core.state.FenceEvent;
+import org.quorate.fenced.core.state.FenceMessage;
+import org.quorate.fenced.core.state.FenceMessage.Confirmed;
+import org.quorate.fenced.core.state.FenceMessage.Operation;
+import org.quorate.fenced.core.state.FenceMessage.Present;
+import org.quorate.fenced.core.state.FencePolicy;
+import org.quorate.fenced.core.state.Power;
 import org.quorate.time.Moment;
 
 /**
@@ -37,7 +43,7 @@ import org.quorate.time.Moment;
 final class Scenario {
     private final List<String> given = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
-    private final Deque<FenceWord> ownWords = new ArrayDeque<>();
+    private final Deque<FenceMessage> ownWords = new ArrayDeque<>();
     private final Consumer<FenceEffect> spy;
     private FencePolicy policy;
     private Epoch epoch = Epoch.NONE;
@@ -139,7 +145,7 @@ final class Scenario {
         return switch (w[0]) {
             case "epoch" -> List.of(new FenceEvent.EpochInstalled(epoch(second, w[2], words(text))));
             case "policy" -> List.of(new FenceEvent.PolicyRead(policy(words(text))));
-            case "all" -> epoch.groupMembers(FenceDomain.GROUP).stream().filter(id -> id.number() != self)
+            case "all" -> epoch.groupMembers(DomainView.GROUP).stream().filter(id -> id.number() != self)
                     .map(id -> said(id, new Present(0, 0, List.of(), List.of()))).toList();
             case "own" -> {
                 echo = true;
@@ -174,24 +180,24 @@ final class Scenario {
         };
     }
 
-    private FenceEvent said(NodeId from, FenceWord word) {
+    private FenceEvent said(NodeId from, FenceMessage word) {
         return new FenceEvent.Heard(epoch.number(), from, word);
     }
 
-    private static FenceWord word(String[] w, Map<String, String> words) {
+    private static FenceMessage word(String[] w, Map<String, String> words) {
         assertThat(w[1]).isEqualTo("says");
         return switch (w[2]) {
             case "present" -> new Present(Integer.parseInt(words.getOrDefault("services", "0")),
                     Long.parseLong(words.getOrDefault("revision", "0")),
                     words.containsKey("operating") ? List.of(new Operation(id(words.get("operating")), 77)) : List.of(),
                     words.containsKey("fenced")
-                            ? List.of(new FenceWord.Fenced(id(words.get("fenced")), 1, "agent", id(w[0]), 500))
+                            ? List.of(new FenceMessage.Fenced(id(words.get("fenced")), 1, "agent", id(w[0]), 500))
                             : List.of(), Long.parseLong(words.getOrDefault("cuts", "0")),
                     words.containsKey("repeated"));
-            case "services" -> new FenceWord.Services(Integer.parseInt(w[3]), Long.parseLong(w[4]));
+            case "services" -> new FenceMessage.Services(Integer.parseInt(w[3]), Long.parseLong(w[4]));
             case "confirmed" -> new Confirmed(id(w[3]), Long.parseLong(w[4]));
-            case "claim" -> new FenceWord.Claim(id(w[3]), 77);
-            case "release" -> new FenceWord.Release(id(w[3]), 77, Long.parseLong(w[5]), w[4].equals("ok"));
+            case "claim" -> new FenceMessage.Claim(id(w[3]), 77);
+            case "release" -> new FenceMessage.Release(id(w[3]), 77, Long.parseLong(w[5]), w[4].equals("ok"));
             default -> throw new IllegalArgumentException(w[2]);
         };
     }
@@ -202,7 +208,7 @@ final class Scenario {
         for (var id : ids(words, "members")) {
             var groups = new TreeMap<String, Long>();
             if (fence.contains(id)) {
-                groups.put(FenceDomain.GROUP, 1L);
+                groups.put(DomainView.GROUP, 1L);
             }
             if (ids(words, "rgmanager").contains(id)) {
                 groups.put("rgmanager", 1L);

@@ -15,10 +15,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.quorate.agents.AgentFiles;
-import org.quorate.agents.MetaDataQuestion;
+import org.quorate.agents.MetaDataQuery;
 import org.quorate.agents.MetaDataText;
 import org.quorate.config.Element;
-import org.quorate.rgmanager.core.tree.ResourceRules;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 
 /**
  * The folder of resource agents. All are asked at once what they are, and taken in the order of their file names, so
@@ -63,9 +63,9 @@ public final class AgentFolder {
         ResourceRules.Reader reader = new ResourceRules.Reader();
         try (ExecutorService asking = Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("meta-data-", 0).factory())) {
-            List<Callable<Optional<Element>>> questions = new ArrayList<>();
-            agents.forEach(agent -> questions.add(() -> metaData(agent)));
-            List<Future<Optional<Element>>> answers = asking.invokeAll(questions);
+            List<Callable<Optional<Element>>> peerCalls = new ArrayList<>();
+            agents.forEach(agent -> peerCalls.add(() -> metaData(agent)));
+            List<Future<Optional<Element>>> answers = asking.invokeAll(peerCalls);
             for (int i = 0; i < agents.size(); i++) {
                 String name = agents.get(i).getFileName().toString();
                 answer(name, answers.get(i)).ifPresent(element -> reader.add(name, element));
@@ -75,7 +75,7 @@ public final class AgentFolder {
     }
 
     private Optional<Element> metaData(Path agent) throws IOException {
-        return MetaDataText.parse(cache.of(agent, asked -> MetaDataQuestion.ask(asked, folder)));
+        return MetaDataText.parse(cache.of(agent, asked -> MetaDataQuery.ask(asked, folder)));
     }
 
     private Optional<Element> answer(String name, Future<Optional<Element>> answer) throws InterruptedException {

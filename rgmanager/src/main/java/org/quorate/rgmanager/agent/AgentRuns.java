@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.IntConsumer;
-import org.quorate.rgmanager.core.tree.Step.RunAgent;
+import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,13 +54,13 @@ public final class AgentRuns {
             return leavesChildren(run) ? runIntoFile(what, run) : runIntoPipe(what, run);
         } catch (NoSuchFileException missing) {
             LOG.error("{}: there is no agent {}", what, missing.getMessage());
-            return AgentProcess.NOT_INSTALLED;
+            return ResourceAgentProcess.NOT_INSTALLED;
         } catch (IOException failed) {
             LOG.error("{}: cannot be run: {}", what, failed.getMessage());
-            return AgentProcess.CANNOT_RUN;
+            return ResourceAgentProcess.CANNOT_RUN;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            return AgentProcess.FAILED;
+            return ResourceAgentProcess.FAILED;
         }
     }
 
@@ -70,7 +70,7 @@ public final class AgentRuns {
     }
 
     private int runIntoPipe(String what, RunAgent run) throws IOException, InterruptedException {
-        var process = AgentProcess.start(folder, run, ProcessBuilder.Redirect.PIPE);
+        var process = ResourceAgentProcess.start(folder, run, ProcessBuilder.Redirect.PIPE);
         try (BufferedReader output = process.output()) {
             var reader = Thread.ofVirtual().name("agent-output").start(() -> logLines(what, output));
             int code = await(what, process, run.timeout());
@@ -81,7 +81,7 @@ public final class AgentRuns {
 
     private static void logLines(String what, BufferedReader lines) {
         try {
-            FirstWords.of(lines, line -> LOG.info("{}: {}", what, line));
+            OutputExcerpt.of(lines, line -> LOG.info("{}: {}", what, line));
         } catch (IOException closed) {
             LOG.trace("{}: output ended: {}", what, closed.getMessage());
         }
@@ -89,7 +89,7 @@ public final class AgentRuns {
 
     private int runIntoFile(String what, RunAgent run) throws IOException, InterruptedException {
         Path file = logs.resolve("agent-" + run.type() + "-" + run.name().replaceAll("[^A-Za-z0-9._-]", "_") + ".log");
-        var process = AgentProcess.start(folder, run, emptied(file));
+        var process = ResourceAgentProcess.start(folder, run, emptied(file));
         int code = await(what, process, run.timeout());
         for (String line : firstLines(file)) {
             LOG.info("{}: {}", what, line);
@@ -113,7 +113,8 @@ public final class AgentRuns {
 
     private static List<String> firstLines(Path file) {
         try (var in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(FirstWords.MOST), StandardCharsets.UTF_8).lines().map(FirstWords::plain)
+            return new String(in.readNBytes(OutputExcerpt.MOST), StandardCharsets.UTF_8).lines()
+                    .map(OutputExcerpt::plain)
                     .toList();
         } catch (IOException unreadable) {
             LOG.info("{} cannot be read: {}", file, unreadable.toString());
@@ -121,11 +122,11 @@ public final class AgentRuns {
         }
     }
 
-    private static int await(String what, AgentProcess process, Duration limit) throws InterruptedException {
+    private static int await(String what, ResourceAgentProcess process, Duration limit) throws InterruptedException {
         OptionalInt code = process.await(limit);
         if (code.isEmpty()) {
             LOG.warn("{} takes longer than {} s: killed", what, limit.toSeconds());
         }
-        return code.orElse(AgentProcess.FAILED);
+        return code.orElse(ResourceAgentProcess.FAILED);
     }
 }

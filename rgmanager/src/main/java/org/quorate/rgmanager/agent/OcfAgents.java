@@ -5,12 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.quorate.agents.MetaDataQuestion;
+import org.quorate.agents.MetaDataQuery;
 import org.quorate.agents.MetaDataText;
 import org.quorate.agents.OcfFolder;
 import org.quorate.agents.OcfName;
 import org.quorate.config.Element;
-import org.quorate.rgmanager.core.tree.ResourceRules;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 
 /** The OCF agents that a cluster.conf names: only those are asked, since there may be hundreds. */
 public final class OcfAgents {
@@ -45,7 +45,7 @@ public final class OcfAgents {
         }
         try {
             Optional<Element> root =
-                    MetaDataText.parse(cache.of(agent, asked -> MetaDataQuestion.ask(asked, folder.root())));
+                    MetaDataText.parse(cache.of(agent, asked -> MetaDataQuery.ask(asked, folder.root())));
             if (root.isEmpty()) {
                 warnings.accept(name + " does not say what it can do: its meta-data are no XML");
             }

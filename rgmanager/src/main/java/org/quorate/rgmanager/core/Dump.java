@@ -1,28 +1,30 @@
 package org.quorate.rgmanager.core;
 
 import java.util.stream.Collectors;
+import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.tree.TreeListing;
+import org.quorate.rgmanager.core.worker.Workers;
 
 /** All that a manager knows at one moment as text, for those who look for a fault. */
 final class Dump {
-    private final Board board;
-    private final Workforce workers;
+    private final CoreContext context;
+    private final Workers workers;
 
-    Dump(Board board, Workforce workers) {
-        this.board = board;
+    Dump(CoreContext context, Workers workers) {
+        this.context = context;
         this.workers = workers;
     }
 
     /** The text, in sections as rg_test has them. */
     String text(Phase phase) {
-        var configuration = board.configuration();
+        var configuration = context.configuration();
         var resources = configuration.resources();
-        return section("Manager", "Node: " + board.self() + "\nPhase: " + phase
-                + "\nConfiguration version: " + configuration.version() + "\nQuorate: " + board.quorate()
-                + "\nAll agree: " + board.agreed() + "\nMembers: " + board.online()
-                + "\nIn maintenance: " + board.online().stream().filter(board::isMaintained).toList()
-                + "\nLocked: " + board.locked() + "\n")
-                + section("Services", board.services().stream().map(s -> board.record(s) + "\n")
+        return section("Manager", "Node: " + context.self() + "\nPhase: " + phase
+                + "\nConfiguration version: " + configuration.version() + "\nQuorate: " + context.quorate()
+                + "\nAll agree: " + context.agreed() + "\nMembers: " + context.online()
+                + "\nIn maintenance: " + context.online().stream().filter(context::isMaintained).toList()
+                + "\nLocked: " + context.locked() + "\n")
+                + section("Services", context.services().stream().map(s -> context.record(s) + "\n")
                         .collect(Collectors.joining()))
                 + section("Queues", workers.services().stream().flatMap(s -> workers.find(s).stream())
                         .map(w -> w.description() + "\n").collect(Collectors.joining()))

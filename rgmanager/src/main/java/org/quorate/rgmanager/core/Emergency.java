@@ -2,28 +2,34 @@ package org.quorate.rgmanager.core;
 
 import java.time.Duration;
 import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.ServicesEffect.Say.Weight;
-import org.quorate.rgmanager.core.agreement.Versioned;
+import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.Decisions;
+import org.quorate.rgmanager.core.state.PeerCalls;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.worker.Workers;
 
 /** The cluster may not act any more, or is gone: everything that runs here is stopped, in time or by a reboot. */
 final class Emergency {
     /** What is not stopped by then is stopped by a reboot. */
     static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private final Board board;
-    private final Questions questions;
-    private final Workforce workers;
-    private final Records records;
+    private final CoreContext context;
+    private final PeerCalls peerCalls;
+    private final Workers workers;
+    private final RecordUpdates records;
     private final Reconfiguration reconfiguration;
-    private final Agreement agreement;
-    private final Participation part;
+    private final EpochSync agreement;
+    private final ManagerLifecycle part;
     private boolean declaring;
     private long count;
 
-    Emergency(Board board, Questions questions, Workforce workers, Records records, Reconfiguration reconfiguration,
-            Agreement agreement, Participation part) {
-        this.board = board;
-        this.questions = questions;
+    Emergency(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records,
+            Reconfiguration reconfiguration, EpochSync agreement, ManagerLifecycle part) {
+        this.context = context;
+        this.peerCalls = peerCalls;
         this.workers = workers;
         this.records = records;
         this.reconfiguration = reconfiguration;
@@ -36,28 +42,29 @@ final class Emergency {
         if (part.is(Phase.ENDED) || part.is(Phase.CLEANING)) {
             return;
         }
-        board.say(Weight.HARM, why + ": stopping all services");
+        context.say(Weight.HARM, why + ": stopping all services");
         boolean takesPart = part.is(Phase.MEMBER) || part.is(Phase.JOINING) || part.is(Phase.LEAVING);
         part.enter(Phase.EMERGENCY);
-        questions.forget();
+        peerCalls.forget();
         reconfiguration.giveUp();
-        board.picture().all().stream().map(Versioned::record).filter(r -> r.owner() == board.self()).forEach(r ->
-                new Decisions(board).tell(r.name(), "stop on " + board.nameOf(board.self()), why));
+        context.picture().all().stream().map(VersionedRecord::record).filter(r -> r.owner() == context.self())
+                .forEach(r ->
+                new Decisions(context).tell(r.name(), "stop on " + context.nameOf(context.self()), why));
         agreement.forget();
         declaring = true;
         workers.each(w -> w.emergency(why));
         declaring = false;
         if (takesPart && part.endWhy().isEmpty()) {
-            board.put(new ServicesEffect.LeaveGroup(why));
+            context.put(new ServicesEffect.LeaveGroup(why));
         }
-        board.wake(LIMIT, new ServicesEvent.StopLate(++count));
+        context.wake(LIMIT, new ServicesEvent.StopLate(++count));
         overIfStopped();
     }
 
     /** A service was stopped, or could not be. */
     void stopped(ServiceName service, boolean success) {
         if (!success) {
-            board.put(new ServicesEffect.Reboot("service " + service + " could not be stopped without quorum"));
+            context.put(new ServicesEffect.Reboot("service " + service + " could not be stopped without quorum"));
         }
         overIfStopped();
     }
@@ -75,7 +82,7 @@ final class Emergency {
     /** It takes too long. */
     void late(long number) {
         if (part.is(Phase.EMERGENCY) && number == count) {
-            board.put(new ServicesEffect.Reboot("services are still not stopped " + LIMIT.toSeconds()
+            context.put(new ServicesEffect.Reboot("services are still not stopped " + LIMIT.toSeconds()
                     + " s after the cluster could not act any more"));
         }
     }

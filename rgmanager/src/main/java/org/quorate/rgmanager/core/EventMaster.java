@@ -12,16 +12,18 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.rgmanager.core.ServicesEffect.Say.Weight;
-import org.quorate.rgmanager.core.agreement.Exchange;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.Occurrence;
+import org.quorate.rgmanager.core.agreement.ReportExchange;
 import org.quorate.rgmanager.core.central.BuiltInRules;
 import org.quorate.rgmanager.core.central.CentralEvent;
-import org.quorate.rgmanager.core.central.Codes;
-import org.quorate.rgmanager.core.central.Matching;
-import org.quorate.rgmanager.core.request.Reasons;
-import org.quorate.rgmanager.core.request.Step.Answer;
+import org.quorate.rgmanager.core.central.ScriptCodes;
+import org.quorate.rgmanager.core.central.TriggerMatching;
+import org.quorate.rgmanager.core.request.RefusalReasons;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.PeerCalls;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 
 /**
  * Central processing: all members know what happened, and the master decides about it, one thing after the other.
@@ -34,10 +36,10 @@ final class EventMaster {
     /** What happened and was not decided about; beyond that the oldest is forgotten. */
     private static final int MOST = 1000;
 
-    private final Board board;
-    private final Questions questions;
+    private final CoreContext context;
+    private final PeerCalls peerCalls;
     private final BuiltInRules rules;
-    private final Matching matching;
+    private final TriggerMatching matching;
     private final List<Item> queue = new ArrayList<>();
     private Optional<EventRun> inHand = Optional.empty();
     private Optional<Item> item = Optional.empty();
@@ -51,18 +53,18 @@ final class EventMaster {
         record Occurred(Occurrence what) implements Item {}
 
         /** Somebody awaits an answer. */
-        record Asked(Questions.Key question, CentralEvent.User event) implements Item {}
+        record Asked(PeerCalls.Key question, CentralEvent.User event) implements Item {}
 
         /** Only this member knows it. */
         record Own(CentralEvent event) implements Item {}
     }
 
-    EventMaster(Board board, Questions questions) {
-        this.board = board;
-        this.questions = questions;
-        rules = new BuiltInRules(board, this::isToRecover, this::settled);
-        matching = new Matching(board);
-        version = board.configuration().version();
+    EventMaster(CoreContext context, PeerCalls peerCalls) {
+        this.context = context;
+        this.peerCalls = peerCalls;
+        rules = new BuiltInRules(context, this::isToRecover, this::settled);
+        matching = new TriggerMatching(context);
+        version = context.configuration().version();
     }
 
     private boolean isToRecover(ServiceName service) {
@@ -85,7 +87,7 @@ final class EventMaster {
         queue.add(occurred);
         if (queue.size() > MOST) {
             queue.stream().filter(Item.Occurred.class::isInstance).findFirst().ifPresent(oldest -> {
-                board.say(Weight.WARNING, "more than " + MOST + " events wait: the oldest is forgotten");
+                context.say(Weight.WARNING, "more than " + MOST + " events wait: the oldest is forgotten");
                 queue.remove(oldest);
             });
         }
@@ -108,26 +110,26 @@ final class EventMaster {
 
     /** Something of a service could not be decided about when it happened, and can be now. */
     void settled(ServiceName service) {
-        if (board.master() == board.self()) {
+        if (context.master() == context.self()) {
             own(new CentralEvent.Settled(service));
         }
     }
 
     /** A member is in maintenance from now on, or no more. */
     void maintained(int node, boolean on) {
-        if (board.master() == board.self()) {
-            own(new CentralEvent.Maintenance(node, board.nameOf(node), on));
+        if (context.master() == context.self()) {
+            own(new CentralEvent.Maintenance(node, context.nameOf(node), on));
         }
     }
 
     /** All members agree in a new epoch. */
-    void agreed(Exchange complete, boolean concluded) {
-        if (!board.central()) {
+    void agreed(ReportExchange complete, boolean concluded) {
+        if (!context.central()) {
             queue.clear();
             return;
         }
         complete.unhandled().forEach(this::occurred);
-        long epoch = board.members().epoch();
+        long epoch = context.members().epoch();
         var before = complete.before();
         var present = complete.managers();
         before.keySet().stream().filter(n -> !before.get(n).equals(present.get(n)))
@@ -142,9 +144,9 @@ final class EventMaster {
     }
 
     /** Somebody asks for something that the master is to decide about. */
-    void asked(Questions.Key question, GroupMessage.Ask ask) {
-        if (board.master() != board.self()) {
-            questions.answer(question, new Answer(ServiceResult.NOT_HERE, 0, "this node is not the event master"));
+    void asked(PeerCalls.Key question, GroupMessage.Ask ask) {
+        if (context.master() != context.self()) {
+            peerCalls.answer(question, new Answer(ServiceResult.NOT_HERE, 0, "this node is not the event master"));
             return;
         }
         queue.add(new Item.Asked(question,
@@ -163,33 +165,33 @@ final class EventMaster {
         inHand.ifPresent(run -> run.late(number, answers));
     }
 
-    void deedDue(long number) {
+    void stepDue(long number) {
         inHand.ifPresent(run -> run.due(number));
     }
 
     /** Something happened: perhaps this is the master now, or no more, or the next event can be decided about. */
     void look() {
-        if (!board.agreed()) {
+        if (!context.agreed()) {
             return;
         }
-        boolean now = board.master() == board.self();
+        boolean now = context.master() == context.self();
         if (now != master) {
             master = now;
             if (now) {
-                board.say(Weight.EVENT, "this node is the event master");
+                context.say(Weight.EVENT, "this node is the event master");
             } else {
                 handOver();
             }
         }
-        if (master && !board.holding()) {
+        if (master && !context.holding()) {
             configured();
             goOn();
         }
     }
 
     private void configured() {
-        if (version != board.configuration().version()) {
-            version = board.configuration().version();
+        if (version != context.configuration().version()) {
+            version = context.configuration().version();
             own(new CentralEvent.Configuration(version));
         }
     }
@@ -206,14 +208,14 @@ final class EventMaster {
     }
 
     private boolean isReady(Item waiting) {
-        if (board.picture().locked() && !(waiting instanceof Item.Asked)) {
+        if (context.picture().locked() && !(waiting instanceof Item.Asked)) {
             return false;
         }
         return switch (waiting) {
             // What a failed node ran may be started elsewhere once it is fenced.
-            case Item.Occurred(var what) -> what.node() == 0 || what.up() || !board.members().isVictim(what.node());
-            case Item.Own(CentralEvent.Settled(ServiceName service)) -> !board.isUnderWay(service)
-                    && !board.record(service).frozen();
+            case Item.Occurred(var what) -> what.node() == 0 || what.up() || !context.members().isVictim(what.node());
+            case Item.Own(CentralEvent.Settled(ServiceName service)) -> !context.isUnderWay(service)
+                    && !context.record(service).frozen();
             case Item.Own _, Item.Asked _ -> true;
         };
     }
@@ -229,8 +231,8 @@ final class EventMaster {
             case Item.Asked(_, var user) -> user;
             case Item.Own(var own) -> own;
         };
-        var run = new EventRun(board, questions, rules, event,
-                matching.of(board.configuration().triggers().all(), event), () -> ++numbers);
+        var run = new EventRun(context, peerCalls, rules, event,
+                matching.of(context.configuration().triggers().all(), event), () -> ++numbers);
         inHand = Optional.of(run);
         run.begin();
     }
@@ -238,19 +240,19 @@ final class EventMaster {
     private CentralEvent eventOf(Occurrence what) {
         return what.written().stream().findFirst()
                 .<CentralEvent>map(r -> new CentralEvent.Service(r, r.is(RECOVERING) && isExceeded(r)))
-                .orElseGet(() -> new CentralEvent.Node(what.node(), board.nameOf(what.node()), what.up()));
+                .orElseGet(() -> new CentralEvent.Node(what.node(), context.nameOf(what.node()), what.up()));
     }
 
     /** Counts a restart, if that is what is to be done. */
     private boolean isExceeded(ServiceRecord record) {
-        var restarts = board.restarts(record.name());
-        String policy = board.policy(record.name()).recovery().toLowerCase(Locale.ROOT);
-        boolean exceeded = policy.equals("relocate") || restarts.filter(r -> r.exhausted(board.now())).isPresent();
+        var restarts = context.restarts(record.name());
+        String policy = context.policy(record.name()).recovery().toLowerCase(Locale.ROOT);
+        boolean exceeded = policy.equals("relocate") || restarts.filter(r -> r.exhausted(context.now())).isPresent();
         restarts.ifPresent(r -> {
             if (exceeded) {
                 r.clear();
             } else {
-                r.add(board.now());
+                r.add(context.now());
             }
         });
         return exceeded;
@@ -261,10 +263,10 @@ final class EventMaster {
         switch (item.orElseThrow()) {
             case Item.Occurred(var what) -> {
                 handled(what);
-                board.tell(new GroupMessage.Handled(what));
+                context.tell(new GroupMessage.Handled(what));
             }
             case Item.Asked(var question, var user) -> {
-                questions.answer(question, answer(user, run));
+                peerCalls.answer(question, answer(user, run));
                 if (isLeftStopped(user)) {
                     settled(user.service());
                 }
@@ -277,32 +279,32 @@ final class EventMaster {
     /** It was only stopped to be started again, which has to wait until starts are not locked. */
     private boolean isLeftStopped(CentralEvent.User user) {
         boolean runsOn = user.request() == ServiceRequest.RESTART || user.request() == ServiceRequest.RELOCATE;
-        return runsOn && board.picture().locked() && board.record(user.service()).is(STOPPED);
+        return runsOn && context.picture().locked() && context.record(user.service()).is(STOPPED);
     }
 
     private Answer answer(CentralEvent.User user, EventRun run) {
-        var result = Codes.result(run.result());
-        int owner = run.result() > 0 ? run.result() : board.record(user.service()).owner();
-        return new Answer(result, owner, Codes.isDone(result) ? "" : why(user.service(), result, run));
+        var result = ScriptCodes.result(run.result());
+        int owner = run.result() > 0 ? run.result() : context.record(user.service()).owner();
+        return new Answer(result, owner, ScriptCodes.isDone(result) ? "" : why(user.service(), result, run));
     }
 
     /** What members or scripts said against it goes before what can be seen. */
     private String why(ServiceName service, ServiceResult result, EventRun run) {
         return Stream.of(run.refusals(), run.objection()).filter(said -> !said.isEmpty()).findFirst()
-                .orElseGet(() -> board.configuration().has(service) ? new Reasons(service, board).of(result)
+                .orElseGet(() -> context.configuration().has(service) ? new RefusalReasons(service, context).of(result)
                         : "cluster.conf has no " + service);
     }
 
     /** Another member decides from now on. Whoever awaits an answer asks that. */
     private void handOver() {
         String why = "this node is not the event master any more";
-        board.say(Weight.EVENT, why);
+        context.say(Weight.EVENT, why);
         inHand.ifPresent(run -> run.giveUp(why));
         inHand = Optional.empty();
         item.filter(Item.Asked.class::isInstance).ifPresent(queue::addFirst);
         item = Optional.empty();
         queue.stream().filter(Item.Asked.class::isInstance).map(Item.Asked.class::cast).toList().forEach(asked ->
-                questions.answer(asked.question(), new Answer(ServiceResult.NOT_HERE, 0, why)));
+                peerCalls.answer(asked.question(), new Answer(ServiceResult.NOT_HERE, 0, why)));
         queue.removeIf(i -> !(i instanceof Item.Occurred));
     }
 

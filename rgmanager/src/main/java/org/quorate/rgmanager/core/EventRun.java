@@ -9,13 +9,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.quorate.rgmanager.core.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.central.BuiltInRules;
 import org.quorate.rgmanager.core.central.CentralEvent;
-import org.quorate.rgmanager.core.central.Codes;
-import org.quorate.rgmanager.core.central.Deed;
+import org.quorate.rgmanager.core.central.EventStep;
 import org.quorate.rgmanager.core.central.ScriptCalls;
+import org.quorate.rgmanager.core.central.ScriptCodes;
 import org.quorate.rgmanager.core.central.ScriptVariables;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.PeerCalls;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.trigger.EventTrigger;
 import org.quorate.rgmanager.core.trigger.EventTrigger.Script;
 import org.quorate.time.Moment;
@@ -25,14 +29,14 @@ final class EventRun {
     /** An answer is one line, and the first reasons are enough to know where to look. */
     private static final int MOST_REFUSALS = 8;
 
-    private final Board board;
-    private final Questions questions;
+    private final CoreContext context;
+    private final PeerCalls peerCalls;
     private final BuiltInRules rules;
     private final CentralEvent event;
     private final Deque<EventTrigger> left;
     private final LongSupplier numbers;
     private Optional<Talk> talk = Optional.empty();
-    private Optional<Supplier<Deed>> pause = Optional.empty();
+    private Optional<Supplier<EventStep>> pause = Optional.empty();
     private Optional<String> held = Optional.empty();
     private OptionalInt ended = OptionalInt.empty();
     /** How long the script may still think. */
@@ -55,10 +59,10 @@ final class EventRun {
      * @param triggers those of the event, in their order
      * @param numbers  gives a number that was never given before
      */
-    EventRun(Board board, Questions questions, BuiltInRules rules, CentralEvent event, List<EventTrigger> triggers,
-            LongSupplier numbers) {
-        this.board = board;
-        this.questions = questions;
+    EventRun(CoreContext context, PeerCalls peerCalls, BuiltInRules rules, CentralEvent event,
+            List<EventTrigger> triggers, LongSupplier numbers) {
+        this.context = context;
+        this.peerCalls = peerCalls;
         this.rules = rules;
         this.event = event;
         this.numbers = numbers;
@@ -90,7 +94,7 @@ final class EventRun {
     }
 
     void begin() {
-        board.say(Weight.DETAIL, "event: " + event.line());
+        context.say(Weight.DETAIL, "event: " + event.line());
         nextTrigger();
     }
 
@@ -103,11 +107,11 @@ final class EventRun {
         switch (trigger.script()) {
             case Script.BuiltIn() -> go(rules.decide(event));
             case Script.InFile _, Script.Inline _ -> {
-                talk = Optional.of(new Talk(numbers.getAsLong(), trigger, new ScriptCalls(board, rules, event)));
+                talk = Optional.of(new Talk(numbers.getAsLong(), trigger, new ScriptCalls(context, rules, event)));
                 patience = trigger.limit();
-                board.say(Weight.EVENT, "event script " + trigger.name() + " is run: " + event.line());
-                board.put(new ServicesEffect.RunScript(talk.get().number(), trigger.name(), trigger.script(),
-                        ScriptVariables.of(event, board.self())));
+                context.say(Weight.EVENT, "event script " + trigger.name() + " is run: " + event.line());
+                context.put(new ServicesEffect.RunScript(talk.get().number(), trigger.name(), trigger.script(),
+                        ScriptVariables.of(event, context.self())));
                 watch(talk.get());
             }
         }
@@ -118,45 +122,45 @@ final class EventRun {
      * asks again and again for what does not come, as nothing else is decided about meanwhile, would never end.
      */
     private void watch(Talk with) {
-        answeredAt = board.now();
-        board.wake(patience, new ServicesEvent.ScriptLate(with.number(), answers));
+        answeredAt = context.now();
+        context.wake(patience, new ServicesEvent.ScriptLate(with.number(), answers));
     }
 
-    private void go(Deed first) {
-        Deed deed = first;
+    private void go(EventStep first) {
+        EventStep step = first;
         while (true) {
-            switch (deed) {
-                case Deed.Over(int code) -> {
+            switch (step) {
+                case EventStep.Over(int code) -> {
                     result = code;
                     objection = "";
                     nextTrigger();
                     return;
                 }
-                case Deed.Reply(var line) -> {
+                case EventStep.Reply(var line) -> {
                     answer(line);
                     return;
                 }
-                case Deed.Then(var next) -> deed = next.get();
-                case Deed.Say(var loudness, var line, var then) -> {
-                    board.say(weight(loudness), talk.map(t -> "event script " + t.trigger().name() + ": ").orElse("")
+                case EventStep.Then(var next) -> step = next.get();
+                case EventStep.Say(var loudness, var line, var then) -> {
+                    context.say(weight(loudness), talk.map(t -> "event script " + t.trigger().name() + ": ").orElse("")
                             + line);
-                    deed = then.get();
+                    step = then.get();
                 }
-                case Deed.Order order -> {
+                case EventStep.Order order -> {
                     ask(order);
                     return;
                 }
-                case Deed.Pause(var length, var then) -> {
+                case EventStep.Pause(var length, var then) -> {
                     awaited = numbers.getAsLong();
                     pause = Optional.of(then);
-                    board.wake(length, new ServicesEvent.DeedDue(awaited));
+                    context.wake(length, new ServicesEvent.EventStepDue(awaited));
                     return;
                 }
             }
         }
     }
 
-    private static Weight weight(Deed.Loudness loudness) {
+    private static Weight weight(EventStep.Loudness loudness) {
         return switch (loudness) {
             case DEBUG -> Weight.DETAIL;
             case INFO, NOTICE -> Weight.EVENT;
@@ -165,16 +169,17 @@ final class EventRun {
         };
     }
 
-    private void ask(Deed.Order order) {
-        board.say(Weight.DETAIL, board.nameOf(order.member()) + " is to " + order.request().words() + " "
+    private void ask(EventStep.Order order) {
+        context.say(Weight.DETAIL, context.nameOf(order.member()) + " is to " + order.request().words() + " "
                 + order.service() + ": " + event.line());
         long mine = numbers.getAsLong();
         awaited = mine;
-        questions.ask(order.member(), order.request(), order.service(), order.target(), false,
+        peerCalls.ask(order.member(), order.request(), order.service(), order.target(), false,
                 "the event master decides: " + event.line(), answer -> {
             if (awaited == mine) {
-                if (!answer.why().isEmpty() && !Codes.isDone(answer.result()) && refusals.size() < MOST_REFUSALS) {
-                    refusals.add(board.nameOf(order.member()) + ": " + answer.why());
+                if (!answer.why().isEmpty() && !ScriptCodes.isDone(answer.result())
+                        && refusals.size() < MOST_REFUSALS) {
+                    refusals.add(context.nameOf(order.member()) + ": " + answer.why());
                 }
                 go(order.then().apply(answer));
             }
@@ -200,8 +205,8 @@ final class EventRun {
             return;
         }
         inCall = true;
-        patience = patience.minus(answeredAt.until(board.now()));
-        if (board.agreed()) {
+        patience = patience.minus(answeredAt.until(context.now()));
+        if (context.agreed()) {
             go(talk.orElseThrow().calls().call(line));
         } else {
             held = Optional.of(line);
@@ -221,7 +226,7 @@ final class EventRun {
         var with = talk.orElseThrow();
         inCall = false;
         answers++;
-        board.put(new ServicesEffect.TellScript(with.number(), line));
+        context.put(new ServicesEffect.TellScript(with.number(), line));
         if (ended.isPresent()) {
             over(with, ended.getAsInt());
         } else {
@@ -243,7 +248,7 @@ final class EventRun {
     void late(long number, long answeredThen) {
         if (talk(number).isPresent() && !inCall && answers == answeredThen) {
             var with = talk.get();
-            board.put(new ServicesEffect.EndScript(number, with.trigger().name(), "it has thought for "
+            context.put(new ServicesEffect.EndScript(number, with.trigger().name(), "it has thought for "
                     + with.trigger().limit().toSeconds() + " s; the next trigger goes on"));
             over(with, 0);
         }
@@ -253,7 +258,7 @@ final class EventRun {
         talk = Optional.empty();
         ended = OptionalInt.empty();
         if (exitCode != 0) {
-            board.say(Weight.WARNING, "event script " + with.trigger().name() + " ended with status " + exitCode
+            context.say(Weight.WARNING, "event script " + with.trigger().name() + " ended with status " + exitCode
                     + (with.calls().isEnough() ? "" : "; the next trigger goes on"));
         }
         with.calls().userReturn().ifPresent(code -> {
@@ -271,7 +276,7 @@ final class EventRun {
         awaited = numbers.getAsLong();
         pause = Optional.empty();
         held = Optional.empty();
-        talk.ifPresent(t -> board.put(new ServicesEffect.EndScript(t.number(), t.trigger().name(), why)));
+        talk.ifPresent(t -> context.put(new ServicesEffect.EndScript(t.number(), t.trigger().name(), why)));
         talk = Optional.empty();
         done = true;
     }

@@ -10,9 +10,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.rgmanager.core.ServicesEffect.Say.Weight;
-import org.quorate.rgmanager.core.agreement.Exchange;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.ReportExchange;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.worker.Assignments;
+import org.quorate.rgmanager.core.worker.Job;
+import org.quorate.rgmanager.core.worker.Workers;
 
 /**
  * Nodes that are to run no services for the time being. cluster.conf says which, but members take a new one into use at
@@ -20,9 +24,9 @@ import org.quorate.rgmanager.core.agreement.GroupMessage;
  * takes part that knows nothing of this, none goes by it, or two would leave a service to each other.
  */
 final class Maintenance {
-    private final Board board;
-    private final Workforce workers;
-    private final SecondLook second;
+    private final CoreContext context;
+    private final Workers workers;
+    private final DeferredPlacements second;
     private final EventMaster events;
     /** How services that still run here were sent away last; of those alone. */
     private final SortedMap<ServiceName, ServiceRequest> sent = new TreeMap<>();
@@ -33,77 +37,78 @@ final class Maintenance {
     /** What the others have heard of this node last, or will. */
     private boolean told;
 
-    Maintenance(Board board, Workforce workers, SecondLook second, EventMaster events) {
-        this.board = board;
+    Maintenance(CoreContext context, Workers workers, DeferredPlacements second, EventMaster events) {
+        this.context = context;
         this.workers = workers;
         this.second = second;
         this.events = events;
     }
 
     /** All members have reported. */
-    void agreed(Exchange complete) {
+    void agreed(ReportExchange complete) {
         old = complete.withoutMaintenance();
-        told = complete.maintained().contains(board.self());
+        told = complete.maintained().contains(context.self());
         sent.clear();
-        board.members().maintain(old.isEmpty() ? complete.maintained() : List.of());
+        context.members().maintain(old.isEmpty() ? complete.maintained() : List.of());
     }
 
     /** Whoever is too old does not say it himself, and nobody else can see why nothing happens. */
     private void sayWhatHasNoEffect() {
         var now = old.isEmpty() ? List.<Integer>of()
-                : board.configuration().maintained().stream().filter(board::isOnline).toList();
+                : context.configuration().maintained().stream().filter(context::isOnline).toList();
         if (!now.isEmpty() && !now.equals(inVain)) {
-            board.say(Weight.WARNING, names(now) + " is in maintenance and gets services all the same: rgmanager on "
+            context.say(Weight.WARNING, names(now) + " is in maintenance and gets services all the same: rgmanager on "
                     + names(old) + " is too old to know of it; upgrade it");
         }
         inVain = now;
     }
 
     private String names(List<Integer> nodes) {
-        return nodes.stream().map(board::nameOf).collect(Collectors.joining(" and "));
+        return nodes.stream().map(context::nameOf).collect(Collectors.joining(" and "));
     }
 
     /** A member, perhaps this one, says of itself whether it is in maintenance. */
     void told(int node, boolean on) {
-        if (!board.agreed() || board.isMaintained(node) == on) {
+        if (!context.agreed() || context.isMaintained(node) == on) {
             return;
         }
-        board.members().maintain(node, on);
-        board.say(Weight.EVENT, board.nameOf(node) + (on ? " is in maintenance: its services go to other members"
+        context.members().maintain(node, on);
+        context.say(Weight.EVENT, context.nameOf(node) + (on ? " is in maintenance: its services go to other members"
                 : " is not in maintenance any more"));
-        if (board.central()) {
+        if (context.central()) {
             events.maintained(node, on);
         } else if (!on) {
-            second.welcome(node, board.nameOf(node) + " is not in maintenance any more");
+            second.welcome(node, context.nameOf(node) + " is not in maintenance any more");
         }
     }
 
     /** Something happened: perhaps cluster.conf says something else of this node now, or a service can leave it. */
     void look() {
-        if (!board.agreed() || board.ending()) {
+        if (!context.agreed() || context.ending()) {
             return;
         }
-        boolean wanted = board.configuration().maintained().contains(board.self());
+        boolean wanted = context.configuration().maintained().contains(context.self());
         if (wanted != told) {
             told = wanted;
             if (old.isEmpty()) {
-                board.tell(new GroupMessage.Maintained(wanted));
+                context.tell(new GroupMessage.Maintained(wanted));
             }
         }
         sayWhatHasNoEffect();
-        if (board.isMaintained(board.self()) && wanted && !board.central() && !board.locked() && !board.holding()) {
+        if (context.isMaintained(context.self()) && wanted && !context.central() && !context.locked()
+                && !context.holding()) {
             sendAway();
         }
     }
 
     private void sendAway() {
-        sent.keySet().removeIf(service -> board.record(service).owner() != board.self());
-        var leaving = board.services().stream().filter(this::isToLeave).toList();
+        sent.keySet().removeIf(service -> context.record(service).owner() != context.self());
+        var leaving = context.services().stream().filter(this::isToLeave).toList();
         if (leaving.isEmpty()) {
             return;
         }
-        for (var one : Assignments.alone(board).departures(leaving)) {
-            boolean migrates = one.request() == RELOCATE && board.policy(one.service()).migratable()
+        for (var one : Assignments.alone(context).departures(leaving)) {
+            boolean migrates = one.request() == RELOCATE && context.policy(one.service()).migratable()
                     && !sent.containsKey(one.service());
             var how = migrates ? MIGRATE : one.request();
             sent.put(one.service(), how);
@@ -113,8 +118,8 @@ final class Maintenance {
 
     /** A guest that cannot be migrated is stopped and started; what stays after that does so until members change. */
     private boolean isToLeave(ServiceName service) {
-        var record = board.record(service);
-        return record.owner() == board.self() && record.is(STARTED) && !record.frozen()
+        var record = context.record(service);
+        return record.owner() == context.self() && record.is(STARTED) && !record.frozen()
                 && workers.of(service).isIdle() && sent.getOrDefault(service, MIGRATE) == MIGRATE;
     }
 }

@@ -22,19 +22,25 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.rgmanager.core.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.change.ServiceDelta;
 import org.quorate.rgmanager.core.part.Part;
-import org.quorate.rgmanager.core.request.ServiceConfiguration;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.Decisions;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.worker.Assignments;
+import org.quorate.rgmanager.core.worker.Job;
+import org.quorate.rgmanager.core.worker.Worker;
+import org.quorate.rgmanager.core.worker.Workers;
 
 /**
  * From one configuration to the next: what goes away or changes is stopped by the old one, then the new one takes
  * effect, then what is new or changed is started by it. Services that did not change do not notice.
  */
 final class Reconfiguration {
-    private final Board board;
-    private final Workforce workers;
+    private final CoreContext context;
+    private final Workers workers;
     private final Runnable inUse;
     private Optional<ServiceConfiguration> wanted = Optional.empty();
     private Optional<ServiceDelta> delta = Optional.empty();
@@ -62,9 +68,9 @@ final class Reconfiguration {
      *
      * @param inUse run as soon as another configuration is the one in use
      */
-    Reconfiguration(Board board, Workforce workers, Runnable inUse) {
+    Reconfiguration(CoreContext context, Workers workers, Runnable inUse) {
         this.inUse = inUse;
-        this.board = board;
+        this.context = context;
         this.workers = workers;
     }
 
@@ -75,19 +81,19 @@ final class Reconfiguration {
             return;
         }
         wanted = Optional.of(configuration);
-        board.hold(true);
+        context.hold(true);
     }
 
     private int latest() {
         int coming = phase == Phase.NONE ? 0 : next.version();
         return Math.max(wanted.map(ServiceConfiguration::version).orElse(0),
-                Math.max(coming, board.configuration().version()));
+                Math.max(coming, context.configuration().version()));
     }
 
     /** Something happened: perhaps nothing is under way any more that a change would disturb. */
     void look() {
         follow();
-        if (phase == Phase.NONE && wanted.isPresent() && board.holding() && workers.isAtRest()) {
+        if (phase == Phase.NONE && wanted.isPresent() && context.holding() && workers.isAtRest()) {
             down();
         }
     }
@@ -96,26 +102,26 @@ final class Reconfiguration {
         next = wanted.orElseThrow();
         wanted = Optional.empty();
         phase = Phase.DOWN;
-        board.say(Weight.EVENT, "configuration version " + next.version() + " is taken into use");
-        var old = board.configuration();
+        context.say(Weight.EVENT, "configuration version " + next.version() + " is taken into use");
+        var old = context.configuration();
         var marks = new ServiceDelta(old, next);
         delta = Optional.of(marks);
         for (var service : old.services()) {
-            var record = board.record(service);
+            var record = context.record(service);
             if (remains(record)) {
                 workers.of(service).keepConfiguration();
-            } else if (record.owner() != board.self()) {
+            } else if (record.owner() != context.self()) {
                 // Nothing of it runs here: its owner knows what it runs by.
                 continue;
             } else if (leftFrozen(record)) {
                 workers.of(service).keepConfiguration();
-                board.say(Weight.WARNING, service + " is frozen: what runs of it stays as it is" + (next.has(service)
+                context.say(Weight.WARNING, service + " is frozen: what runs of it stays as it is" + (next.has(service)
                         ? "" : ", looked after by nobody until the configuration knows it again"));
             } else {
                 switch (marks.down(service)) {
                     case DISABLE -> await(service, DISABLE, "it went away or changed as a whole");
                     case CONDITIONAL_STOP -> await(service, CONDITIONAL_STOP, "what changed in it is stopped");
-                    case LEAVE -> board.say(Weight.EVENT, service + " went away and is left running");
+                    case LEAVE -> context.say(Weight.EVENT, service + " went away and is left running");
                 }
             }
         }
@@ -129,13 +135,13 @@ final class Reconfiguration {
 
     /** What a stop left here can be stopped only by the configuration that knows it. */
     private boolean remains(ServiceRecord record) {
-        return record.is(FAILED) && record.lastOwner() == board.self();
+        return record.is(FAILED) && record.lastOwner() == context.self();
     }
 
     private void await(ServiceName service, ServiceRequest request, String why) {
         awaited.put(service, request);
         notGivenOut.put(service, request);
-        board.say(Weight.DETAIL, request.words() + " of " + service + ": " + why);
+        context.say(Weight.DETAIL, request.words() + " of " + service + ": " + why);
     }
 
     /** All are known before the first may end. */
@@ -153,12 +159,12 @@ final class Reconfiguration {
             return;
         }
         awaited.remove(service);
-        if (phase == Phase.DOWN && remains(board.record(service))) {
+        if (phase == Phase.DOWN && remains(context.record(service))) {
             // The next configuration does not know what is left of it.
             workers.of(service).keepConfiguration();
         }
         if (job.request() == DISABLE && result == ServiceResult.SUCCESS) {
-            disabled.put(service, new Disabler(board.self(), joining(board.self())));
+            disabled.put(service, new Disabler(context.self(), joining(context.self())));
         }
         if (job.request() == CONDITIONAL_STOP && result != ServiceResult.SUCCESS) {
             // What is not stopped by the configuration that knows it would never be.
@@ -185,16 +191,16 @@ final class Reconfiguration {
         phase = Phase.UP;
         delta.orElseThrow().carryOver();
         stuck.clear();
-        board.configuration().services().forEach(service -> stuck.put(service,
-                board.configuration().partsInUse(service)));
-        board.configure(next);
+        context.configuration().services().forEach(service -> stuck.put(service,
+                context.configuration().partsInUse(service)));
+        context.configure(next);
         inUse.run();
         fresh.clear();
         fresh.addAll(stoppedWhole);
         stoppedWhole.clear();
         for (var service : next.services()) {
-            if (leftFrozen(board.record(service))) {
-                if (board.record(service).owner() == board.self()) {
+            if (leftFrozen(context.record(service))) {
+                if (context.record(service).owner() == context.self()) {
                     // Who shares something with it is not to take that away.
                     next.resources().tree().adopt(next.root(service).orElseThrow());
                 }
@@ -203,13 +209,13 @@ final class Reconfiguration {
             switch (delta.orElseThrow().up(service)) {
                 case INITIALIZE -> {
                     fresh.add(service);
-                    if (!board.parts().isTaken(service, next)) {
+                    if (!context.parts().isTaken(service, next)) {
                         await(service, INIT, "it is new");
                     }
                 }
                 case CONDITIONAL_START -> {
-                    var record = board.record(service);
-                    if (record.owner() == board.self() && record.is(STARTED)) {
+                    var record = context.record(service);
+                    if (record.owner() == context.self() && record.is(STARTED)) {
                         grow(service);
                     }
                 }
@@ -221,8 +227,8 @@ final class Reconfiguration {
 
     /** What is new in a service that runs here may still be a part of another one elsewhere. Nobody waits for that. */
     private void grow(ServiceName service) {
-        board.parts().reduce(service, stuck.getOrDefault(service, Collections.emptySortedSet()));
-        if (board.parts().has(service, next.parts(service))) {
+        context.parts().reduce(service, stuck.getOrDefault(service, Collections.emptySortedSet()));
+        if (context.parts().has(service, next.parts(service))) {
             await(service, CONDITIONAL_START, "what changed in it is started");
         } else {
             growing.add(service);
@@ -234,7 +240,7 @@ final class Reconfiguration {
         followUp = true;
         follow();
         if (wanted.isEmpty()) {
-            board.hold(false);
+            context.hold(false);
             workers.each(Worker::goOn);
             growing.forEach(service -> workers.of(service).growLater());
             growing.clear();
@@ -243,22 +249,22 @@ final class Reconfiguration {
 
     /** What a change that is over brings with it can be written and asked for as soon as all members agree. */
     private void follow() {
-        if (phase != Phase.NONE || !board.agreed()) {
+        if (phase != Phase.NONE || !context.agreed()) {
             return;
         }
         var back = disabled.keySet().stream().filter(service -> !isToRevive(service)).toList();
         var comeBackHere = back.stream().filter(this::isRevivedHere).toList();
         disabled.keySet().removeAll(back);
         // What was written in an epoch that ended may have been heard by nobody, or by others only.
-        boolean anew = writtenIn != board.members().epoch();
-        writtenIn = board.members().epoch();
+        boolean anew = writtenIn != context.members().epoch();
+        writtenIn = context.members().epoch();
         if (anew || followUp) {
             disabled.keySet().stream().filter(this::isRevivedHere).forEach(this::revive);
         }
         if (followUp) {
             followUp = false;
-            new Assignments(board).notAutomatic().forEach(service -> write(service,
-                    board.record(service).in(DISABLED, board.wallSeconds()), false, false,
+            new Assignments(context).notAutomatic().forEach(service -> write(service,
+                    context.record(service).in(DISABLED, context.wallSeconds()), false, false,
                     "it was never started, and autostart is off"));
             // Others may have come as far before, when nobody was to start it, and not look again.
             place(fresh);
@@ -269,11 +275,11 @@ final class Reconfiguration {
 
     /** The event master hears of a new configuration too, and starts what is new; what was stopped here it is told. */
     private void place(List<ServiceName> services) {
-        if (board.central()) {
-            services.stream().map(board::record).filter(r -> r.is(STOPPED) && r.lastOwner() == board.self())
+        if (context.central()) {
+            services.stream().map(context::record).filter(r -> r.is(STOPPED) && r.lastOwner() == context.self())
                     .forEach(r -> write(r.name(), r, false, true, "it changed, and is stopped by what it was"));
-        } else if (!board.picture().locked() && !services.isEmpty()) {
-            workers.entrust(Assignments.alone(board).places(services, "it is new in the configuration"));
+        } else if (!context.picture().locked() && !services.isEmpty()) {
+            workers.entrust(Assignments.alone(context).places(services, "it is new in the configuration"));
         }
     }
 
@@ -288,31 +294,31 @@ final class Reconfiguration {
     }
 
     private long joining(int node) {
-        return board.members().managers().getOrDefault(node, 0L);
+        return context.members().managers().getOrDefault(node, 0L);
     }
 
     /** Whoever disabled it does so when its change is over; if it dies before, so does everybody who knows of it. */
     private boolean isRevivedHere(ServiceName service) {
         var by = disabled.get(service);
-        return by.node() == board.self() || by.joining() != joining(by.node());
+        return by.node() == context.self() || by.joining() != joining(by.node());
     }
 
     /** What was disabled since its old form went away is not what an administrator has disabled. */
     private boolean isToRevive(ServiceName service) {
-        return board.record(service).is(DISABLED)
-                && (!board.configuration().has(service) || board.policy(service).autostart());
+        return context.record(service).is(DISABLED)
+                && (!context.configuration().has(service) || context.policy(service).autostart());
     }
 
     private void revive(ServiceName service) {
         // One that went away altogether is new should it come again.
-        boolean isThere = board.configuration().has(service);
-        var stopped = board.record(service).in(STOPPED, isThere ? board.wallSeconds() : 0);
+        boolean isThere = context.configuration().has(service);
+        var stopped = context.record(service).in(STOPPED, isThere ? context.wallSeconds() : 0);
         write(service, stopped, true, isThere, "it went away or changed as a whole, and is new should it come again");
     }
 
     private void write(ServiceName service, ServiceRecord record, boolean event, boolean forChange, String why) {
-        board.tell(new GroupMessage.Write(record, board.picture().version(service) + 1, event, forChange,
-                new Decisions(board).of(board.record(service), record, STOP, why)));
+        context.tell(new GroupMessage.Write(record, context.picture().version(service) + 1, event, forChange,
+                new Decisions(context).of(context.record(service), record, STOP, why)));
     }
 
     /** Nothing may run any more. What runs is stopped as it was started: by the configuration that was in use then. */
@@ -325,12 +331,12 @@ final class Reconfiguration {
         disabled.clear();
         followUp = false;
         phase = Phase.NONE;
-        board.hold(false);
+        context.hold(false);
     }
 
     /** Nothing runs: a configuration that waits takes effect as it is. */
     void afterEmergency() {
-        wanted.ifPresent(board::configure);
+        wanted.ifPresent(context::configure);
         wanted = Optional.empty();
     }
 }

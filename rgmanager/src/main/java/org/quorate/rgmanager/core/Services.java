@@ -4,10 +4,17 @@ import java.time.Duration;
 import java.util.List;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
-import org.quorate.rgmanager.core.request.ServiceConfiguration;
-import org.quorate.rgmanager.core.request.Step.Answer;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.PeerCalls;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.worker.Job;
+import org.quorate.rgmanager.core.worker.Worker;
+import org.quorate.rgmanager.core.worker.Workers;
 import org.quorate.time.Moment;
 
 /**
@@ -20,19 +27,19 @@ public final class Services {
     /** A configuration that comes at a bad moment is looked at again so much later. */
     private static final Duration CONFIGURED_AGAIN = Duration.ofSeconds(1);
 
-    private final Board board;
-    private final Questions questions;
-    private final Workforce workers;
+    private final CoreContext context;
+    private final PeerCalls peerCalls;
+    private final Workers workers;
     private final EventMaster events;
-    private final Callers callers;
-    private final Records records;
-    private final SecondLook second;
+    private final RequestRouter router;
+    private final RecordUpdates records;
+    private final DeferredPlacements second;
     private final Reconfiguration reconfiguration;
-    private final Participation part;
+    private final ManagerLifecycle part;
     private final Maintenance maintenance;
-    private final Agreement agreement;
+    private final EpochSync agreement;
     private final Emergency emergency;
-    private final LeftBehind leftBehind;
+    private final StartupRecovery leftBehind;
 
     /**
      * A manager that knows nothing yet.
@@ -43,9 +50,9 @@ public final class Services {
      * @param wallSeconds   wall-clock time of that moment, seconds since 1970
      */
     public Services(int self, ServiceConfiguration configuration, Moment now, long wallSeconds) {
-        board = new Board(self, configuration, now, wallSeconds);
-        questions = new Questions(board);
-        workers = new Workforce(board, questions, new Worker.Endings() {
+        context = new CoreContext(self, configuration, now, wallSeconds);
+        peerCalls = new PeerCalls(context);
+        workers = new Workers(context, peerCalls, new Worker.Endings() {
             @Override
             public void ended(ServiceName service, Job job, Answer answer) {
                 jobEnded(service, job, answer);
@@ -56,21 +63,21 @@ public final class Services {
                 emergency.stopped(service, success);
             }
         });
-        events = new EventMaster(board, questions);
-        callers = new Callers(board, workers, questions, events);
-        reconfiguration = new Reconfiguration(board, workers, this::remember);
-        second = new SecondLook(board, workers, events);
-        records = new Records(board, workers, reconfiguration, second, events);
-        part = new Participation(board, workers);
-        maintenance = new Maintenance(board, workers, second, events);
-        agreement = new Agreement(board, questions, workers, records, part, second, events, maintenance);
-        emergency = new Emergency(board, questions, workers, records, reconfiguration, agreement, part);
-        leftBehind = new LeftBehind(board, workers, records, agreement, emergency, part);
+        events = new EventMaster(context, peerCalls);
+        router = new RequestRouter(context, workers, peerCalls, events);
+        reconfiguration = new Reconfiguration(context, workers, this::remember);
+        second = new DeferredPlacements(context, workers, events);
+        records = new RecordUpdates(context, workers, reconfiguration, second, events);
+        part = new ManagerLifecycle(context, workers);
+        maintenance = new Maintenance(context, workers, second, events);
+        agreement = new EpochSync(context, peerCalls, workers, records, part, second, events, maintenance);
+        emergency = new Emergency(context, peerCalls, workers, records, reconfiguration, agreement, part);
+        leftBehind = new StartupRecovery(context, workers, records, agreement, emergency, part);
     }
 
     /** Takes what happened, and gives what is to be done. */
     public List<ServicesEffect> on(ServicesEvent event, Moment now) {
-        board.at(now);
+        context.at(now);
         switch (event) {
             case ServicesEvent.Began began -> leftBehind.begin(began);
             case ServicesEvent.EpochInstalled(var epoch) -> install(epoch);
@@ -81,34 +88,34 @@ public final class Services {
                     workers.of(service).refused(number, why);
             case ServicesEvent.ArrivalAnswered(var service, long number, boolean granted, var why) ->
                     workers.of(service).arrivalAnswered(number, granted, why);
-            case ServicesEvent.PartGranted(var part, long number) -> board.parts().granted(part, number);
+            case ServicesEvent.PartGranted(var part, long number) -> context.parts().granted(part, number);
             case ServicesEvent.PartRefused(var part, long number, var why) ->
-                    board.parts().refused(part, number, why);
+                    context.parts().refused(part, number, why);
             case ServicesEvent.ReportsLate(long epoch, int round) -> agreement.late(epoch, round);
             case ServicesEvent.AgentEnded(var service, var node, int code) -> agentEnded(service, node, code);
-            case ServicesEvent.Asked(long client, var request) -> callers.clientAsks(client, request);
-            case ServicesEvent.EffectAsked(long client, var other) -> callers.effectAsked(client, other);
-            case ServicesEvent.PatienceOver(long client) -> callers.patienceOver(client);
+            case ServicesEvent.Asked(long client, var request) -> router.clientAsks(client, request);
+            case ServicesEvent.EffectAsked(long client, var other) -> router.effectAsked(client, other);
+            case ServicesEvent.PatienceOver(long client) -> router.patienceOver(client);
             case ServicesEvent.Configured(var configuration) -> configure(configuration);
             case ServicesEvent.EndAsked() -> endInOrder();
             case ServicesEvent.DumpAsked() ->
-                    board.put(new ServicesEffect.WriteDump(new Dump(board, workers).text(part.phase())));
+                    context.put(new ServicesEffect.WriteDump(new Dump(context, workers).text(part.phase())));
             case ServicesEvent.ClusterLost(var why) -> clusterLost(why);
             case ServicesEvent.CheckDue(var service) -> workers.of(service).checkDue();
             case ServicesEvent.LockLate(var service, long number) -> workers.of(service).lockLate(number);
             case ServicesEvent.StartDue(var service) -> workers.of(service).startDue();
-            case ServicesEvent.AnswerLate(long question) -> questions.late(question);
+            case ServicesEvent.AnswerLate(long question) -> peerCalls.late(question);
             case ServicesEvent.PauseOver(var service, long number) -> workers.of(service).pauseOver(number);
             case ServicesEvent.ScriptSaid(long number, var line) -> events.scriptSaid(number, line);
             case ServicesEvent.ScriptEnded(long number, int code) -> events.scriptEnded(number, code);
             case ServicesEvent.ScriptLate(long number, long answers) -> events.scriptLate(number, answers);
-            case ServicesEvent.DeedDue(long number) -> events.deedDue(number);
+            case ServicesEvent.EventStepDue(long number) -> events.stepDue(number);
             case ServicesEvent.StopLate(long number) -> emergency.late(number);
         }
-        while (board.parts().takeChanged()) {
+        while (context.parts().takeChanged()) {
             workers.each(Worker::lookAtLock);
         }
-        callers.look();
+        router.look();
         reconfiguration.look();
         second.look();
         maintenance.look();
@@ -118,11 +125,11 @@ public final class Services {
             // What was stopped is not to be operated by its old configuration again.
             records.rememberKept();
         }
-        return board.takeEffects();
+        return context.takeEffects();
     }
 
     private void jobEnded(ServiceName service, Job job, Answer answer) {
-        callers.jobEnded(service, job, answer);
+        router.jobEnded(service, job, answer);
         second.ended(service, job.request(), answer.result());
         reconfiguration.ended(service, job, answer.result());
         leftBehind.ended(service, answer.result());
@@ -146,21 +153,21 @@ public final class Services {
         switch (message) {
             case GroupMessage.Report report -> agreement.reported(from, report);
             case GroupMessage.Write write -> records.written(from, write);
-            case GroupMessage.Ask ask -> callers.peerAsks(from, ask);
-            case GroupMessage.Reply reply -> questions.onReply(reply);
+            case GroupMessage.Ask ask -> router.peerAsks(from, ask);
+            case GroupMessage.Reply reply -> peerCalls.onReply(reply);
             case GroupMessage.LockStarts(boolean locked) -> {
                 records.lockStarts(locked);
-                callers.startsLocked(from, locked);
+                router.startsLocked(from, locked);
             }
             case GroupMessage.Handled(var what) -> events.handled(what);
             case GroupMessage.Decided(var service, long number, var last) -> {
-                board.history().add(service, last);
-                board.history().reached(service, number);
+                context.history().add(service, last);
+                context.history().reached(service, number);
             }
             case GroupMessage.Maintained(boolean on) -> maintenance.told(from, on);
             case GroupMessage.Exiting() -> {
-                board.say(Weight.EVENT, "Member " + from + " shutting down");
-                board.members().exits(from);
+                context.say(Weight.EVENT, "Member " + from + " shutting down");
+                context.members().exits(from);
             }
         }
     }
@@ -172,27 +179,27 @@ public final class Services {
     }
 
     private void remember() {
-        board.history().keep(board.services());
+        context.history().keep(context.services());
         records.remember();
         second.configured();
     }
 
     private void configure(ServiceConfiguration next) {
-        if (board.ending()) {
+        if (context.ending()) {
             return;
         }
         // Before the first epoch nothing can be written of what runs and would have to be stopped.
-        boolean tooEarly = workers.holdsAny() && !board.members().isKnown();
+        boolean tooEarly = workers.holdsAny() && !context.members().isKnown();
         if (workers.inEmergency() || part.is(Phase.CLEANING) || tooEarly) {
             // Whatever is being stopped is stopped as it was started.
-            board.wake(CONFIGURED_AGAIN, new ServicesEvent.Configured(next));
+            context.wake(CONFIGURED_AGAIN, new ServicesEvent.Configured(next));
         } else {
             reconfiguration.begin(next);
         }
     }
 
     private void endInOrder() {
-        board.say(Weight.EVENT, "Shutting down");
+        context.say(Weight.EVENT, "Shutting down");
         part.isToEnd("Shutdown complete, exiting");
         reconfiguration.giveUp();
         workers.each(Worker::goOn);
@@ -207,7 +214,7 @@ public final class Services {
             }
             case MEMBER -> {
                 part.enter(Phase.LEAVING);
-                if (board.agreed()) {
+                if (context.agreed()) {
                     part.leave();
                 }
             }

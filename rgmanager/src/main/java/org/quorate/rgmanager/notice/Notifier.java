@@ -16,8 +16,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.quorate.rgmanager.agent.AgentSession;
-import org.quorate.rgmanager.agent.FirstWords;
-import org.quorate.rgmanager.core.ServicesEffect.Notify;
+import org.quorate.rgmanager.agent.OutputExcerpt;
+import org.quorate.rgmanager.core.state.ServicesEffect.Notify;
 import org.quorate.rgmanager.core.trigger.Recipient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,7 +78,7 @@ public final class Notifier implements Closeable {
             var sendmail = sendmail();
             if (sendmail.isPresent()) {
                 // By -t the addresses are text as well, and no option.
-                run(List.of(sendmail.get(), "-i", "-t"), Map.of(), Letter.of(mail, variables), recipient.limit());
+                run(List.of(sendmail.get(), "-i", "-t"), Map.of(), EventMail.of(mail, variables), recipient.limit());
             } else {
                 LOG.warn("no mail to {}: {} is not there; install a mail transfer agent, or write program instead of"
                         + " mail: {}", mail, SENDMAIL.getFirst(), variables.get("event_text"));
@@ -148,7 +148,7 @@ public final class Notifier implements Closeable {
 
     private static void log(String name, Process process) {
         try (var lines = process.inputReader(StandardCharsets.UTF_8)) {
-            FirstWords.of(lines, line -> LOG.info("notification by {}: {}", name, line));
+            OutputExcerpt.of(lines, line -> LOG.info("notification by {}: {}", name, line));
         } catch (IOException closed) {
             LOG.trace("notification by {}: output ended: {}", name, closed.getMessage());
         }

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.config.Element;
 import org.quorate.config.schema.Schema;
-import org.quorate.rgmanager.core.tree.AgentApi;
+import org.quorate.rgmanager.core.rule.AgentApi;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
-import org.quorate.rgmanager.core.tree.ResourceRules;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
 /**

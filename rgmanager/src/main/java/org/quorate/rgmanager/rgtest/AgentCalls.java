@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import org.quorate.rgmanager.agent.AgentProcess;
-import org.quorate.rgmanager.core.tree.Step.RunAgent;
+import org.quorate.rgmanager.agent.ResourceAgentProcess;
+import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
 /** What becomes of a call of an agent. */
 @FunctionalInterface
@@ -34,14 +34,14 @@ interface AgentCalls {
 
     private static int exitCode(Path folder, RunAgent call, PrintStream err) throws InterruptedException {
         try {
-            var process = AgentProcess.start(folder, call, ProcessBuilder.Redirect.INHERIT);
-            return process.await(call.timeout()).orElse(AgentProcess.FAILED);
+            var process = ResourceAgentProcess.start(folder, call, ProcessBuilder.Redirect.INHERIT);
+            return process.await(call.timeout()).orElse(ResourceAgentProcess.FAILED);
         } catch (NoSuchFileException missing) {
             err.println("There is no agent " + missing.getMessage());
-            return AgentProcess.NOT_INSTALLED;
+            return ResourceAgentProcess.NOT_INSTALLED;
         } catch (IOException notRunnable) {
             err.println(notRunnable.getMessage());
-            return AgentProcess.CANNOT_RUN;
+            return ResourceAgentProcess.CANNOT_RUN;
         }
     }
 }

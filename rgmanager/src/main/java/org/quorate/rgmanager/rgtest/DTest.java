@@ -16,9 +16,9 @@ import org.quorate.rgmanager.agent.AgentFolder;
 import org.quorate.rgmanager.agent.MetaDataCache;
 import org.quorate.rgmanager.agent.OcfAgents;
 import org.quorate.rgmanager.core.domain.FailoverDomains;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
-import org.quorate.rgmanager.core.tree.ResourceRules;
 import org.quorate.rgmanager.core.tree.TreeListing;
 import org.quorate.system.Paths;
 
@@ -67,16 +67,16 @@ public final class DTest {
         return 0;
     }
 
-    static Conversation conversation(Element cluster, ResourceRules rules, boolean graph,
+    static DTestSession conversation(Element cluster, ResourceRules rules, boolean graph,
             PrintStream out) {
         ResourceConfiguration configuration = ResourceConfiguration.read(cluster, rules, Defaults.FOR_ALL);
         RgTest.say(configuration.messages(), out, System.err);
-        return new Conversation(Scene.of(cluster, configuration), FailoverDomains.read(cluster).listing(),
+        return new DTestSession(DependencyModel.of(cluster, configuration), FailoverDomains.read(cluster).listing(),
                 TreeListing.resources(configuration.resources()), graph, out);
     }
 
     /** Reads commands to the end; those that nobody typed are repeated, so that a transcript can be read. */
-    static void converse(Conversation conversation, BufferedReader in, PrintStream out, boolean typed)
+    static void converse(DTestSession conversation, BufferedReader in, PrintStream out, boolean typed)
             throws IOException {
         conversation.greet();
         boolean more = true;

@@ -1,13 +1,13 @@
 package org.quorate.rgmanager.rgtest;
 
 import java.io.PrintStream;
-import org.quorate.rgmanager.core.tree.Delta;
+import org.quorate.rgmanager.core.change.Delta;
 import org.quorate.rgmanager.core.tree.Mark;
-import org.quorate.rgmanager.core.tree.Operation;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceTree;
 import org.quorate.rgmanager.core.tree.TreeListing;
 import org.quorate.rgmanager.core.tree.TreeNode;
+import org.quorate.rgmanager.core.walk.Operation;
 
 /** What a change of the configuration would stop and start, in words. */
 final class DeltaTrial {

@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * @param iterations situations that were looked at
  * @param result     the situation after them
  */
-record Plan(List<Move> moves, int iterations, Situation result) {
+record Plan(List<Move> moves, int iterations, DependencyState result) {
     /** A search that has looked at so many situations takes the best that it has seen. */
     private static final int PATIENCE = 10_000;
     private static final Comparator<Course> BEST_FIRST = Comparator.comparingInt((Course c) -> c.situation().score())
@@ -29,7 +29,7 @@ record Plan(List<Move> moves, int iterations, Situation result) {
     /** One operation: {@code node} is 0 for a stop. */
     record Move(String service, int node) {
         boolean stops() {
-            return node == Situation.STOPPED;
+            return node == DependencyState.STOPPED;
         }
 
         @Override
@@ -44,11 +44,11 @@ record Plan(List<Move> moves, int iterations, Situation result) {
      * @param cured services whose stop put an end to a violation
      * @param found how many courses were found before it: of equal ones the first goes on
      */
-    private record Course(List<Move> moves, Situation situation, Set<String> cured, int found) {
+    private record Course(List<Move> moves, DependencyState situation, Set<String> cured, int found) {
         Course then(Move move, int before) {
             List<Move> longer = new ArrayList<>(moves);
             longer.add(move);
-            Situation next = situation.with(move.service(), move.node());
+            DependencyState next = situation.with(move.service(), move.node());
             Set<String> more = new TreeSet<>(cured);
             if (move.stops() && next.violations().size() < situation.violations().size()) {
                 more.add(move.service());
@@ -58,12 +58,12 @@ record Plan(List<Move> moves, int iterations, Situation result) {
     }
 
     /** The best plan from a situation. */
-    static Plan from(Situation start) {
+    static Plan from(DependencyState start) {
         boolean disturbed = start.score() < 0;
         Course first = new Course(List.of(), start, Set.of(), 0);
         for (String service : start.scene().services()) {
             if (start.misplaced(service)) {
-                first = first.then(new Move(service, Situation.STOPPED), 0);
+                first = first.then(new Move(service, DependencyState.STOPPED), 0);
             }
         }
         PriorityQueue<Course> open = new PriorityQueue<>(BEST_FIRST);
@@ -90,13 +90,13 @@ record Plan(List<Move> moves, int iterations, Situation result) {
         return new Plan(best.moves(), iterations, best.situation());
     }
 
-    private static List<Course> continuations(Course course, Situation start, boolean disturbed, int found) {
+    private static List<Course> continuations(Course course, DependencyState start, boolean disturbed, int found) {
         List<Course> courses = new ArrayList<>();
         boolean stopsAllowed = disturbed && course.moves().stream().allMatch(Move::stops);
         for (String service : start.scene().services()) {
             if (course.situation().runs(service) && stopsAllowed) {
-                courses.add(course.then(new Move(service, Situation.STOPPED), found + courses.size()));
-            } else if (course.situation().place(service) == Situation.STOPPED && course.situation().score() >= 0
+                courses.add(course.then(new Move(service, DependencyState.STOPPED), found + courses.size()));
+            } else if (course.situation().place(service) == DependencyState.STOPPED && course.situation().score() >= 0
                     && course.situation().canStart(service)) {
                 for (int node : start.scene().preferred(service)) {
                     // What was stopped for the sake of others goes elsewhere.

@@ -15,12 +15,12 @@ import org.quorate.config.Element;
 import org.quorate.rgmanager.agent.AgentFolder;
 import org.quorate.rgmanager.agent.MetaDataCache;
 import org.quorate.rgmanager.agent.OcfAgents;
-import org.quorate.rgmanager.core.change.Foretelling;
-import org.quorate.rgmanager.core.request.ServiceConfiguration;
-import org.quorate.rgmanager.core.tree.Message;
+import org.quorate.rgmanager.core.change.ChangePreview;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.rule.Diagnostic;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
-import org.quorate.rgmanager.core.tree.ResourceRules;
 import org.quorate.rgmanager.core.tree.TreeListing;
 import org.quorate.system.Paths;
 
@@ -162,7 +162,7 @@ public final class RgTest {
         ResourceRules rules = withOcf(reader.get(), old.get(), now.get());
         ServiceConfiguration next = ServiceConfiguration.read(now.get(), rules);
         next.problems().forEach(err::println);
-        Foretelling.ifAllRan(ServiceConfiguration.read(old.get(), rules), next)
+        ChangePreview.ifAllRan(ServiceConfiguration.read(old.get(), rules), next)
                 .forEach(change -> change.lines(_ -> "").forEach(out::println));
         return SUCCESS;
     }
@@ -201,13 +201,13 @@ public final class RgTest {
         return configuration;
     }
 
-    private void say(List<Message> messages) {
+    private void say(List<Diagnostic> messages) {
         say(messages, out, err);
     }
 
     /** Prints what there is to say about agents and resources, each line where the original has it. */
-    static void say(List<Message> messages, PrintStream out, PrintStream err) {
-        for (Message message : messages) {
+    static void say(List<Diagnostic> messages, PrintStream out, PrintStream err) {
+        for (Diagnostic message : messages) {
             switch (message.stream()) {
                 case OUTPUT -> out.println(message.text());
                 case ERROR -> err.println(message.text());

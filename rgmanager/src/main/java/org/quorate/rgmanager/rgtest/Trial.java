@@ -3,11 +3,11 @@ package org.quorate.rgmanager.rgtest;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.rgmanager.core.tree.Operation;
 import org.quorate.rgmanager.core.tree.Resource;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
-import org.quorate.rgmanager.core.tree.Step.RunAgent;
-import org.quorate.rgmanager.core.tree.WalkResult;
+import org.quorate.rgmanager.core.walk.Operation;
+import org.quorate.rgmanager.core.walk.WalkResult;
+import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
 /** One operation on one resource, as the command line asks for it. */
 final class Trial {

@@ -14,8 +14,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.quorate.rgmanager.agent.AgentSession;
-import org.quorate.rgmanager.agent.FirstWords;
-import org.quorate.rgmanager.core.ServicesEffect.RunScript;
+import org.quorate.rgmanager.agent.OutputExcerpt;
+import org.quorate.rgmanager.core.state.ServicesEffect.RunScript;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -172,7 +172,7 @@ public final class EventScripts implements Closeable {
 
     private static void log(String name, Process process) {
         try (BufferedReader lines = process.errorReader(StandardCharsets.UTF_8)) {
-            FirstWords.of(lines, line -> LOG.info("event script {}: {}", name, line));
+            OutputExcerpt.of(lines, line -> LOG.info("event script {}: {}", name, line));
         } catch (IOException closed) {
             LOG.trace("event script {}: output ended: {}", name, closed.getMessage());
         }

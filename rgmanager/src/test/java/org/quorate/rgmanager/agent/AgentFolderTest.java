@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.rgmanager.core.tree.ResourceRule;
-import org.quorate.rgmanager.core.tree.ResourceRules;
+import org.quorate.rgmanager.core.rule.ResourceRule;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 
 class AgentFolderTest {
     private static final String BODY = "<resource-agent name=\"disk\"><parameters>"

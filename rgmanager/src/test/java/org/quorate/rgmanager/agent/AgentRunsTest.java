@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.rgmanager.core.tree.Step.RunAgent;
+import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
 class AgentRunsTest {
     @TempDir
@@ -61,7 +61,7 @@ class AgentRunsTest {
     @Test
     void oneThatTakesTooLongIsKilledWithItsChildren() throws Exception {
         agent("sleep 60 & echo $! > " + folder + "/child; wait");
-        assertThat(run("stop", Duration.ofMillis(500))).isEqualTo(AgentProcess.FAILED);
+        assertThat(run("stop", Duration.ofMillis(500))).isEqualTo(ResourceAgentProcess.FAILED);
         long child = Long.parseLong(Files.readString(folder.resolve("child")).strip());
         ProcessHandle.of(child).ifPresent(p -> p.onExit().orTimeout(10, TimeUnit.SECONDS).join());
     }
@@ -85,7 +85,7 @@ class AgentRunsTest {
 
     @Test
     void oneThatIsNotThereIsNotInstalled() throws Exception {
-        assertThat(run("start", Duration.ZERO)).isEqualTo(AgentProcess.NOT_INSTALLED);
-        assertThat(run("status", Duration.ZERO)).isEqualTo(AgentProcess.NOT_INSTALLED);
+        assertThat(run("start", Duration.ZERO)).isEqualTo(ResourceAgentProcess.NOT_INSTALLED);
+        assertThat(run("status", Duration.ZERO)).isEqualTo(ResourceAgentProcess.NOT_INSTALLED);
     }
 }

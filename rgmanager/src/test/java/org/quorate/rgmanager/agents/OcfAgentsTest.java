@@ -27,8 +27,8 @@ import org.quorate.rgmanager.agent.OcfAgents;
 import org.quorate.rgmanager.agents.Program.Outcome;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
-import org.quorate.rgmanager.core.tree.Step.RunAgent;
 import org.quorate.rgmanager.core.tree.TreeNode;
+import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
 /** Agents of the package resource-agents as they come, called as rgmanager calls them, on a node of their own. */
 @Execution(ExecutionMode.CONCURRENT)

@@ -13,10 +13,12 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.Element;
-import org.quorate.rgmanager.core.request.ServiceConfiguration;
-import org.quorate.rgmanager.core.tree.ResourceRules;
-import org.quorate.rgmanager.core.tree.Step.RunAgent;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.rule.ResourceRules;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.tree.Xml;
+import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
 /** A service with a resource whose agent only some members have. */
 class AbsentAgentTest {

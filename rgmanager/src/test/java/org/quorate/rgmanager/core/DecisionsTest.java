@@ -16,7 +16,8 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceState;
-import org.quorate.rgmanager.core.agreement.History;
+import org.quorate.rgmanager.core.agreement.DecisionHistory;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** What is told afterwards of why services are where they are: three nodes and their managers on virtual time. */
 class DecisionsTest {
@@ -193,9 +194,10 @@ class DecisionsTest {
         pass(30);
         for (var service : List.of(APP, WEB, LATER, BOUND)) {
             var decisions = explain(1, service).decisions();
-            assertThat(decisions).hasSizeLessThanOrEqualTo(History.KEPT).isSorted().doesNotHaveDuplicates();
+            assertThat(decisions).hasSizeLessThanOrEqualTo(DecisionHistory.KEPT).isSorted().doesNotHaveDuplicates();
             assertThat(decisions).isNotEmpty().allMatch(d -> !d.what().isEmpty() && !d.why().isEmpty());
         }
-        assertThat(Stream.of(APP, BOUND).mapToInt(s -> explain(1, s).decisions().size()).max()).hasValue(History.KEPT);
+        assertThat(Stream.of(APP, BOUND).mapToInt(s -> explain(1, s).decisions().size()).max())
+                .hasValue(DecisionHistory.KEPT);
     }
 }

@@ -1,8 +1,8 @@
 package org.quorate.rgmanager.core;
 
 import java.util.stream.IntStream;
-import org.quorate.rgmanager.core.request.ServiceConfiguration;
-import org.quorate.rgmanager.core.tree.ResourceRules;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.Xml;
 
 /** A small set of agents, and configurations that use them. */

@@ -11,7 +11,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.quorate.rgmanager.core.request.ServiceConfiguration;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 
 /** A manager that runs for years sees thousands of configurations, and keeps those that something runs by. */
 class FormerConfigurationsTest {

@@ -12,6 +12,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** What an administrator has said while a member was away holds for it, too. */
 class LateJoinerTest {

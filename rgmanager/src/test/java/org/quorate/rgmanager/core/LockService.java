@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** The locks of a world: one a service, which one node holds, and a guest's second one, which many may hold. */
 final class LockService {
@@ -146,24 +147,24 @@ final class LockService {
     }
 
     /** What is asked of the lock service is done and answered once the cluster is quorate. */
-    private void ask(Node node, ServiceName guest, long number, BooleanSupplier deed) {
+    private void ask(Node node, ServiceName guest, long number, BooleanSupplier action) {
         message(node, () -> {
             if (!world.membership.quorate()) {
-                node.at(Duration.ofMillis(20), () -> ask(node, guest, number, deed));
+                node.at(Duration.ofMillis(20), () -> ask(node, guest, number, action));
                 return;
             }
-            boolean granted = deed.getAsBoolean();
+            boolean granted = action.getAsBoolean();
             node.at(time.soon(3), () ->
                     node.tell(new ServicesEvent.ArrivalAnswered(guest, number, granted, "refused")));
         });
     }
 
     /** What a node says to the lock service comes in the order in which it is said, if the node is heard then. */
-    private void message(Node node, Runnable deed) {
+    private void message(Node node, Runnable action) {
         node.lastLockMessage = time.afterTheLast(node.lastLockMessage);
         node.at(node.lastLockMessage, () -> {
             if (!node.cutOff) {
-                deed.run();
+                action.run();
             }
         });
     }

@@ -13,6 +13,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** One member decides for all, and another one when that is gone; and what a member learns that comes later. */
 class MasterChangesTest {

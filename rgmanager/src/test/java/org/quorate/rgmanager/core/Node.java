@@ -10,12 +10,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.agreement.Versioned;
-import org.quorate.rgmanager.core.request.ServiceConfiguration;
+import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
 
 /** A machine and its manager: how they start, fail, are cut off and switched off. */
-final class Node {
+public final class Node {
     final int id;
     private final World world;
     private final VirtualTime time;
@@ -35,7 +36,7 @@ final class Node {
     /** By which joining its manager is in the group, 0 when it is not. */
     long joining;
     Epoch epoch = Epoch.NONE;
-    List<Versioned> remembered = List.of();
+    List<VersionedRecord> remembered = List.of();
     int rememberedVersion;
     SortedMap<ServiceName, Integer> rememberedKept = new TreeMap<>();
     /** By service, the resources that run here. */
@@ -62,17 +63,17 @@ final class Node {
     }
 
     /** Happens to nobody if the machine or its manager has ended by then. */
-    void at(Moment when, Runnable deed) {
+    void at(Moment when, Runnable action) {
         long then = life;
         time.at(when, () -> {
             if (life == then) {
-                deed.run();
+                action.run();
             }
         });
     }
 
-    void at(Duration later, Runnable deed) {
-        at(time.now().plus(later), deed);
+    void at(Duration later, Runnable action) {
+        at(time.now().plus(later), action);
     }
 
     void boot() {

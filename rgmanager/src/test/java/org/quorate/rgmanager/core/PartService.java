@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.rgmanager.core.part.Part;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** The locks of parts in a world: which nodes hold them, and who waits. */
 final class PartService {

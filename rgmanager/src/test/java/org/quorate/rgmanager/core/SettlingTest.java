@@ -12,6 +12,7 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** Whoever asks for something while members come or go is answered when all agree again. */
 class SettlingTest {

@@ -5,6 +5,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** The resource agents and event scripts of a world. What a start has begun runs, until a stop has ended. */
 final class SimulatedAgents {

@@ -19,7 +19,9 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
-import org.quorate.rgmanager.core.agreement.Versioned;
+import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
 
 class TakingOverTest {
@@ -32,7 +34,7 @@ class TakingOverTest {
     @Test
     void aServiceIsTakenOverFromANodeThatIsBackBeforeItIsKnownToBeFenced() {
         var ran = new ServiceRecord(SERVICE, 2, 0, ServiceState.STARTED, 0, 1000, false, false);
-        var other = new GroupMessage.Report(false, new TreeMap<>(), List.of(new Versioned(ran, 1, 1)), List.of(),
+        var other = new GroupMessage.Report(false, new TreeMap<>(), List.of(new VersionedRecord(ran, 1, 1)), List.of(),
                 List.of(), false, 0, 1000, List.of(), List.of(), 0, false);
         tell(new ServicesEvent.Began(List.of(), List.of(), false));
         tell(new ServicesEvent.EpochInstalled(epoch(1, List.of(), member(1, 1, false), member(2, 1, true))));
@@ -100,7 +102,7 @@ class TakingOverTest {
 
     private void stillRunsHere() {
         var runs = new ServiceRecord(SERVICE, 1, 0, ServiceState.STARTED, 0, 1000, false, false);
-        tell(new ServicesEvent.Began(List.of(new Versioned(runs, 1, 1)), List.of(SERVICE), true));
+        tell(new ServicesEvent.Began(List.of(new VersionedRecord(runs, 1, 1)), List.of(SERVICE), true));
     }
 
     private List<ServicesEffect> agents() {

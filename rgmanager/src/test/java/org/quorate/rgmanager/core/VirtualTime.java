@@ -15,7 +15,7 @@ final class VirtualTime {
     private Moment now = Moment.START;
     private long events;
 
-    private record Due(Moment when, long order, Runnable deed) implements Comparable<Due> {
+    private record Due(Moment when, long order, Runnable action) implements Comparable<Due> {
         @Override
         public int compareTo(Due other) {
             int byTime = when.compareTo(other.when);
@@ -32,12 +32,12 @@ final class VirtualTime {
     }
 
     /** What happens at the same moment happens in the order in which it was asked for. */
-    void at(Moment when, Runnable deed) {
-        due.add(new Due(when, events++, deed));
+    void at(Moment when, Runnable action) {
+        due.add(new Due(when, events++, action));
     }
 
-    void at(Duration later, Runnable deed) {
-        at(now.plus(later), deed);
+    void at(Duration later, Runnable action) {
+        at(now.plus(later), action);
     }
 
     /** As soon as chance will have it: after 1 ms up to the most. */
@@ -55,7 +55,7 @@ final class VirtualTime {
         while (!due.isEmpty() && due.peek().when().isBefore(end)) {
             var next = due.poll();
             now = next.when();
-            next.deed().run();
+            next.action().run();
         }
         now = end;
     }

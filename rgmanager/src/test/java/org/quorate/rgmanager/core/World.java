@@ -17,11 +17,13 @@ import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
-import org.quorate.rgmanager.core.request.ServiceConfiguration;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
 
 /** Some nodes with their managers, a lock service, fencing and agents, all on virtual time and from one seed. */
-final class World {
+public final class World {
     private final RandomGenerator chance;
     private final VirtualTime time;
     private final SimulatedAgents agents;
@@ -29,7 +31,7 @@ final class World {
     private final Map<Integer, Supplier<ServiceConfiguration>> versions = new LinkedHashMap<>();
     private Supplier<ServiceConfiguration> configurations;
     private long clients;
-    final Membership membership;
+    final SimulatedMembership membership;
     final LockService locks;
 
     final List<String> story;
@@ -39,7 +41,7 @@ final class World {
     double agentFailures;
     double stopFailures;
     /** What people were told, by any node. */
-    final List<String> notices = new ArrayList<>();
+    public final List<String> notices = new ArrayList<>();
     /** Nodes whose managers are older. */
     final SortedSet<Integer> old = new TreeSet<>();
     /** Hears what nodes log in the words of RHCS. */
@@ -54,13 +56,13 @@ final class World {
     /** What happens to its node as soon as a guest has gone, or has not; nobody has heard of it yet. */
     Consumer<Node> sent = _ -> { };
 
-    World(RandomGenerator chance, int size, Supplier<ServiceConfiguration> configurations) {
+    public World(RandomGenerator chance, int size, Supplier<ServiceConfiguration> configurations) {
         this.chance = chance;
         this.configurations = configurations;
         versions.put(configurations.get().version(), configurations);
         time = new VirtualTime(chance);
         story = time.story();
-        membership = new Membership(this, time);
+        membership = new SimulatedMembership(this, time);
         locks = new LockService(this, time);
         agents = new SimulatedAgents(this, time, chance);
         for (int id = 1; id <= size; id++) {
@@ -73,25 +75,25 @@ final class World {
         return List.copyOf(nodes.values());
     }
 
-    Node node(int id) {
+    public Node node(int id) {
         return nodes.get(id);
     }
 
-    Moment now() {
+    public Moment now() {
         return time.now();
     }
 
-    void at(Duration later, Runnable deed) {
-        time.at(later, deed);
+    void at(Duration later, Runnable action) {
+        time.at(later, action);
     }
 
-    void runUntil(Moment end) {
+    public void runUntil(Moment end) {
         time.runUntil(end);
     }
 
     // What befalls it.
 
-    void crash(Node node) {
+    public void crash(Node node) {
         node.crash();
     }
 
@@ -104,16 +106,16 @@ final class World {
         node.powerCycle(chance.nextBoolean());
     }
 
-    void crashManager(Node node) {
+    public void crashManager(Node node) {
         node.crashManager();
     }
 
-    void startManager(Node node) {
+    public void startManager(Node node) {
         node.startManager();
     }
 
     /** Somebody on a node asks for something. */
-    long ask(Node node, RgRequest request) {
+    public long ask(Node node, RgRequest request) {
         long client = ++clients;
         node.tell(new ServicesEvent.Asked(client, request));
         return client;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.rgmanager.core.ServicesEffect.Notify;
+import org.quorate.rgmanager.core.state.ServicesEffect.Notify;
 import org.quorate.rgmanager.core.trigger.EventTrigger.Subject;
 import org.quorate.rgmanager.core.trigger.Recipient;
 

@@ -12,18 +12,18 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.quorate.config.Element;
 import org.quorate.rgmanager.core.domain.FailoverDomains;
-import org.quorate.rgmanager.core.tree.CheckSlots;
-import org.quorate.rgmanager.core.tree.Message;
-import org.quorate.rgmanager.core.tree.Operation;
+import org.quorate.rgmanager.core.rule.Diagnostic;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
-import org.quorate.rgmanager.core.tree.ResourceRules;
-import org.quorate.rgmanager.core.tree.Step;
 import org.quorate.rgmanager.core.tree.TreeListing;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.rgmanager.core.tree.TreeWalk;
 import org.quorate.rgmanager.core.tree.Xml;
 import org.quorate.rgmanager.core.trigger.EventTriggers;
+import org.quorate.rgmanager.core.walk.CheckSlots;
+import org.quorate.rgmanager.core.walk.Operation;
+import org.quorate.rgmanager.core.walk.TreeWalk;
+import org.quorate.rgmanager.core.walk.WalkStep;
 import org.quorate.time.Moment;
 
 /** Agents and configurations in a few words, and what is asked of them. */
@@ -138,7 +138,7 @@ final class Bench {
         if (!old.isEmpty()) {
             all.addAll(configuration().messages());
         }
-        return all.stream().map(Message::text).map(String::strip).toList();
+        return all.stream().map(Diagnostic::text).map(String::strip).toList();
     }
 
     private static String shape(TreeNode node) {
@@ -182,25 +182,25 @@ final class Bench {
         List<String> lines = new ArrayList<>();
         var resource = configuration().resources().refer(type, name).orElseThrow();
         TreeWalk walk = TreeWalk.of(configuration().tree(), operation, resource, CheckSlots.unlimited());
-        Step step = walk.next(moment());
+        WalkStep step = walk.next(moment());
         while (true) {
             switch (step) {
-                case Step.RunAgent run -> {
+                case WalkStep.RunAgent run -> {
                     lines.add(run.operation() + (run.depth() > 0 ? ":" + run.depth() : "") + " " + run.type() + ":"
                             + run.name());
                     int exitCode = exitCodes.getOrDefault(run.operation() + " " + run.type() + ":" + run.name(), 0);
-                    step = walk.on(new Step.OperationEnded(run.node(), exitCode), moment());
+                    step = walk.on(new WalkStep.OperationEnded(run.node(), exitCode), moment());
                 }
-                case Step.Announce(var line) -> {
+                case WalkStep.Announce(var line) -> {
                     lines.add(line);
                     step = walk.next(moment());
                 }
-                case Step.Complain(var line) -> {
+                case WalkStep.Complain(var line) -> {
                     lines.add(line);
                     step = walk.next(moment());
                 }
-                case Step.Wait(var held) -> throw new IllegalStateException(held);
-                case Step.Finished(var result) -> {
+                case WalkStep.Wait(var held) -> throw new IllegalStateException(held);
+                case WalkStep.Finished(var result) -> {
                     lines.add("= " + result.bits());
                     return lines;
                 }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.rgmanager.core.tree.ResourceRules;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.Xml;
 
 /** Whole conversations with dtest, with what it has to answer. */

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.rgmanager.core.tree.ResourceRules;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.Xml;
 
 class DTestTest {

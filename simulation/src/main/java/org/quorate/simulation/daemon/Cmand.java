@@ -14,24 +14,24 @@ import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
-import org.quorate.cman.core.CmanWire;
 import org.quorate.cman.core.Membership;
-import org.quorate.cman.core.MembershipEffect;
-import org.quorate.cman.core.MembershipEvent;
-import org.quorate.cman.core.Peer;
-import org.quorate.cman.core.Remembered;
-import org.quorate.cman.core.Self;
-import org.quorate.cman.core.Settings;
-import org.quorate.cman.core.ViewId;
+import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.message.ViewId;
+import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.state.LocalIdentity;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.network.GroupMember;
 import org.quorate.simulation.network.View;
-import org.quorate.simulation.world.Happening;
 import org.quorate.simulation.world.LocalConnection;
 import org.quorate.simulation.world.SimulatedProcess;
+import org.quorate.simulation.world.WorldEvent;
 
 /** cmand: the membership core on the simulated group transport. */
-final class Cmand implements GroupMember.Listener {
+public final class Cmand implements GroupMember.Listener {
     /** File that says that this node held state; only a reboot removes it when cmand ends uncleanly. */
     static final String STATE = "cmand.state";
     private static final String EPOCH = "epoch";
@@ -59,19 +59,19 @@ final class Cmand implements GroupMember.Listener {
         }
     }
 
-    Cmand(SimulatedNode node, SimulatedProcess process) {
+    public Cmand(SimulatedNode node, SimulatedProcess process) {
         this.node = node;
         this.process = process;
         var machine = node.machine();
         long incarnation = node.now().nanos() + 1;
         var peer = new Peer(machine + "/" + incarnation);
         var config = node.site().config();
-        var seen = (Remembered) machine.disk().getOrDefault(EPOCH, Remembered.NOTHING);
-        core = new Membership(new Self(peer, machine.id(), machine.name(), incarnation, config.name(),
+        var seen = (StoredCounters) machine.disk().getOrDefault(EPOCH, StoredCounters.NOTHING);
+        core = new Membership(new LocalIdentity(peer, machine.id(), machine.name(), incarnation, config.name(),
                 config.cman().clusterId().value(), List.of(), List.of(), node.wallMillis(), seen),
                 settings(config, machine.id()));
-        node.site().world().happened(new Happening.CmandStarted(machine.id(), incarnation));
-        process.whenEnded(() -> node.site().world().happened(new Happening.CmandEnded(machine.id())));
+        node.site().world().happened(new WorldEvent.CmandStarted(machine.id(), incarnation));
+        process.whenEnded(() -> node.site().world().happened(new WorldEvent.CmandEnded(machine.id())));
         member = node.site().group().join(process, peer.address(), this);
     }
 
@@ -84,12 +84,12 @@ final class Cmand implements GroupMember.Listener {
                 Settings.silence(config.totem().token()), config.cman().waitForAll());
     }
 
-    SimulatedProcess process() {
+    public SimulatedProcess process() {
         return process;
     }
 
     /** Connects a daemon of this node. */
-    CmanLink connect(SimulatedProcess daemon, Consumer<CmanEvent> events, Runnable lost) {
+    public CmanLink connect(SimulatedProcess daemon, Consumer<CmanEvent> events, Runnable lost) {
         long id = ++lastClient;
         var client = new Client(events);
         clients.put(id, client);
@@ -104,7 +104,7 @@ final class Cmand implements GroupMember.Listener {
             client.connection.toServer(() -> {
                 client.subscribed |= what instanceof CmanRequest.Subscribe;
                 if (isAboutVotes(what) && !core.epoch().quorate()) {
-                    node.site().world().happened(new Happening.QuorumOverruled(node.machine().id()));
+                    node.site().world().happened(new WorldEvent.QuorumOverruled(node.machine().id()));
                 }
                 switch (what) {
                     case CmanRequest.AwaitQuiet() -> {
@@ -138,7 +138,7 @@ final class Cmand implements GroupMember.Listener {
 
     @Override
     public void received(String from, Object message) {
-        on(new MembershipEvent.Received(new Peer(from), (CmanWire) message));
+        on(new MembershipEvent.Received(new Peer(from), (CmanMessage) message));
     }
 
     @Override
@@ -212,8 +212,8 @@ final class Cmand implements GroupMember.Listener {
         var world = node.site().world();
         switch (event) {
             case CmanEvent.EpochInstalled(var epoch) ->
-                    world.happened(new Happening.EpochInstalled(node.machine().id(), epoch));
-            case CmanEvent.NodeFenced fenced -> world.happened(new Happening.ReportedFenced(
+                    world.happened(new WorldEvent.EpochInstalled(node.machine().id(), epoch));
+            case CmanEvent.NodeFenced fenced -> world.happened(new WorldEvent.ReportedFenced(
                     node.machine().id(), fenced.node(), fenced.through(), fenced.how(), fenced.by()));
             case CmanEvent.Delivered _, CmanEvent.ShutdownAsked _, CmanEvent.ConfigurationActive _ -> { }
         }

@@ -13,11 +13,11 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmEvent;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.DlmRequest;
-import org.quorate.dlm.core.GroupMessage;
 import org.quorate.dlm.core.LockDaemon;
-import org.quorate.dlm.core.LockEffect;
-import org.quorate.dlm.core.LockEvent;
 import org.quorate.dlm.core.Tuning;
+import org.quorate.dlm.core.message.GroupMessage;
+import org.quorate.dlm.core.state.LockEffect;
+import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.simulation.world.LocalConnection;
 import org.quorate.simulation.world.SimulatedProcess;
 

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.quorate.api.cman.NodeId;
-import org.quorate.fenced.core.Power;
+import org.quorate.fenced.core.state.Power;
 import org.quorate.simulation.world.Chance;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.World;

@@ -14,11 +14,12 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
 import org.quorate.fenced.core.FenceDomain;
-import org.quorate.fenced.core.FenceEffect;
-import org.quorate.fenced.core.FenceEvent;
-import org.quorate.fenced.core.FencePolicy;
-import org.quorate.fenced.core.FenceWord;
-import org.quorate.fenced.core.Power;
+import org.quorate.fenced.core.state.DomainView;
+import org.quorate.fenced.core.state.FenceEffect;
+import org.quorate.fenced.core.state.FenceEvent;
+import org.quorate.fenced.core.state.FenceMessage;
+import org.quorate.fenced.core.state.FencePolicy;
+import org.quorate.fenced.core.state.Power;
 import org.quorate.simulation.world.SimulatedProcess;
 
 /** fenced: the fence domain core with agents that use simulated power switches. */
@@ -108,12 +109,12 @@ final class Fenced {
                 epoch = installed;
                 on(new FenceEvent.EpochInstalled(installed));
                 var self = installed.member(node.machine().id());
-                if (leaving && self.filter(one -> one.isIn(FenceDomain.GROUP)).isEmpty()) {
+                if (leaving && self.filter(one -> one.isIn(DomainView.GROUP)).isEmpty()) {
                     process.end();
                 }
             }
-            case CmanEvent.Delivered(var to, var sentIn, var from, var payload) when to.equals(FenceDomain.GROUP) ->
-                    on(new FenceEvent.Heard(sentIn, from, (FenceWord) node.site().unpack(payload)));
+            case CmanEvent.Delivered(var to, var sentIn, var from, var payload) when to.equals(DomainView.GROUP) ->
+                    on(new FenceEvent.Heard(sentIn, from, (FenceMessage) node.site().unpack(payload)));
             case CmanEvent.Delivered _, CmanEvent.ConfigurationActive _ -> { }
             case CmanEvent.NodeFenced(var victim, var name, var through, var how, var by) -> on(new FenceEvent.Settled(
                     victim, name, through, how, by, node.wallMillis()));
@@ -166,10 +167,10 @@ final class Fenced {
             case FenceEffect.ReportFenced report -> cman.tell(new CmanRequest.ReportFenced(
                     report.node(), report.through(), report.how()));
             case FenceEffect.Say(var word) -> cman.tell(new CmanRequest.Send(
-                    FenceDomain.GROUP, epoch.number(), 0, node.site().pack(word)));
+                    DomainView.GROUP, epoch.number(), 0, node.site().pack(word)));
             case FenceEffect.WakeAt(var when) -> process.at(when, () -> on(new FenceEvent.TimePassed()));
-            case FenceEffect.JoinGroup _ -> cman.tell(new CmanRequest.JoinGroup(FenceDomain.GROUP, false));
-            case FenceEffect.LeaveGroup _ -> cman.tell(new CmanRequest.LeaveGroup(FenceDomain.GROUP));
+            case FenceEffect.JoinGroup _ -> cman.tell(new CmanRequest.JoinGroup(DomainView.GROUP, false));
+            case FenceEffect.LeaveGroup _ -> cman.tell(new CmanRequest.LeaveGroup(DomainView.GROUP));
             case FenceEffect.AnswerShutdown(var attempt, var yes) ->
                     cman.tell(new CmanRequest.AnswerShutdown(attempt, yes));
             case FenceEffect.Answer _, FenceEffect.Refuse _, FenceEffect.Waiting _, FenceEffect.Deferred _,

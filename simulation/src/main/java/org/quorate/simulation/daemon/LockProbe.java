@@ -10,8 +10,8 @@ import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.ValueBlock;
-import org.quorate.simulation.world.Happening;
 import org.quorate.simulation.world.SimulatedProcess;
+import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 
 /**
@@ -64,14 +64,14 @@ public final class LockProbe {
         asked = asked.or(() -> Optional.of(node.now()));
         dlm.accept(new DlmRequest.Lock(lock, resource, LockMode.EX, LockFlags.NONE, 0, ValueBlock.ZERO), _ -> {
                     asked = Optional.empty();
-                    tell(new Happening.LockHeld(node.machine().id(), PROGRAM, resource, LockMode.EX));
-                    tell(new Happening.LockReleased(node.machine().id(), PROGRAM, resource));
+                    tell(new WorldEvent.LockHeld(node.machine().id(), PROGRAM, resource, LockMode.EX));
+                    tell(new WorldEvent.LockReleased(node.machine().id(), PROGRAM, resource));
                     dlm.accept(new DlmRequest.Unlock(lock, LockFlags.NONE, ValueBlock.ZERO),
                             _ -> process.at(node.now().plus(PAUSE), () -> next(process, dlm)));
                 });
     }
 
-    private void tell(Happening happening) {
+    private void tell(WorldEvent happening) {
         node.site().world().happened(happening);
     }
 

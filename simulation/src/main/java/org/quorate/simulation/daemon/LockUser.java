@@ -15,8 +15,8 @@ import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
 import org.quorate.simulation.world.Chance;
-import org.quorate.simulation.world.Happening;
 import org.quorate.simulation.world.SimulatedProcess;
+import org.quorate.simulation.world.WorldEvent;
 
 /** A program that takes, changes and gives up locks of all modes on a few resources, as chance wants it. */
 final class LockUser {
@@ -71,7 +71,7 @@ final class LockUser {
             // Also what is under way is given up at times: the grant and the unlock then cross each other.
             held.remove(resource);
             node.say(PROGRAM, "gives up " + resource);
-            node.site().world().happened(new Happening.LockReleased(node.machine().id(), PROGRAM, resource));
+            node.site().world().happened(new WorldEvent.LockReleased(node.machine().id(), PROGRAM, resource));
             dlm.accept(new DlmRequest.Unlock(mine.lock(), LockFlags.of(LockFlag.FORCEUNLOCK), ValueBlock.ZERO),
                     _ -> { });
         } else {
@@ -102,6 +102,6 @@ final class LockUser {
     private void has(LockResource resource, Held lock) {
         held.put(resource, lock);
         node.say(PROGRAM, "has " + resource + " in " + lock.mode() + (lock.busy() ? " while it changes" : ""));
-        node.site().world().happened(new Happening.LockHeld(node.machine().id(), PROGRAM, resource, lock.mode()));
+        node.site().world().happened(new WorldEvent.LockHeld(node.machine().id(), PROGRAM, resource, lock.mode()));
     }
 }

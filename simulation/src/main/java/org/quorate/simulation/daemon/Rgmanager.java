@@ -15,12 +15,12 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.Services;
-import org.quorate.rgmanager.core.ServicesEffect;
-import org.quorate.rgmanager.core.ServicesEvent;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
-import org.quorate.rgmanager.core.agreement.Membership;
+import org.quorate.rgmanager.core.agreement.ManagerMembers;
 import org.quorate.rgmanager.core.part.Part;
-import org.quorate.rgmanager.core.request.ServiceConfiguration;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.simulation.world.SimulatedProcess;
 
 /** rgmanager: the services core with agents that really start and stop simulated resources. */
@@ -141,7 +141,7 @@ public final class Rgmanager {
                 quorate = epoch.quorate();
                 on(new ServicesEvent.EpochInstalled(epoch));
             }
-            case CmanEvent.Delivered(var to, var epoch, var from, var payload) when to.equals(Membership.GROUP) ->
+            case CmanEvent.Delivered(var to, var epoch, var from, var payload) when to.equals(ManagerMembers.GROUP) ->
                     on(new ServicesEvent.Told(epoch, from.number(), (GroupMessage) node.site().unpack(payload)));
             case CmanEvent.NodeFenced fenced ->
                     on(new ServicesEvent.NodeFenced(fenced.node().number(), fenced.through()));
@@ -165,10 +165,10 @@ public final class Rgmanager {
 
     private void carryOut(ServicesEffect effect) {
         switch (effect) {
-            case ServicesEffect.JoinGroup _ -> cman.tell(new CmanRequest.JoinGroup(Membership.GROUP, false));
-            case ServicesEffect.LeaveGroup _ -> cman.tell(new CmanRequest.LeaveGroup(Membership.GROUP));
+            case ServicesEffect.JoinGroup _ -> cman.tell(new CmanRequest.JoinGroup(ManagerMembers.GROUP, false));
+            case ServicesEffect.LeaveGroup _ -> cman.tell(new CmanRequest.LeaveGroup(ManagerMembers.GROUP));
             case ServicesEffect.Tell(var epoch, var message) -> cman.tell(new CmanRequest.Send(
-                    Membership.GROUP, epoch, 0, node.site().pack(message)));
+                    ManagerMembers.GROUP, epoch, 0, node.site().pack(message)));
             case ServicesEffect.KillNode(var other, _) -> cman.tell(new CmanRequest.Kill(other));
             case ServicesEffect.TakeLock(var service, var number) -> locks.take(service, number);
             case ServicesEffect.DropLock(var service, _) -> locks.drop(service);

@@ -9,13 +9,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntConsumer;
 import org.quorate.api.cman.NodeId;
-import org.quorate.rgmanager.core.tree.Step.RunAgent;
+import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.simulation.world.Chance;
-import org.quorate.simulation.world.Happening;
 import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.RunningResources;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.World;
+import org.quorate.simulation.world.WorldEvent;
 
 /** The agents of resources: what they start really runs, also if they say that they failed. */
 public final class ServiceAgents {
@@ -205,6 +205,6 @@ public final class ServiceAgents {
     }
 
     private void failed(Use use) {
-        world.happened(new Happening.AgentFailed(use.node(), use.service(), use.resource(), use.operation()));
+        world.happened(new WorldEvent.AgentFailed(use.node(), use.service(), use.resource(), use.operation()));
     }
 }

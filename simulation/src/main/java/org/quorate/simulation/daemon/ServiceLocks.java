@@ -15,7 +15,7 @@ import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.part.Part;
-import org.quorate.simulation.world.Happening;
+import org.quorate.simulation.world.WorldEvent;
 
 /**
  * The locks of services as rgmanager takes and drops them: one a service, exclusive, one for each thing that services
@@ -192,7 +192,7 @@ public final class ServiceLocks {
         var lock = current.remove(service);
         if (lock != null) {
             node.site().world().happened(
-                    new Happening.LockReleased(node.machine().id(), PROGRAM, resourceOf(service.text())));
+                    new WorldEvent.LockReleased(node.machine().id(), PROGRAM, resourceOf(service.text())));
             unlock(lock);
         }
     }
@@ -203,7 +203,7 @@ public final class ServiceLocks {
     }
 
     private void held(ServiceName service) {
-        node.site().world().happened(new Happening.LockHeld(
+        node.site().world().happened(new WorldEvent.LockHeld(
                 node.machine().id(), PROGRAM, resourceOf(service.text()), LockMode.EX));
     }
 

@@ -71,15 +71,15 @@ public final class SimulatedNode {
         return dlmd.filter(one -> one.process().isAlive());
     }
 
-    Site site() {
+    public Site site() {
         return site;
     }
 
-    void say(String daemon, String line) {
+    public void say(String daemon, String line) {
         site.world().trace().say(machine + " " + daemon, line);
     }
 
-    Moment now() {
+    public Moment now() {
         return site.world().time().now();
     }
 

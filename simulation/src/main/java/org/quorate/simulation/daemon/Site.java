@@ -12,16 +12,16 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.ClusterConfig;
-import org.quorate.rgmanager.core.request.ServiceConfiguration;
-import org.quorate.rgmanager.core.tree.ResourceRules;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.simulation.network.Group;
 import org.quorate.simulation.network.Links;
 import org.quorate.simulation.network.PeerConnections;
 import org.quorate.simulation.world.Chance;
-import org.quorate.simulation.world.Happening;
 import org.quorate.simulation.world.RunningResources;
 import org.quorate.simulation.world.World;
+import org.quorate.simulation.world.WorldEvent;
 
 /** All nodes of a cluster, and what they share: the network, cluster.conf, and fence devices. */
 public final class Site {
@@ -102,7 +102,7 @@ public final class Site {
         versions.put(next.version(), next);
         addShared(next);
         world.trace().say("cluster.conf", "version " + next.version() + " is in force");
-        world.happened(new Happening.ConfigurationChanged(next.version()));
+        world.happened(new WorldEvent.ConfigurationChanged(next.version()));
         nodes.values().forEach(node -> node.rgmanager().ifPresent(manager ->
                 manager.reconfigure(chance.between(Duration.ofMillis(10), SLOWEST_UPDATE))));
     }
@@ -174,12 +174,12 @@ public final class Site {
     }
 
     /** A message as bytes that only {@link #unpack} understands: how it would be encoded is no decision. */
-    byte[] pack(Object message) {
+    public byte[] pack(Object message) {
         payloads.add(message);
         return ByteBuffer.allocate(Integer.BYTES).putInt(payloads.size() - 1).array();
     }
 
-    Object unpack(byte[] payload) {
+    public Object unpack(byte[] payload) {
         return payloads.get(ByteBuffer.wrap(payload).getInt());
     }
 }

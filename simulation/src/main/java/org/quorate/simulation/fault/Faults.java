@@ -81,7 +81,7 @@ public final class Faults {
         });
     }
 
-    private static void cut(Scene scene, Duration lasting, Machine from, Machine to, boolean both) {
+    private static void cut(FaultContext scene, Duration lasting, Machine from, Machine to, boolean both) {
         scene.say(from + (both ? " and " : " is not heard by ") + to + (both ? " do not hear each other" : "")
                 + " for " + lasting.toMillis() + " ms");
         cut(scene, lasting, from.id(), to.id());
@@ -90,7 +90,7 @@ public final class Faults {
         }
     }
 
-    private static void cut(Scene scene, Duration lasting, NodeId from, NodeId to) {
+    private static void cut(FaultContext scene, Duration lasting, NodeId from, NodeId to) {
         scene.site().links().cut(from, to);
         scene.undoAfter(lasting, () -> scene.site().links().mend(from, to));
     }

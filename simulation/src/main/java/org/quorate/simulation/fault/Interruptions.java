@@ -40,7 +40,7 @@ final class Interruptions {
                     over[0] = true;
                     scene.undoAfter(scene.chance().between(Duration.ZERO, Duration.ofSeconds(6)), () -> {
                         scene.say("something happens while node " + by + " cuts off node " + victim);
-                        Faults.partitions(scene.chance().oneOf(List.of(Faults.Partition.values()))).deed()
+                        Faults.partitions(scene.chance().oneOf(List.of(Faults.Partition.values()))).action()
                                 .accept(scene);
                         if (scene.chance().permille(300)) {
                             scene.site().node(by).machine().process("cmand").ifPresent(process -> process.end());
@@ -51,7 +51,7 @@ final class Interruptions {
         });
     }
 
-    private static void await(Scene scene, int looks) {
+    private static void await(FaultContext scene, int looks) {
         var busy = operating(scene);
         if (busy.isPresent()) {
             busy.get().machine().process("rgmanager").ifPresent(process -> {
@@ -63,7 +63,7 @@ final class Interruptions {
         }
     }
 
-    private static Optional<SimulatedNode> operating(Scene scene) {
+    private static Optional<SimulatedNode> operating(FaultContext scene) {
         var busy = scene.site().nodes().stream().filter(node -> node.machine().process("rgmanager").isPresent()
                 && scene.site().agents().isChanging(node.machine())).toList();
         return busy.isEmpty() ? Optional.empty() : Optional.of(scene.chance().oneOf(busy));

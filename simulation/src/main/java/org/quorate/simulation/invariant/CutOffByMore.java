@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
-import org.quorate.simulation.world.Happening;
 import org.quorate.simulation.world.World;
+import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 
 /**
@@ -48,12 +48,12 @@ public final class CutOffByMore implements Invariant {
     }
 
     @Override
-    public Optional<String> judge(Happening happening) {
+    public Optional<String> judge(WorldEvent happening) {
         overruled.on(happening);
-        if (happening instanceof Happening.EpochInstalled(var node, var epoch)) {
+        if (happening instanceof WorldEvent.EpochInstalled(var node, var epoch)) {
             leave(node);
             present.put(node, epoch);
-        } else if (happening instanceof Happening.CmandEnded(var node)) {
+        } else if (happening instanceof WorldEvent.CmandEnded(var node)) {
             leave(node);
         }
         return broken;

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
-import org.quorate.simulation.world.Happening;
+import org.quorate.simulation.world.WorldEvent;
 
 /** Nothing that a machine had is granted or started elsewhere before the machine was off or gave it up. */
 public final class FencedBeforeRecovered implements Invariant {
@@ -17,21 +17,21 @@ public final class FencedBeforeRecovered implements Invariant {
     }
 
     @Override
-    public Optional<String> judge(Happening happening) {
+    public Optional<String> judge(WorldEvent happening) {
         ledger.on(happening);
         return switch (happening) {
-            case Happening.LockHeld(var node, _, var resource, var mode) ->
+            case WorldEvent.LockHeld(var node, _, var resource, var mode) ->
                     ledger.conflict(node, resource, mode, false).map(other -> resource + " is granted to node " + node
                             + " before node " + other + ", which left it behind, was off");
-            case Happening.ResourceStarted(var node, var service, var resource) -> ledger
+            case WorldEvent.ResourceStarted(var node, var service, var resource) -> ledger
                     .conflict(node, lockOf.apply(service), LockMode.EX, true)
                     .or(() -> ledger.conflict(node, lockOf.apply(service), LockMode.EX, false))
                     .map(other -> resource + " of " + service + " is started on node " + node + " while node " + other
                             + " has its lock");
-            case Happening.ResourceStopped _, Happening.PoweredOff _, Happening.PoweredOn _,
-                    Happening.EpochInstalled _, Happening.CmandEnded _, Happening.LockReleased _,
-                    Happening.ProcessEnded _, Happening.ReportedFenced _, Happening.ServiceMoved _,
-                    Happening.Explaining _ -> Optional.empty();
+            case WorldEvent.ResourceStopped _, WorldEvent.PoweredOff _, WorldEvent.PoweredOn _,
+                    WorldEvent.EpochInstalled _, WorldEvent.CmandEnded _, WorldEvent.LockReleased _,
+                    WorldEvent.ProcessEnded _, WorldEvent.ReportedFenced _, WorldEvent.ServiceMoved _,
+                    WorldEvent.Explaining _ -> Optional.empty();
         };
     }
 }

@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
-import org.quorate.simulation.world.Happening;
+import org.quorate.simulation.world.WorldEvent;
 
 /**
  * Who is said to be fenced has been without power since it was lost, and was cut off by a node that was quorate without
@@ -24,27 +24,27 @@ public final class FencedByRight implements Invariant {
     private final SortedMap<NodeId, SortedMap<NodeId, Long>> mayFence = new TreeMap<>();
 
     @Override
-    public Optional<String> judge(Happening happening) {
+    public Optional<String> judge(WorldEvent happening) {
         return switch (happening) {
-            case Happening.EpochInstalled(var node, var epoch) -> {
+            case WorldEvent.EpochInstalled(var node, var epoch) -> {
                 install(node, epoch);
                 yield Optional.empty();
             }
-            case Happening.CmandStarted(var node, var start) -> {
+            case WorldEvent.CmandStarted(var node, var start) -> {
                 started.put(node, start);
                 known.remove(node);
                 lost.remove(node);
                 yield Optional.empty();
             }
-            case Happening.PoweredOff(var node) -> {
+            case WorldEvent.PoweredOff(var node) -> {
                 ended.put(node, started.getOrDefault(node, 0L));
                 yield Optional.empty();
             }
-            case Happening.ReportedFenced(var at, var node, _, var how, var by) ->
+            case WorldEvent.ReportedFenced(var at, var node, _, var how, var by) ->
                     how.equals("member") ? Optional.empty() : fenced(at, node, by);
-            case Happening.PoweredOn _, Happening.ResourceStarted _, Happening.ResourceStopped _,
-                    Happening.LockHeld _, Happening.LockReleased _, Happening.ProcessEnded _,
-                    Happening.CmandEnded _, Happening.ServiceMoved _, Happening.Explaining _ -> Optional.empty();
+            case WorldEvent.PoweredOn _, WorldEvent.ResourceStarted _, WorldEvent.ResourceStopped _,
+                    WorldEvent.LockHeld _, WorldEvent.LockReleased _, WorldEvent.ProcessEnded _,
+                    WorldEvent.CmandEnded _, WorldEvent.ServiceMoved _, WorldEvent.Explaining _ -> Optional.empty();
         };
     }
 

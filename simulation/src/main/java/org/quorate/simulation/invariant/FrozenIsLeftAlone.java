@@ -6,8 +6,8 @@ import java.util.TreeSet;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.simulation.world.Happening;
 import org.quorate.simulation.world.RunningResources;
+import org.quorate.simulation.world.WorldEvent;
 
 /** No agent is told to do anything with what a frozen service runs, for whatever other service. */
 public final class FrozenIsLeftAlone implements Invariant {
@@ -29,20 +29,20 @@ public final class FrozenIsLeftAlone implements Invariant {
     }
 
     @Override
-    public Optional<String> judge(Happening happening) {
+    public Optional<String> judge(WorldEvent happening) {
         switch (happening) {
-            case Happening.OrderEnded(var order, var service, var result) when order == ServiceRequest.FREEZE -> {
+            case WorldEvent.OrderEnded(var order, var service, var result) when order == ServiceRequest.FREEZE -> {
                 if (result == ServiceResult.SUCCESS) {
                     frozen.add(service);
                 }
             }
             // It may be thawed before the answer has come.
-            case Happening.Ordered(var order, var service) when order == ServiceRequest.UNFREEZE ->
+            case WorldEvent.Ordered(var order, var service) when order == ServiceRequest.UNFREEZE ->
                     frozen.remove(service);
-            case Happening.PoweredOn _, Happening.PoweredOff _, Happening.ResourceStarted _,
-                    Happening.ResourceStopped _, Happening.ServiceMoved _, Happening.EpochInstalled _,
-                    Happening.CmandEnded _, Happening.LockHeld _, Happening.LockReleased _, Happening.ProcessEnded _,
-                    Happening.ReportedFenced _, Happening.Explaining _ -> { }
+            case WorldEvent.PoweredOn _, WorldEvent.PoweredOff _, WorldEvent.ResourceStarted _,
+                    WorldEvent.ResourceStopped _, WorldEvent.ServiceMoved _, WorldEvent.EpochInstalled _,
+                    WorldEvent.CmandEnded _, WorldEvent.LockHeld _, WorldEvent.LockReleased _,
+                    WorldEvent.ProcessEnded _, WorldEvent.ReportedFenced _, WorldEvent.Explaining _ -> { }
         }
         return broken;
     }

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
-import org.quorate.simulation.world.Happening;
+import org.quorate.simulation.world.WorldEvent;
 
 /** Which locks programs have: from the moment that they are told until they give them up or their machine is off. */
 final class LockLedger {
@@ -31,21 +31,21 @@ final class LockLedger {
      */
     private record Held(LockMode mode, boolean live) {}
 
-    void on(Happening happening) {
+    void on(WorldEvent happening) {
         switch (happening) {
-            case Happening.LockHeld(var node, var program, var resource, var mode) ->
+            case WorldEvent.LockHeld(var node, var program, var resource, var mode) ->
                     held.computeIfAbsent(resource, _ -> new TreeMap<>())
                             .put(new Holder(node, program), new Held(mode, true));
-            case Happening.LockReleased(var node, var program, var resource) ->
+            case WorldEvent.LockReleased(var node, var program, var resource) ->
                     held.getOrDefault(resource, new TreeMap<>()).remove(new Holder(node, program));
-            case Happening.PoweredOff(var node) ->
+            case WorldEvent.PoweredOff(var node) ->
                     held.values().forEach(holders -> holders.keySet().removeIf(one -> one.node().equals(node)));
-            case Happening.ProcessEnded(var node, var program) -> held.values().forEach(holders ->
+            case WorldEvent.ProcessEnded(var node, var program) -> held.values().forEach(holders ->
                     holders.computeIfPresent(new Holder(node, program), (_, one) ->
                             program.equals(LASTING) ? new Held(one.mode(), false) : null));
-            case Happening.PoweredOn _, Happening.EpochInstalled _, Happening.CmandEnded _,
-                    Happening.ResourceStarted _, Happening.ResourceStopped _, Happening.ReportedFenced _,
-                    Happening.ServiceMoved _, Happening.Explaining _ -> { }
+            case WorldEvent.PoweredOn _, WorldEvent.EpochInstalled _, WorldEvent.CmandEnded _,
+                    WorldEvent.ResourceStarted _, WorldEvent.ResourceStopped _, WorldEvent.ReportedFenced _,
+                    WorldEvent.ServiceMoved _, WorldEvent.Explaining _ -> { }
         }
     }
 

@@ -5,27 +5,27 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.api.cman.NodeId;
-import org.quorate.simulation.world.Happening;
+import org.quorate.simulation.world.WorldEvent;
 
 /** No service has resources that run on two machines at once. */
 public final class NoTwoOwners implements Invariant {
     private final SortedMap<String, SortedMap<NodeId, TreeSet<String>>> running = new TreeMap<>();
 
     @Override
-    public Optional<String> judge(Happening happening) {
+    public Optional<String> judge(WorldEvent happening) {
         switch (happening) {
-            case Happening.ResourceStarted(var node, var service, var resource) -> {
+            case WorldEvent.ResourceStarted(var node, var service, var resource) -> {
                 return started(node, service, resource);
             }
-            case Happening.ResourceStopped(var node, var service, var resource) -> stopped(node, service, resource);
-            case Happening.ServiceMoved(var from, var to, var service, var resource) -> {
+            case WorldEvent.ResourceStopped(var node, var service, var resource) -> stopped(node, service, resource);
+            case WorldEvent.ServiceMoved(var from, var to, var service, var resource) -> {
                 stopped(from, service, resource);
                 return started(to, service, resource);
             }
-            case Happening.PoweredOff(var node) -> running.values().forEach(nodes -> nodes.remove(node));
-            case Happening.PoweredOn _, Happening.EpochInstalled _, Happening.CmandEnded _, Happening.LockHeld _,
-                    Happening.LockReleased _, Happening.ProcessEnded _, Happening.ReportedFenced _,
-                    Happening.Explaining _ -> { }
+            case WorldEvent.PoweredOff(var node) -> running.values().forEach(nodes -> nodes.remove(node));
+            case WorldEvent.PoweredOn _, WorldEvent.EpochInstalled _, WorldEvent.CmandEnded _, WorldEvent.LockHeld _,
+                    WorldEvent.LockReleased _, WorldEvent.ProcessEnded _, WorldEvent.ReportedFenced _,
+                    WorldEvent.Explaining _ -> { }
         }
         return Optional.empty();
     }

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
-import org.quorate.simulation.world.Happening;
+import org.quorate.simulation.world.WorldEvent;
 
 /**
  * All members of an epoch believe the same of it, and two partitions are quorate at once only where the configuration
@@ -26,21 +26,21 @@ public final class OneQuorum implements Invariant {
     }
 
     @Override
-    public Optional<String> judge(Happening happening) {
+    public Optional<String> judge(WorldEvent happening) {
         overruled.on(happening);
         return switch (happening) {
-            case Happening.EpochInstalled(var node, var epoch) -> install(node, epoch);
-            case Happening.CmandEnded(var node) -> {
+            case WorldEvent.EpochInstalled(var node, var epoch) -> install(node, epoch);
+            case WorldEvent.CmandEnded(var node) -> {
                 present.remove(node);
                 yield Optional.empty();
             }
-            case Happening.PoweredOff(var node) -> {
+            case WorldEvent.PoweredOff(var node) -> {
                 present.remove(node);
                 yield Optional.empty();
             }
-            case Happening.PoweredOn _, Happening.ResourceStarted _, Happening.ResourceStopped _,
-                    Happening.LockHeld _, Happening.LockReleased _, Happening.ProcessEnded _,
-                    Happening.ReportedFenced _, Happening.ServiceMoved _, Happening.Explaining _ -> Optional.empty();
+            case WorldEvent.PoweredOn _, WorldEvent.ResourceStarted _, WorldEvent.ResourceStopped _,
+                    WorldEvent.LockHeld _, WorldEvent.LockReleased _, WorldEvent.ProcessEnded _,
+                    WorldEvent.ReportedFenced _, WorldEvent.ServiceMoved _, WorldEvent.Explaining _ -> Optional.empty();
         };
     }
 

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.quorate.api.cman.NodeId;
-import org.quorate.simulation.world.Happening;
+import org.quorate.simulation.world.WorldEvent;
 
 /** Nothing that services are made of runs on two machines at once, whatever services it belongs to. */
 public final class OneResourceOneNode implements Invariant {
@@ -22,20 +22,20 @@ public final class OneResourceOneNode implements Invariant {
     }
 
     @Override
-    public Optional<String> judge(Happening happening) {
+    public Optional<String> judge(WorldEvent happening) {
         switch (happening) {
-            case Happening.ResourceStarted(var node, var service, var resource) -> {
+            case WorldEvent.ResourceStarted(var node, var service, var resource) -> {
                 return started(node, service, resource);
             }
-            case Happening.ResourceStopped(var node, var service, var resource) -> stopped(node, service, resource);
-            case Happening.ServiceMoved(var from, var to, var service, var resource) -> {
+            case WorldEvent.ResourceStopped(var node, var service, var resource) -> stopped(node, service, resource);
+            case WorldEvent.ServiceMoved(var from, var to, var service, var resource) -> {
                 stopped(from, service, resource);
                 return started(to, service, resource);
             }
-            case Happening.PoweredOff(var node) -> running.values().forEach(nodes -> nodes.remove(node));
-            case Happening.PoweredOn _, Happening.EpochInstalled _, Happening.CmandEnded _, Happening.LockHeld _,
-                    Happening.LockReleased _, Happening.ProcessEnded _, Happening.ReportedFenced _,
-                    Happening.Explaining _ -> { }
+            case WorldEvent.PoweredOff(var node) -> running.values().forEach(nodes -> nodes.remove(node));
+            case WorldEvent.PoweredOn _, WorldEvent.EpochInstalled _, WorldEvent.CmandEnded _, WorldEvent.LockHeld _,
+                    WorldEvent.LockReleased _, WorldEvent.ProcessEnded _, WorldEvent.ReportedFenced _,
+                    WorldEvent.Explaining _ -> { }
         }
         return Optional.empty();
     }

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
-import org.quorate.simulation.world.Happening;
+import org.quorate.simulation.world.WorldEvent;
 
 /** Who may be quorate by an administrator's word alone, and who has been together with them since. */
 final class Overruled {
@@ -15,13 +15,13 @@ final class Overruled {
 
     private record Start(NodeId id, long incarnation) {}
 
-    void on(Happening happening) {
-        if (happening instanceof Happening.EpochInstalled(var node, var epoch)) {
+    void on(WorldEvent happening) {
+        if (happening instanceof WorldEvent.EpochInstalled(var node, var epoch)) {
             present.put(node, epoch);
             if (has(epoch)) {
                 add(epoch);
             }
-        } else if (happening instanceof Happening.QuorumOverruled(var node)) {
+        } else if (happening instanceof WorldEvent.QuorumOverruled(var node)) {
             add(present.getOrDefault(node, Epoch.NONE));
         }
     }

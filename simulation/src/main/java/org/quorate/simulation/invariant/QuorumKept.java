@@ -5,18 +5,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
-import org.quorate.simulation.world.Happening;
+import org.quorate.simulation.world.WorldEvent;
 
 /** Where nodes fail, quorum sinks only if those that are left would have had it before. */
 public final class QuorumKept implements Invariant {
     private final SortedMap<NodeId, Epoch> present = new TreeMap<>();
 
     @Override
-    public Optional<String> judge(Happening happening) {
-        if (happening instanceof Happening.CmandEnded(var node)) {
+    public Optional<String> judge(WorldEvent happening) {
+        if (happening instanceof WorldEvent.CmandEnded(var node)) {
             present.remove(node);
         }
-        if (!(happening instanceof Happening.EpochInstalled(var node, var epoch))) {
+        if (!(happening instanceof WorldEvent.EpochInstalled(var node, var epoch))) {
             return Optional.empty();
         }
         var before = Optional.ofNullable(present.put(node, epoch)).orElse(Epoch.NONE);

@@ -15,7 +15,7 @@ import org.quorate.simulation.Simulation.Eventually;
 import org.quorate.simulation.daemon.LockProbe;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
-import org.quorate.simulation.world.Happening;
+import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 
 /**
@@ -41,7 +41,7 @@ public final class TheOthersGoOn implements Eventually {
     /** Notes in which epoch each node is. */
     public void watch(Site site) {
         site.world().watch(happening -> {
-            if (happening instanceof Happening.EpochInstalled(var node, var epoch)) {
+            if (happening instanceof WorldEvent.EpochInstalled(var node, var epoch)) {
                 epochs.put(node, epoch);
             }
         });

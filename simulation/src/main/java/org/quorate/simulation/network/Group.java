@@ -68,18 +68,18 @@ public final class Group {
     }
 
     /** A datagram to one member; lost where the link is cut. */
-    void send(GroupMember from, String to, Consumer<GroupMember> deed) {
+    void send(GroupMember from, String to, Consumer<GroupMember> action) {
         var receiver = members.get(to);
         if (receiver != null && reaches(from, receiver) && !links.loses()) {
-            receiver.process().at(links.arrival(), () -> deed.accept(receiver));
+            receiver.process().at(links.arrival(), () -> action.accept(receiver));
         }
     }
 
     /** A datagram to everybody else who listens. */
-    void sendToAll(GroupMember from, Consumer<GroupMember> deed) {
+    void sendToAll(GroupMember from, Consumer<GroupMember> action) {
         for (var receiver : members.values()) {
             if (receiver != from && reaches(from, receiver) && !links.loses()) {
-                receiver.process().at(links.arrival(), () -> deed.accept(receiver));
+                receiver.process().at(links.arrival(), () -> action.accept(receiver));
             }
         }
     }

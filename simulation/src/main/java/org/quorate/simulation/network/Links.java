@@ -60,8 +60,8 @@ public final class Links {
     }
 
     /** Does it each time that a cut is mended. */
-    public void onMend(Runnable deed) {
-        whenMended.add(deed);
+    public void onMend(Runnable action) {
+        whenMended.add(action);
     }
 
     /** From now on, messages take up to so much longer, and so many of a thousand are lost at first. */

@@ -37,7 +37,7 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
     }
 
     /** Everything is settled: some node is restarted in order, while perhaps something is held back. */
-    public void restartOne(Site site, Chance chance, Wishes wishes) {
+    public void restartOne(Site site, Chance chance, AdministrativeHolds wishes) {
         var node = chance.oneOf(site.nodes());
         restart = Optional.of(new Restart(site.world().time().now(), node, false));
         if (chance.permille(HELD_BACK)) {
@@ -53,14 +53,14 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
     }
 
     /** Everything is settled again: what was held back is let go. */
-    public void takeBack(Site site, Wishes wishes) {
+    public void takeBack(Site site, AdministrativeHolds wishes) {
         restart = restart.map(one -> new Restart(site.world().time().now(), one.node(), true));
         wishes.takeBack(site);
     }
 
     @Override
     public Optional<String> missing(Site site) {
-        var looked = Present.of(site);
+        var looked = ServiceSnapshot.of(site);
         if (looked.present().isEmpty()) {
             return Optional.of(looked.otherwise());
         }
@@ -70,7 +70,7 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
     }
 
     /** What is wrong with a service. */
-    Optional<String> wrong(Present present, ServiceRecord record) {
+    Optional<String> wrong(ServiceSnapshot present, ServiceRecord record) {
         if (!present.layout().has(record.name().text())) {
             return Optional.of("it is not in cluster.conf any more");
         }
@@ -117,7 +117,7 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
                 || history.configurationChanged(beforeThat(arrival), arrival.plus(UNDER_WAY)));
     }
 
-    private Optional<String> started(Present present, ServiceRecord record) {
+    private Optional<String> started(ServiceSnapshot present, ServiceRecord record) {
         var service = record.name().text();
         var node = present.nameOf(record.owner());
         var domain = present.layout().domain(service);
@@ -153,7 +153,7 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
         return new RecoveryRule(present, history).wrong(record).or(() -> better(present, service, node, domain));
     }
 
-    private Optional<String> better(Present present, String service, String node, DomainRule domain) {
+    private Optional<String> better(ServiceSnapshot present, String service, String node, DomainRule domain) {
         // Who decides for all leaves it where it is in a domain without order.
         if (present.layout().isCentral() || present.locked() || isExplained(service)
                 || domainChanged(present.site(), service) || exclusiveInPlay(present.site())
@@ -185,7 +185,7 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
                         && resources.isRunning(id, other, resource)));
     }
 
-    private Optional<String> stopped(Present present, ServiceRecord record) {
+    private Optional<String> stopped(ServiceSnapshot present, ServiceRecord record) {
         var service = record.name().text();
         var depend = present.layout().attribute(service, "depend", "");
         var fit = present.layout().domain(service).best(present.nodes()).stream()

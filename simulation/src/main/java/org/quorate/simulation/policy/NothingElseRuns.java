@@ -17,7 +17,7 @@ public final class NothingElseRuns implements Eventually {
 
     @Override
     public Optional<String> missing(Site site) {
-        var looked = Present.of(site);
+        var looked = ServiceSnapshot.of(site);
         if (looked.present().isEmpty()) {
             return Optional.of(looked.otherwise());
         }
@@ -25,7 +25,7 @@ public final class NothingElseRuns implements Eventually {
         return site.nodes().stream().flatMap(node -> left(present, node).stream()).findFirst();
     }
 
-    private Optional<String> left(Present present, SimulatedNode node) {
+    private Optional<String> left(ServiceSnapshot present, SimulatedNode node) {
         var running = present.site().resources();
         var id = node.machine().id();
         for (var service : running.services(id)) {

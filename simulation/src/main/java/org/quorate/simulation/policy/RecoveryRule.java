@@ -7,7 +7,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 
 /** What becomes of a service one check of which has failed, while nothing else happened to it: what its policy says. */
-record RecoveryRule(Present present, ServiceHistory history) {
+record RecoveryRule(ServiceSnapshot present, ServiceHistory history) {
     private static final Duration MOVES_WAIT = Duration.ofSeconds(60);
 
     /** What is wrong with where it is now, if its policy decides that. */

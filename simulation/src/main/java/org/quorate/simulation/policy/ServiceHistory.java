@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.simulation.world.Happening;
 import org.quorate.simulation.world.World;
+import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 
 /** What happened to services, and when managers came and went: what explains where services are. */
@@ -24,21 +24,21 @@ final class ServiceHistory {
     private final SortedMap<NodeId, Moment> arrivals = new TreeMap<>();
     private Moment lastChange = Moment.START;
 
-    private record Past(Moment at, Happening.Explaining what) {}
+    private record Past(Moment at, WorldEvent.Explaining what) {}
 
     ServiceHistory(World world) {
         this.world = world;
         world.watch(this::happened);
     }
 
-    private void happened(Happening happening) {
+    private void happened(WorldEvent happening) {
         switch (happening) {
-            case Happening.Explaining explaining -> all.add(new Past(world.time().now(), explaining));
-            case Happening.EpochInstalled(var node, var epoch) -> installed(node, epoch);
-            case Happening.PoweredOn _, Happening.PoweredOff _, Happening.ResourceStarted _,
-                    Happening.ResourceStopped _, Happening.ServiceMoved _, Happening.CmandEnded _,
-                    Happening.LockHeld _, Happening.LockReleased _, Happening.ProcessEnded _,
-                    Happening.ReportedFenced _ -> { }
+            case WorldEvent.Explaining explaining -> all.add(new Past(world.time().now(), explaining));
+            case WorldEvent.EpochInstalled(var node, var epoch) -> installed(node, epoch);
+            case WorldEvent.PoweredOn _, WorldEvent.PoweredOff _, WorldEvent.ResourceStarted _,
+                    WorldEvent.ResourceStopped _, WorldEvent.ServiceMoved _, WorldEvent.CmandEnded _,
+                    WorldEvent.LockHeld _, WorldEvent.LockReleased _, WorldEvent.ProcessEnded _,
+                    WorldEvent.ReportedFenced _ -> { }
         }
     }
 
@@ -64,24 +64,24 @@ final class ServiceHistory {
         return lastChange;
     }
 
-    boolean any(Moment since, Predicate<Happening.Explaining> kind) {
+    boolean any(Moment since, Predicate<WorldEvent.Explaining> kind) {
         return all.stream().anyMatch(one -> !one.at().isBefore(since) && kind.test(one.what()));
     }
 
     /** Whether another cluster.conf came into force between two moments. */
     boolean configurationChanged(Moment since, Moment until) {
         return all.stream().filter(one -> !one.at().isBefore(since) && one.at().isBefore(until))
-                .anyMatch(one -> one.what() instanceof Happening.ConfigurationChanged);
+                .anyMatch(one -> one.what() instanceof WorldEvent.ConfigurationChanged);
     }
 
     /** Whether agents of a service failed, or the administrator had to do with it. */
     boolean touched(Moment since, String service) {
         return any(since, what -> switch (what) {
-            case Happening.AgentFailed failed -> failed.service().equals(service);
-            case Happening.Ordered ordered -> ordered.service().equals(service);
-            case Happening.OrderEnded ended -> ended.service().equals(service);
-            case Happening.StartsLocked locked -> locked.locked();
-            case Happening.ConfigurationChanged _, Happening.QuorumOverruled _, Happening.CmandStarted _ -> false;
+            case WorldEvent.AgentFailed failed -> failed.service().equals(service);
+            case WorldEvent.Ordered ordered -> ordered.service().equals(service);
+            case WorldEvent.OrderEnded ended -> ended.service().equals(service);
+            case WorldEvent.StartsLocked locked -> locked.locked();
+            case WorldEvent.ConfigurationChanged _, WorldEvent.QuorumOverruled _, WorldEvent.CmandStarted _ -> false;
         });
     }
 
@@ -95,29 +95,29 @@ final class ServiceHistory {
         var since = all.stream().filter(one -> !one.at().isBefore(lastChange))
                 .filter(one -> concerns(one.what(), service)).toList();
         boolean only = since.size() == 1 && !since.getFirst().at().isBefore(lastChange.plus(underWay));
-        return only && since.getFirst().what() instanceof Happening.AgentFailed(var node, _, _, var operation)
+        return only && since.getFirst().what() instanceof WorldEvent.AgentFailed(var node, _, _, var operation)
                 && operation.equals("status") ? Optional.of(node) : Optional.empty();
     }
 
-    private static boolean concerns(Happening.Explaining what, String service) {
+    private static boolean concerns(WorldEvent.Explaining what, String service) {
         return switch (what) {
-            case Happening.AgentFailed failed -> failed.service().equals(service);
-            case Happening.Ordered ordered -> ordered.service().equals(service);
-            case Happening.OrderEnded ended -> ended.service().equals(service);
-            case Happening.StartsLocked _, Happening.ConfigurationChanged _ -> true;
-            case Happening.QuorumOverruled _, Happening.CmandStarted _ -> false;
+            case WorldEvent.AgentFailed failed -> failed.service().equals(service);
+            case WorldEvent.Ordered ordered -> ordered.service().equals(service);
+            case WorldEvent.OrderEnded ended -> ended.service().equals(service);
+            case WorldEvent.StartsLocked _, WorldEvent.ConfigurationChanged _ -> true;
+            case WorldEvent.QuorumOverruled _, WorldEvent.CmandStarted _ -> false;
         };
     }
 
     /** Whether an agent of a service failed to do this, anywhere at any time. */
     boolean failed(String service, String operation) {
-        return any(Moment.START, what -> what instanceof Happening.AgentFailed(_, var whose, _, var which)
+        return any(Moment.START, what -> what instanceof WorldEvent.AgentFailed(_, var whose, _, var which)
                 && whose.equals(service) && which.equals(operation));
     }
 
     /** Whether a resource of a service failed to stop on a node at some time. */
     boolean failedToStop(NodeId node, String service, String resource) {
-        return any(Moment.START, what -> what.equals(new Happening.AgentFailed(node, service, resource, "stop")));
+        return any(Moment.START, what -> what.equals(new WorldEvent.AgentFailed(node, service, resource, "stop")));
     }
 
     /** Whether the administrator froze a service at some time: what changed in it then was left as it was. */
@@ -125,7 +125,7 @@ final class ServiceHistory {
         return ordered(one -> one.service().equals(service) && one.order() == ServiceRequest.FREEZE);
     }
 
-    boolean ordered(Predicate<Happening.Ordered> order) {
-        return any(Moment.START, what -> what instanceof Happening.Ordered one && order.test(one));
+    boolean ordered(Predicate<WorldEvent.Ordered> order) {
+        return any(Moment.START, what -> what instanceof WorldEvent.Ordered one && order.test(one));
     }
 }

@@ -35,15 +35,15 @@ public final class LocalConnection {
     }
 
     /** Does it at the server. */
-    public void toServer(Runnable deed) {
+    public void toServer(Runnable action) {
         lastToServer = arrival(lastToServer);
-        server.at(lastToServer, deed);
+        server.at(lastToServer, action);
     }
 
     /** Does it at the client. */
-    public void toClient(Runnable deed) {
+    public void toClient(Runnable action) {
         lastToClient = arrival(lastToClient);
-        client.at(lastToClient, deed);
+        client.at(lastToClient, action);
     }
 
     private Moment arrival(Moment last) {

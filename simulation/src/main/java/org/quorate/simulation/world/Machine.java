@@ -137,7 +137,7 @@ public final class Machine implements Comparable<Machine> {
 
     void ended(SimulatedProcess process) {
         processes.remove(process);
-        world.happened(new Happening.ProcessEnded(id, process.name()));
+        world.happened(new WorldEvent.ProcessEnded(id, process.name()));
     }
 
     /** Switches it on; its daemons start as they are installed. */
@@ -145,7 +145,7 @@ public final class Machine implements Comparable<Machine> {
         if (!on && !dismantled) {
             on = true;
             boots++;
-            world.happened(new Happening.PoweredOn(id, boots));
+            world.happened(new WorldEvent.PoweredOn(id, boots));
             world.boot(this);
         }
     }
@@ -159,7 +159,7 @@ public final class Machine implements Comparable<Machine> {
             while (!processes.isEmpty()) {
                 processes.getLast().end();
             }
-            world.happened(new Happening.PoweredOff(id));
+            world.happened(new WorldEvent.PoweredOff(id));
         }
     }
 

@@ -17,7 +17,7 @@ public final class RunningResources {
     public RunningResources(World world) {
         this.world = world;
         world.watch(happening -> {
-            if (happening instanceof Happening.PoweredOff(var node)) {
+            if (happening instanceof WorldEvent.PoweredOff(var node)) {
                 running.remove(node);
             }
         });
@@ -27,7 +27,7 @@ public final class RunningResources {
     public void started(NodeId node, String service, String resource) {
         running.computeIfAbsent(node, _ -> new TreeMap<>()).computeIfAbsent(service, _ -> new TreeSet<>())
                 .add(resource);
-        world.happened(new Happening.ResourceStarted(node, service, resource));
+        world.happened(new WorldEvent.ResourceStarted(node, service, resource));
     }
 
     /** It runs no more. */
@@ -35,7 +35,7 @@ public final class RunningResources {
         var services = running.getOrDefault(node, new TreeMap<>());
         if (services.getOrDefault(service, new TreeSet<>()).remove(resource)) {
             services.values().removeIf(SortedSet::isEmpty);
-            world.happened(new Happening.ResourceStopped(node, service, resource));
+            world.happened(new WorldEvent.ResourceStopped(node, service, resource));
         }
     }
 
@@ -46,7 +46,7 @@ public final class RunningResources {
         services.values().removeIf(SortedSet::isEmpty);
         running.computeIfAbsent(to, _ -> new TreeMap<>()).computeIfAbsent(service, _ -> new TreeSet<>())
                 .add(resource);
-        world.happened(new Happening.ServiceMoved(from, to, service, resource));
+        world.happened(new WorldEvent.ServiceMoved(from, to, service, resource));
     }
 
     /** Whether it runs there. */

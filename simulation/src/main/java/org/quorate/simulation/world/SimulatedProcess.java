@@ -48,13 +48,13 @@ public final class SimulatedProcess {
     }
 
     /** Gives it something to do at that moment, or when it goes on again, if it lives then. */
-    public void at(Moment when, Runnable deed) {
-        time.at(when, () -> give(deed));
+    public void at(Moment when, Runnable action) {
+        time.at(when, () -> give(action));
     }
 
-    private void give(Runnable deed) {
+    private void give(Runnable action) {
         if (alive) {
-            backlog.add(deed);
+            backlog.add(action);
             work();
         }
     }
@@ -81,16 +81,16 @@ public final class SimulatedProcess {
      * Carries out what one event led to, one after the other. On a machine that hesitates time passes between two of
      * them: others go on, and what befalls the process finds it in the middle.
      */
-    public <F> void each(List<F> effects, Consumer<F> deed) {
+    public <F> void each(List<F> effects, Consumer<F> action) {
         for (int i = 0; i < effects.size() && alive; i++) {
-            deed.accept(effects.get(i));
+            action.accept(effects.get(i));
             var pause = machine.hesitation();
             if (!pause.isZero() && alive && !busy && i + 1 < effects.size()) {
                 var rest = effects.subList(i + 1, effects.size());
                 busy = true;
                 time.after(pause, () -> {
                     busy = false;
-                    backlog.addFirst(() -> each(rest, deed));
+                    backlog.addFirst(() -> each(rest, action));
                     work();
                 });
                 return;
@@ -99,11 +99,11 @@ public final class SimulatedProcess {
     }
 
     /** Does what its core thread does, which may hang while the others go on. */
-    public void core(Runnable deed) {
+    public void core(Runnable action) {
         if (coreHangs) {
-            coreBacklog.add(deed);
+            coreBacklog.add(action);
         } else {
-            deed.run();
+            action.run();
         }
     }
 
@@ -127,11 +127,11 @@ public final class SimulatedProcess {
     }
 
     /** Does it when the process ends, whatever ends it; at once if it has ended. */
-    public void whenEnded(Runnable deed) {
+    public void whenEnded(Runnable action) {
         if (alive) {
-            atEnd.add(deed);
+            atEnd.add(action);
         } else {
-            deed.run();
+            action.run();
         }
     }
 

@@ -11,7 +11,7 @@ public final class Timeline {
     private long asked;
     private long steps;
 
-    private record Entry(long nanos, long order, Runnable deed) implements Comparable<Entry> {
+    private record Entry(long nanos, long order, Runnable action) implements Comparable<Entry> {
         @Override
         public int compareTo(Entry other) {
             return nanos != other.nanos ? Long.compare(nanos, other.nanos) : Long.compare(order, other.order);
@@ -23,19 +23,19 @@ public final class Timeline {
         return now;
     }
 
-    /** How many deeds have been done. */
+    /** How many actions have been done. */
     public long steps() {
         return steps;
     }
 
     /** Does it at that moment; at once after what is due already if that is past. */
-    public void at(Moment when, Runnable deed) {
-        queue.add(new Entry(Math.max(when.nanos(), now.nanos()), asked++, deed));
+    public void at(Moment when, Runnable action) {
+        queue.add(new Entry(Math.max(when.nanos(), now.nanos()), asked++, action));
     }
 
     /** Does it so much later. */
-    public void after(Duration later, Runnable deed) {
-        at(now.plus(later), deed);
+    public void after(Duration later, Runnable action) {
+        at(now.plus(later), action);
     }
 
     /** Does all that is due up to and with that moment, which is the present one then. */
@@ -44,7 +44,7 @@ public final class Timeline {
             var next = queue.remove();
             now = new Moment(next.nanos());
             steps++;
-            next.deed().run();
+            next.action().run();
         }
         now = end;
     }

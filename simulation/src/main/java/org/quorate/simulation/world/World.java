@@ -16,7 +16,7 @@ public final class World {
     private final Chance chance;
     private final Trace trace;
     private final SortedMap<NodeId, Machine> machines = new TreeMap<>();
-    private final List<Consumer<Happening>> watchers = new ArrayList<>();
+    private final List<Consumer<WorldEvent>> watchers = new ArrayList<>();
     private final List<BiConsumer<NodeId, NodeId>> fencingWatchers = new ArrayList<>();
     private final Firewall firewall = new Firewall();
     private Consumer<Machine> installation = machine -> { };
@@ -74,7 +74,7 @@ public final class World {
     }
 
     /** Tells a watcher of all that really happens from now on. */
-    public void watch(Consumer<Happening> watcher) {
+    public void watch(Consumer<WorldEvent> watcher) {
         watchers.add(watcher);
     }
 
@@ -89,7 +89,7 @@ public final class World {
     }
 
     /** Something really happened. */
-    public void happened(Happening happening) {
+    public void happened(WorldEvent happening) {
         watchers.forEach(watcher -> watcher.accept(happening));
     }
 }

@@ -8,7 +8,6 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.ccsd.core.Candidate;
-import org.quorate.simulation.daemon.ConfigurationCluster;
 import org.quorate.simulation.world.SimulatedProcess;
 
 /** A world in which a rule is broken on purpose: the judge must see it, or he would prove nothing. */
@@ -16,29 +15,29 @@ class BrokenUpdatesTest {
     private static final int STEPS = 120;
     private static final Duration NOTICED = Duration.ofSeconds(3);
 
-    private static String found(IntFunction<UpdateCourse> course) {
+    private static String found(IntFunction<UpdateRun> course) {
         return IntStream.range(0, STEPS).mapToObj(step -> course.apply(step).run()).flatMap(Optional::stream)
                 .findFirst().orElse("nothing");
     }
 
-    private static UpdateCourse course(byte[] clusterConf) {
-        return new UpdateCourse(1, clusterConf, _ -> { });
+    private static UpdateRun course(byte[] clusterConf) {
+        return new UpdateRun(1, clusterConf, _ -> { });
     }
 
     @Test
     void disksThatLieAboutForcingLeaveTornFiles() {
-        assertThat(found(step -> course(Fixture.nodes(3)).strike(Strike.ALL_POWER_CUT, step)
+        assertThat(found(step -> course(Fixture.nodes(3)).inject(UpdateFault.ALL_POWER_CUT, step)
                 .with(cluster -> cluster.nodes().forEach(node -> node.disk().lie())))).contains("file is torn");
     }
 
     @Test
     void whoDeclaresALivingNodeOffGetsOneVersionWithTwoContents() {
-        assertThat(found(step -> course(Fixture.twoNodes()).strike(Strike.ALL_ISOLATED, step)
+        assertThat(found(step -> course(Fixture.twoNodes()).inject(UpdateFault.ALL_ISOLATED, step)
                 .with(BrokenUpdatesTest::eachDeclaresTheOtherOff))).startsWith("two contents of version ");
     }
 
     private static void eachDeclaresTheOtherOff(ConfigurationCluster cluster) {
-        Strike.ALL_ISOLATED.befall(cluster, cluster.node(1));
+        UpdateFault.ALL_ISOLATED.befall(cluster, cluster.node(1));
         cluster.site().world().time().after(NOTICED, () -> {
             cluster.node(1).declareOff(cluster.node(2).machine());
             cluster.node(2).declareOff(cluster.node(1).machine());
@@ -47,7 +46,7 @@ class BrokenUpdatesTest {
 
     @Test
     void aFileThatSomebodyPutsThereBesideAllRulesIsSeen() {
-        assertThat(course(Fixture.nodes(3)).strike(Strike.ALL_POWER_CUT, 0).nobodyElse().with(cluster -> {
+        assertThat(course(Fixture.nodes(3)).inject(UpdateFault.ALL_POWER_CUT, 0).nobodyElse().with(cluster -> {
             cluster.node(1).restore(new Candidate("sim", 5, "one"));
             cluster.node(2).restore(new Candidate("sim", 5, "two"));
         }).run()).hasValueSatisfying(what -> assertThat(what).matches("two contents of version 5 .*"
@@ -59,7 +58,7 @@ class BrokenUpdatesTest {
         var first = new Candidate("sim", 1, "first");
         assertThat(course(Fixture.nodes(3)).nobodyElse().with(cluster -> cluster.watchForce((node, candidate) -> {
             if (candidate.version() == 2) {
-                cluster.site().world().time().after(Strike.LASTS, () -> {
+                cluster.site().world().time().after(UpdateFault.LASTS, () -> {
                     node.restore(first);
                     node.machine().process("ccsd").ifPresent(SimulatedProcess::end);
                 });

@@ -11,14 +11,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.ccsd.core.Candidate;
 
-/** An update of three nodes, struck at every step that any ccsd makes in it: each of its deeds and of its disk's. */
+/**
+ * An update of three nodes, with a fault at every step that any ccsd makes in it: each of its actions and of its
+ * disk's.
+ */
 class EveryStepTest {
     private static final long SEED = 7;
     private static final int TOLD = 60;
 
     @Test
-    void withoutAStrikeTheUpdateIsMadeAndTheOthersAfterIt() {
-        var course = new UpdateCourse(SEED, Fixture.nodes(3), _ -> { });
+    void updatesSucceedWithoutAFault() {
+        var course = new UpdateRun(SEED, Fixture.nodes(3), _ -> { });
         assertThat(course.run()).isEmpty();
         assertThat(course.answers()).first().isEqualTo("update from version 1 to 2 is in force on [n1, n2, n3]");
         assertThat(course.answers()).filteredOn(answer -> answer.contains("is in force on")).hasSize(2);
@@ -29,31 +32,31 @@ class EveryStepTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Strike.class)
-    void allHaveTheOldOrAllTheNewInTheEnd(Strike strike) {
+    @EnumSource(UpdateFault.class)
+    void allHaveTheOldOrAllTheNewInTheEnd(UpdateFault fault) {
         int steps = steps(false);
         for (int step = 0; step < steps; step++) {
-            check(strike, step, false, step % 2 == 0);
+            check(fault, step, false, step % 2 == 0);
         }
     }
 
     @ParameterizedTest
-    @EnumSource(value = Strike.class, names = {"CCSD_KILLED", "POWER_CUT", "ISOLATED", "DISK_FULL"})
-    void alsoWhereTwoRaiseTheSameVersionAtOnce(Strike strike) {
+    @EnumSource(value = UpdateFault.class, names = {"CCSD_KILLED", "POWER_CUT", "ISOLATED", "DISK_FULL"})
+    void alsoWhereTwoRaiseTheSameVersionAtOnce(UpdateFault fault) {
         int steps = steps(true);
         for (int step = 0; step < steps; step += 2) {
-            check(strike, step, true, false);
+            check(fault, step, true, false);
         }
     }
 
     @ParameterizedTest
-    @EnumSource(value = Strike.class, names = {"ISOLATED", "MUTE", "PAUSED", "POWER_CUT"})
-    void neitherOfTwoNodesMakesAVersionOfItsOwnWithoutTheOther(Strike strike) {
-        var quiet = new UpdateCourse(SEED, Fixture.twoNodes(), _ -> { });
+    @EnumSource(value = UpdateFault.class, names = {"ISOLATED", "MUTE", "PAUSED", "POWER_CUT"})
+    void neitherOfTwoNodesMakesAVersionOfItsOwnWithoutTheOther(UpdateFault fault) {
+        var quiet = new UpdateRun(SEED, Fixture.twoNodes(), _ -> { });
         assertThat(quiet.run()).isEmpty();
         for (int step = 0; step < quiet.steps().size(); step++) {
-            var course = new UpdateCourse(SEED, Fixture.twoNodes(), _ -> { }).strike(strike, step);
-            assertThat(course.run()).as(strike + " at step " + step).isEmpty();
+            var course = new UpdateRun(SEED, Fixture.twoNodes(), _ -> { }).inject(fault, step);
+            assertThat(course.run()).as(fault + " at step " + step).isEmpty();
         }
     }
 
@@ -64,21 +67,21 @@ class EveryStepTest {
         return course.steps().size();
     }
 
-    private static UpdateCourse course(boolean two, Consumer<String> lines) {
-        var course = new UpdateCourse(SEED, Fixture.nodes(3), lines);
+    private static UpdateRun course(boolean two, Consumer<String> lines) {
+        var course = new UpdateRun(SEED, Fixture.nodes(3), lines);
         return two ? course.twoAtOnce() : course;
     }
 
-    private static void check(Strike strike, int step, boolean two, boolean alone) {
+    private static void check(UpdateFault fault, int step, boolean two, boolean alone) {
         Deque<String> trace = new ArrayDeque<>();
         var course = course(two, line -> {
             trace.add(line);
             if (trace.size() > TOLD) {
                 trace.remove();
             }
-        }).strike(strike, step);
+        }).inject(fault, step);
         Optional<String> wrong = (alone ? course.nobodyElse() : course).run();
-        assertThat(wrong).as(() -> strike + " at step " + step + " (" + course.steps().getLast() + ")\n"
+        assertThat(wrong).as(() -> fault + " at step " + step + " (" + course.steps().getLast() + ")\n"
                 + String.join("\n", trace)).isEmpty();
     }
 

@@ -11,8 +11,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.cman.NodeId;
 import org.quorate.ccsd.core.Candidate;
-import org.quorate.simulation.daemon.ConfigurationCluster;
-import org.quorate.simulation.daemon.ConfigurationNode;
 import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
 
@@ -23,8 +21,8 @@ class LaterAgreementTest {
     private static final Duration UPDATED = Duration.ofSeconds(6);
     private static final Duration LATER = Duration.ofSeconds(9);
 
-    private static UpdateCourse course(byte[] file, Consumer<ConfigurationCluster> change) {
-        return new UpdateCourse(1, file, _ -> { }).nobodyElse().with(change);
+    private static UpdateRun course(byte[] file, Consumer<ConfigurationCluster> change) {
+        return new UpdateRun(1, file, _ -> { }).nobodyElse().with(change);
     }
 
     private static void after(ConfigurationCluster cluster, Duration time, Runnable change) {

@@ -17,7 +17,7 @@ import org.quorate.api.cman.Victim;
 import org.quorate.simulation.Simulation;
 import org.quorate.simulation.SimulationFailure;
 import org.quorate.simulation.fault.Faults;
-import org.quorate.simulation.world.Happening;
+import org.quorate.simulation.world.WorldEvent;
 
 class FencedByRightTest {
     private static final NodeId ONE = new NodeId(1);
@@ -25,23 +25,23 @@ class FencedByRightTest {
 
     private final FencedByRight rule = new FencedByRight();
 
-    private Optional<String> judge(Happening... course) {
+    private Optional<String> judge(WorldEvent... course) {
         return Arrays.stream(course).map(rule::judge).reduce(Optional.empty(), (_, last) -> last);
     }
 
-    private static Happening installed(NodeId node, boolean quorate, List<Integer> victims, int... members) {
+    private static WorldEvent installed(NodeId node, boolean quorate, List<Integer> victims, int... members) {
         var all = Arrays.stream(members).mapToObj(id -> new Member(new NodeId(id), new NodeName("node" + id), 7, 1, 1,
                 new TreeMap<>(), List.of(), 0)).toList();
-        return new Happening.EpochInstalled(node, new Epoch(1, all, quorate, 1, members.length, List.of(), List.of(),
+        return new WorldEvent.EpochInstalled(node, new Epoch(1, all, quorate, 1, members.length, List.of(), List.of(),
                 victims.stream().map(id -> new Victim(new NodeId(id), new NodeName("node" + id), 1)).toList()));
     }
 
-    private static Happening fenced() {
-        return new Happening.ReportedFenced(ONE, TWO, 1, "agent", ONE);
+    private static WorldEvent fenced() {
+        return new WorldEvent.ReportedFenced(ONE, TWO, 1, "agent", ONE);
     }
 
     private void lose(boolean quorate) {
-        judge(new Happening.CmandStarted(TWO, 7), installed(ONE, true, List.of(), 1, 2),
+        judge(new WorldEvent.CmandStarted(TWO, 7), installed(ONE, true, List.of(), 1, 2),
                 installed(TWO, true, List.of(), 1, 2),
                 installed(ONE, quorate, List.of(2), 1));
     }
@@ -49,7 +49,7 @@ class FencedByRightTest {
     @Test
     void aNodeThatWasCutOffByQuorateOnesIsFenced() {
         lose(true);
-        assertThat(judge(new Happening.PoweredOff(TWO), fenced())).isEmpty();
+        assertThat(judge(new WorldEvent.PoweredOff(TWO), fenced())).isEmpty();
     }
 
     @Test
@@ -61,7 +61,7 @@ class FencedByRightTest {
     @Test
     void aMinorityMustNotFence() {
         lose(false);
-        assertThat(judge(new Happening.PoweredOff(TWO), fenced()))
+        assertThat(judge(new WorldEvent.PoweredOff(TWO), fenced()))
                 .hasValueSatisfying(what -> assertThat(what).contains("without having been quorate"));
     }
 

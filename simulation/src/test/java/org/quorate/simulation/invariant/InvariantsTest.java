@@ -14,14 +14,14 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
-import org.quorate.simulation.world.Happening;
-import org.quorate.simulation.world.Happening.LockHeld;
-import org.quorate.simulation.world.Happening.LockReleased;
-import org.quorate.simulation.world.Happening.PoweredOff;
-import org.quorate.simulation.world.Happening.ProcessEnded;
-import org.quorate.simulation.world.Happening.ResourceStarted;
-import org.quorate.simulation.world.Happening.ResourceStopped;
 import org.quorate.simulation.world.World;
+import org.quorate.simulation.world.WorldEvent;
+import org.quorate.simulation.world.WorldEvent.LockHeld;
+import org.quorate.simulation.world.WorldEvent.LockReleased;
+import org.quorate.simulation.world.WorldEvent.PoweredOff;
+import org.quorate.simulation.world.WorldEvent.ProcessEnded;
+import org.quorate.simulation.world.WorldEvent.ResourceStarted;
+import org.quorate.simulation.world.WorldEvent.ResourceStopped;
 
 /** Each rule is broken by what it forbids, and by nothing else. */
 class InvariantsTest {
@@ -31,7 +31,7 @@ class InvariantsTest {
     private static final String MANAGER = "rgmanager";
 
     /** What the last of these happenings breaks; those before break nothing. */
-    private static Optional<String> judge(Invariant rule, Happening... course) {
+    private static Optional<String> judge(Invariant rule, WorldEvent... course) {
         for (int i = 0; i < course.length - 1; i++) {
             assertThat(rule.judge(course[i])).as("%s", course[i]).isEmpty();
         }
@@ -99,15 +99,15 @@ class InvariantsTest {
         assertThat(judge(new OneQuorum(true), installed(1, epoch(5, 1, 1)), installed(2, epoch(6, 1, 2)))).isEmpty();
         assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1, 2)), installed(3, epoch(6, 3, 3, 4))))
                 .isEmpty();
-        assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1, 2)), new Happening.CmandEnded(ONE),
+        assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1, 2)), new WorldEvent.CmandEnded(ONE),
                 installed(3, epoch(6, 2, 3, 4)))).isEmpty();
     }
 
     @Test
     void whoeverIsQuorateByAnAdministratorsWordAloneMayBeSoBesideOthers() {
-        assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1)), new Happening.QuorumOverruled(ONE),
+        assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1)), new WorldEvent.QuorumOverruled(ONE),
                 installed(1, epoch(6, 1, 1)), installed(3, epoch(6, 2, 3, 4)))).isEmpty();
-        assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1)), new Happening.QuorumOverruled(ONE),
+        assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1)), new WorldEvent.QuorumOverruled(ONE),
                 installed(1, epoch(6, 1, 1)), installed(2, epoch(5, 1, 2)), installed(3, epoch(6, 2, 3, 4))))
                 .as("node 2 was given no word").isPresent();
     }
@@ -133,22 +133,22 @@ class InvariantsTest {
         var three = epoch(6, 2, 1, 2, 3);
         assertThat(cutOff(1, 4, installed(4, epoch(7, 1, 4)), installed(1, three), installed(2, three))).isEmpty();
         assertThat(cutOff(4, 1, installed(4, epoch(7, 1, 4)), installed(1, three), installed(2, three))).isPresent();
-        assertThat(cutOff(4, 1, installed(4, epoch(7, 1, 4)), installed(1, three), new Happening.CmandEnded(ONE)))
+        assertThat(cutOff(4, 1, installed(4, epoch(7, 1, 4)), installed(1, three), new WorldEvent.CmandEnded(ONE)))
                 .as("its cmand has ended").isEmpty();
     }
 
     /** What is broken when one node begins to cut off another after all that. */
-    private static Optional<String> cutOff(int by, int victim, Happening... course) {
+    private static Optional<String> cutOff(int by, int victim, WorldEvent... course) {
         var world = new World(1, _ -> { });
         var rule = new CutOffByMore(false);
         rule.watch(world);
         assertThat(judge(rule, course)).isEmpty();
         world.fencing(new NodeId(by), new NodeId(victim));
-        return rule.judge(new Happening.PoweredOff(new NodeId(victim)));
+        return rule.judge(new WorldEvent.PoweredOff(new NodeId(victim)));
     }
 
-    private static Happening installed(int node, Epoch epoch) {
-        return new Happening.EpochInstalled(new NodeId(node), epoch);
+    private static WorldEvent installed(int node, Epoch epoch) {
+        return new WorldEvent.EpochInstalled(new NodeId(node), epoch);
     }
 
     private static Epoch epoch(long number, int quorum, int... ids) {

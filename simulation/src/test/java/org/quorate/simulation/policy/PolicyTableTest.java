@@ -12,10 +12,10 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
-import org.quorate.rgmanager.core.tree.ResourceRules;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.simulation.daemon.Site;
-import org.quorate.simulation.world.Happening;
 import org.quorate.simulation.world.World;
+import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 
 /** Of each kind of policy: what it does not say is seen, and what it says is not complained about. */
@@ -83,7 +83,7 @@ class PolicyTableTest {
         if (failed != null) {
             // Nothing of what managers had to do when they came is under way any more.
             site.world().time().runUntil(Moment.START.plus(Duration.ofMinutes(2)));
-            site.world().happened(new Happening.AgentFailed(new NodeId(1), WEB, IP, failed));
+            site.world().happened(new WorldEvent.AgentFailed(new NodeId(1), WEB, IP, failed));
         }
         if (state == ServiceState.STARTED) {
             site.resources().started(new NodeId(on), WEB, IP);
@@ -91,7 +91,7 @@ class PolicyTableTest {
         var records = new TreeMap<String, ServiceRecord>();
         records.put(WEB, record(WEB, state, on));
         records.put("service:db", record("service:db", db == 0 ? ServiceState.STOPPED : ServiceState.STARTED, db));
-        var present = new Present(site, new Layout(config.root()), records, false);
+        var present = new ServiceSnapshot(site, new Layout(config.root()), records, false);
         var found = judge.wrong(present, present.record(WEB)).orElse("");
         if (wrong == null) {
             assertThat(found).isEmpty();

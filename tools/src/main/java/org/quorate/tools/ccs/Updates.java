@@ -10,12 +10,14 @@ import org.quorate.api.ccs.CcsReply;
 import org.quorate.api.ccs.CcsRequest;
 import org.quorate.api.ccs.change.ClusterChange;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.ClusterEdit;
 import org.quorate.config.ClusterFile;
 import org.quorate.config.Problem;
-import org.quorate.config.SettingAdvice;
+import org.quorate.config.edit.ClusterEdit;
+import org.quorate.config.validation.SettingAdvice;
 import org.quorate.system.Paths;
-import org.quorate.tools.words.Errno;
+import org.quorate.tools.ccs.edit.Edits;
+import org.quorate.tools.ccs.query.FileFindings;
+import org.quorate.tools.cli.Errno;
 import org.quorate.wire.RefusedException;
 
 /** {@code ccs_tool update} and {@code rollback}: bring a configuration into force on all members or on none. */
@@ -141,7 +143,7 @@ public final class Updates implements Edits.Update {
                 }
                 return FAILURE;
             }
-            return rehearsed ? new Rehearsal(paths, out).run(client, current, bytes)
+            return rehearsed ? new DryRun(paths, out).run(client, current, bytes)
                     : bringIntoForce(client, current, bytes, verbose, new How("update", forced));
         });
     }
@@ -174,7 +176,7 @@ public final class Updates implements Edits.Update {
                     .orElseThrow(() -> new IOException("version " + wanted.version() + " is damaged"));
             edit.set(edit.root(), "config_version", Integer.toString(current.version() + 1));
             var bytes = edit.bytes();
-            return arguments.contains(DRY_RUN) ? new Rehearsal(paths, out).run(client, current, bytes)
+            return arguments.contains(DRY_RUN) ? new DryRun(paths, out).run(client, current, bytes)
                     : bringIntoForce(client, current, bytes, false,
                             new How("rollback to version " + wanted.version(), arguments.contains(FORCE)));
         });
@@ -204,7 +206,7 @@ public final class Updates implements Edits.Update {
     /** As RHEL 5 did; cman hears of it from ccsd too, but who asks cman next shall find the new version. */
     private void tellCman(CcsReply.Updated updated) {
         try {
-            CmanNews.tell(paths, updated.to());
+            CmanVersion.tell(paths, updated.to());
         } catch (RefusedException refused) {
             err.println("Failed to tell cman of new version number: " + refused.getMessage());
         } catch (IOException gone) {

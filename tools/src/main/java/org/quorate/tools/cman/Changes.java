@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
-import org.quorate.tools.words.Errno;
+import org.quorate.tools.cli.Errno;
 import org.quorate.wire.RefusedException;
 
 /** {@code cman_tool kill}, {@code expected} and {@code votes}. */
@@ -29,7 +29,7 @@ public final class Changes {
      *
      * @throws Failure when no node is named
      */
-    public void kill(Options options) throws Failure, IOException {
+    public void kill(CmanToolOptions options) throws Failure, IOException {
         if (options.nodes().isEmpty()) {
             throw Failure.of("No node name specified\n");
         }
@@ -53,7 +53,7 @@ public final class Changes {
      *
      * @throws Failure when it is refused
      */
-    public void expected(Options options) throws Failure, IOException {
+    public void expected(CmanToolOptions options) throws Failure, IOException {
         try (var client = daemon.connect()) {
             boolean before = client.status().present().quorate();
             client.ask(new CmanRequest.SetExpectedVotes(options.expected().orElse(0)));
@@ -78,7 +78,7 @@ public final class Changes {
      *
      * @throws Failure when it is refused
      */
-    public void votes(Options options) throws Failure, IOException {
+    public void votes(CmanToolOptions options) throws Failure, IOException {
         if (options.votes().isEmpty()) {
             // The original takes the votes away then.
             throw Failure.of("can't set votes: " + Errno.EINVAL.words());

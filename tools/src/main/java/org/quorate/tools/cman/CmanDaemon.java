@@ -11,7 +11,7 @@ import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.system.Paths;
-import org.quorate.tools.words.Errno;
+import org.quorate.tools.cli.Errno;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.RefusedException;
 

@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.quorate.system.Paths;
-import org.quorate.tools.ccs.InForce;
-import org.quorate.tools.words.Errno;
+import org.quorate.tools.ccs.query.InForce;
+import org.quorate.tools.cli.Errno;
 
 /** The end of a daemon's log file, for commands that RHCS had print its buffer of messages. */
 public final class DaemonLog {

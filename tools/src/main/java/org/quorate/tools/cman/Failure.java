@@ -1,6 +1,6 @@
 package org.quorate.tools.cman;
 
-import org.quorate.tools.words.Errno;
+import org.quorate.tools.cli.Errno;
 import org.quorate.wire.Refused;
 import org.quorate.wire.RefusedException;
 

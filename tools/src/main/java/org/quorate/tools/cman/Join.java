@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.system.Paths;
-import org.quorate.tools.words.Errno;
+import org.quorate.tools.cli.Errno;
 
 /** {@code cman_tool join}: starts the daemon with what was asked for and waits until it answers. */
 public final class Join {
@@ -43,7 +43,7 @@ public final class Join {
      *
      * @throws Failure when that fails, or the time is up
      */
-    public void run(Options options) throws Failure {
+    public void run(CmanToolOptions options) throws Failure {
         check(options);
         if (daemon.answers()) {
             throw Failure.of("Node is already active");
@@ -59,7 +59,7 @@ public final class Join {
         }
     }
 
-    private static void check(Options options) throws Failure {
+    private static void check(CmanToolOptions options) throws Failure {
         int expected = options.expected().orElse(0);
         if (options.twoNode() && expected != 1) {
             throw Failure.of("expected_votes value (" + expected + ") invalid in two node mode");
@@ -90,7 +90,7 @@ public final class Join {
         }
     }
 
-    private void start(Options options) throws Failure {
+    private void start(CmanToolOptions options) throws Failure {
         try {
             // Not a pipe: the daemon in the background may keep it open for as long as it lives.
             var said = Files.createTempFile("cman_tool", ".err");
@@ -120,7 +120,7 @@ public final class Join {
     }
 
     /** What the daemon is to do otherwise than cluster.conf says. */
-    static Map<String, String> wishes(Options options) {
+    static Map<String, String> wishes(CmanToolOptions options) {
         var wishes = new TreeMap<String, String>();
         options.groupAddress().ifPresent(address -> wishes.put("CMAN_MCAST_ADDR", address));
         options.votes().ifPresent(votes -> wishes.put("CMAN_VOTES", "" + votes));

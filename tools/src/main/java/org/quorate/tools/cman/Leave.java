@@ -20,7 +20,7 @@ public final class Leave {
      *
      * @throws Failure when it is refused, or the time is up
      */
-    public void run(Options options) throws Failure, IOException {
+    public void run(CmanToolOptions options) throws Failure, IOException {
         var deadline = Deadline.in(options.limit());
         while (!agreed(options)) {
             CmanDaemon.pause(deadline, RETRY);
@@ -33,7 +33,7 @@ public final class Leave {
         }
     }
 
-    private boolean agreed(Options options) throws Failure, IOException {
+    private boolean agreed(CmanToolOptions options) throws Failure, IOException {
         try (var client = daemon.connect()) {
             client.leave(options.force(), options.remove());
             return true;

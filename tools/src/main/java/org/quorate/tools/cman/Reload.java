@@ -29,7 +29,7 @@ public final class Reload {
      *
      * @throws Failure when that fails
      */
-    public void run(Options options) throws Failure, IOException {
+    public void run(CmanToolOptions options) throws Failure, IOException {
         if (options.reload()) {
             activate(options);
         } else {
@@ -39,13 +39,13 @@ public final class Reload {
 
     private void print() throws Failure, IOException {
         try (var client = daemon.connect()) {
-            out.println(StatusText.PROTOCOL + " config " + client.status().configVersion());
+            out.println(CmanStatusText.PROTOCOL + " config " + client.status().configVersion());
         } catch (RefusedException refused) {
             throw Failure.refused("can't get version", refused);
         }
     }
 
-    private void activate(Options options) throws Failure, IOException {
+    private void activate(CmanToolOptions options) throws Failure, IOException {
         try (var client = daemon.connect()) {
             if (options.reloadVersion() == 0 && !options.noDistribution()) {
                 distribute();

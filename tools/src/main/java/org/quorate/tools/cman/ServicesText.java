@@ -22,36 +22,37 @@ public final class ServicesText {
      *
      * @param lockspaces those that dlmd has open here, if it says so
      */
-    public static List<Group> groups(CmanReply.Status status, Optional<List<DlmReply.Lockspace>> lockspaces) {
+    public static List<DaemonGroup> groups(CmanReply.Status status, Optional<List<DlmReply.Lockspace>> lockspaces) {
         var epoch = status.present();
         var here = epoch.member(new NodeId(status.nodeId()));
-        var groups = new ArrayList<Group>();
+        var groups = new ArrayList<DaemonGroup>();
         if (here.filter(member -> member.isIn("fence")).isPresent()) {
             var members = members(epoch, "fence");
-            groups.add(new Group("fence", 0, "default", id(groups, members), members, !epoch.quorate()
-                    ? WAITS_FOR_OTHERS : epoch.victims().isEmpty() ? Group.SETTLED : "FAIL_START_WAIT"));
+            groups.add(new DaemonGroup("fence", 0, "default", id(groups, members), members, !epoch.quorate()
+                    ? WAITS_FOR_OTHERS : epoch.victims().isEmpty() ? DaemonGroup.SETTLED : "FAIL_START_WAIT"));
         }
         if (lockspaces.isPresent()) {
             for (var space : lockspaces.get()) {
-                groups.add(new Group("dlm", 1, space.name(), id(groups, space.members()), space.members(),
+                groups.add(new DaemonGroup("dlm", 1, space.name(), id(groups, space.members()), space.members(),
                         state(epoch, space)));
             }
         } else if (here.filter(member -> member.isIn("dlm")).isPresent()) {
             // cmand knows the group of the lock daemons, not their lockspaces; rgmanager's is the one that is there.
             var members = members(epoch, "dlm");
-            groups.add(new Group("dlm", 1, here.get().isIn("rgmanager") ? "rgmanager" : "dlm", id(groups, members),
-                    members, epoch.quorate() ? Group.SETTLED : WAITS_FOR_OTHERS));
+            groups.add(new DaemonGroup("dlm", 1, here.get().isIn("rgmanager")
+                    ? "rgmanager" : "dlm", id(groups, members),
+                    members, epoch.quorate() ? DaemonGroup.SETTLED : WAITS_FOR_OTHERS));
         }
         return groups;
     }
 
     private static String state(Epoch epoch, DlmReply.Lockspace space) {
         boolean fencing = !space.waitsFor().isEmpty() || !epoch.quorate();
-        return fencing ? WAITS_FOR_OTHERS : space.granting() ? Group.SETTLED : "JOIN_START_WAIT";
+        return fencing ? WAITS_FOR_OTHERS : space.granting() ? DaemonGroup.SETTLED : "JOIN_START_WAIT";
     }
 
     /** As the original counts: groups in the upper half, the node that made them in the lower. */
-    private static int id(List<Group> before, List<Integer> members) {
+    private static int id(List<DaemonGroup> before, List<Integer> members) {
         return before.size() + 1 << 16 | (members.isEmpty() ? 0 : members.getFirst());
     }
 
@@ -64,12 +65,12 @@ public final class ServicesText {
      *
      * @param event what {@code -v} shows of a group that is not settled: node, number of the event, progress
      */
-    public static String of(List<Group> groups, Optional<String> event) {
+    public static String of(List<DaemonGroup> groups, Optional<String> event) {
         int width = Math.max(NARROWEST_NAME, groups.stream().mapToInt(row -> row.name().length() + 1).max().orElse(0));
         var text = new StringBuilder(String.format(Locale.ROOT, "%-16s %-5s %-" + width + "s %-8s %-12s\n",
                 "type", "level", "name", "id", event.isPresent() ? "state node id local_done" : "state"));
         for (var group : groups) {
-            boolean settled = group.state().equals(Group.SETTLED);
+            boolean settled = group.state().equals(DaemonGroup.SETTLED);
             text.append(String.format(Locale.ROOT, "%-16s %-5d %-" + width + "s %08x %-12s\n", group.type(),
                     group.level(), group.name(), group.id(), group.state() + (settled ? "" : event.orElse(""))));
             text.append(group.members().stream().map(String::valueOf).collect(Collectors.joining(" ", "[", "]\n")));

@@ -18,11 +18,11 @@ public final class ClustatJson {
     private static final List<String> SCORES = List.of("illegal", "good", "better", "best");
 
     private final ClusterView view;
-    private final Wanted wanted;
+    private final ClustatFilter wanted;
     private final Optional<Explanation> explanation;
 
     /** Nothing is written; with an explanation it is told of that service why it is where it is. */
-    public ClustatJson(ClusterView view, Wanted wanted, Optional<Explanation> explanation) {
+    public ClustatJson(ClusterView view, ClustatFilter wanted, Optional<Explanation> explanation) {
         this.view = view;
         this.wanted = wanted;
         this.explanation = explanation;

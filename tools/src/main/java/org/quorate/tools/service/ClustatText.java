@@ -17,7 +17,7 @@ public final class ClustatText {
     private static final int BESIDE_SERVICES = 20;
 
     private final ClusterView view;
-    private final Wanted wanted;
+    private final ClustatFilter wanted;
     private final int memberWidth;
     private final int serviceWidth;
     private final ZoneId zone;
@@ -28,7 +28,7 @@ public final class ClustatText {
      *
      * @param columns of the terminal, 80 without one
      */
-    public ClustatText(ClusterView view, Wanted wanted, int columns, ZoneId zone) {
+    public ClustatText(ClusterView view, ClustatFilter wanted, int columns, ZoneId zone) {
         this.view = view;
         this.wanted = wanted;
         this.zone = zone;

@@ -7,12 +7,12 @@ import org.quorate.api.rgmanager.ServiceRecord;
 /** The cluster as XML, version 4.1.1 of clustat's own form. */
 public final class ClustatXml {
     private final ClusterView view;
-    private final Wanted wanted;
+    private final ClustatFilter wanted;
     private final ZoneId zone;
     private final StringBuilder text = new StringBuilder();
 
     /** Nothing is written. */
-    public ClustatXml(ClusterView view, Wanted wanted, ZoneId zone) {
+    public ClustatXml(ClusterView view, ClustatFilter wanted, ZoneId zone) {
         this.view = view;
         this.wanted = wanted;
         this.zone = zone;

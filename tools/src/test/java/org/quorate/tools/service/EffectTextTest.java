@@ -18,10 +18,10 @@ import org.quorate.api.rgmanager.ServiceChange.Kind;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.system.Paths;
-import org.quorate.wire.FrameServer;
 import org.quorate.wire.Hello;
-import org.quorate.wire.LocalDoor;
-import org.quorate.wire.Session;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.LocalAcceptor;
+import org.quorate.wire.server.Session;
 
 class EffectTextTest {
     private static final byte[] DOCUMENT = ("<cluster name=\"c\" config_version=\"2\"><clusternodes>"
@@ -39,7 +39,7 @@ class EffectTextTest {
                 session.reply(id, answer);
             }
         };
-        try (var _ = FrameServer.open(LocalDoor.at(paths.socket("rgmanager")), RgProtocol.LOCAL,
+        try (var _ = FrameServer.open(LocalAcceptor.at(paths.socket("rgmanager")), RgProtocol.LOCAL,
                 Hello.of("rgmanager"), handler)) {
             return EffectText.of(paths, DOCUMENT);
         }

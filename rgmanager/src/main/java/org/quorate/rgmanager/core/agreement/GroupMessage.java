@@ -28,7 +28,7 @@ public sealed interface GroupMessage {
      * @param rules    what it can agree on beside that: {@link #MAINTENANCE} or 0
      * @param maintained whether its node is in maintenance by its cluster.conf
      */
-    record Report(boolean fresh, SortedMap<Integer, Long> known, List<Versioned> records,
+    record Report(boolean fresh, SortedMap<Integer, Long> known, List<VersionedRecord> records,
             List<ServiceName> running, List<ServiceName> busy, boolean locked, long lockings,
             long wallSeconds, List<Occurrence> unhandled, List<Decided> decided, int rules,
             boolean maintained) implements GroupMessage {

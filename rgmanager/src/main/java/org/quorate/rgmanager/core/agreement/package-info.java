@@ -3,8 +3,8 @@
  *
  * <p>At each epoch every manager tells the others what it knows
  * ({@link org.quorate.rgmanager.core.agreement.GroupMessage.Report}); once all have been heard, all hold the same
- * {@link org.quorate.rgmanager.core.agreement.Picture}. From then on messages that come in the same order everywhere
- * change it everywhere alike: a record is written only on top of the version that its writer had seen.
+ * {@link org.quorate.rgmanager.core.agreement.ReplicatedRecords}. From then on messages that come in the same order
+ * everywhere change it everywhere alike: a record is written only on top of the version that its writer had seen.
  *
  * <p><b>Knows:</b> {@code org.quorate.api.cman} (epochs), {@code org.quorate.api.rgmanager} (records).
  * <b>Must not know:</b> what is done with services; how messages travel.

@@ -14,12 +14,12 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.tree.LeadingNumber;
+import org.quorate.rgmanager.core.rule.LeadingNumber;
 
 /** What is done about an event unless a script says that nothing more is to be done: the default trigger. */
 public final class BuiltInRules {
-    private final Overview around;
-    private final Orders orders;
+    private final MasterView around;
+    private final ServiceOperations orders;
     private final Placing placing;
     private final Candidates candidates;
     private final UserRequests requests;
@@ -34,19 +34,19 @@ public final class BuiltInRules {
      * @param later      given services that cannot be decided about now, since something is going on with them or they
      *                   are frozen
      */
-    public BuiltInRules(Overview around, Predicate<ServiceName> hasItsTurn, Consumer<ServiceName> later) {
+    public BuiltInRules(MasterView around, Predicate<ServiceName> hasItsTurn, Consumer<ServiceName> later) {
         this.around = around;
         this.hasItsTurn = hasItsTurn;
         this.later = later;
-        orders = new Orders(around);
+        orders = new ServiceOperations(around);
         placing = new Placing(around, orders);
         candidates = new Candidates(around);
         requests = new UserRequests(around, orders, placing, candidates);
     }
 
     /** Decides. */
-    public Deed decide(CentralEvent event) {
-        IntFunction<Deed> over = Deed.Over::new;
+    public EventStep decide(CentralEvent event) {
+        IntFunction<EventStep> over = EventStep.Over::new;
         return switch (event) {
             case CentralEvent.Node _, CentralEvent.Maintenance _ -> {
                 foundNoRoom.clear();
@@ -71,53 +71,53 @@ public final class BuiltInRules {
                 LeadingNumber.of(around.property(s, "priority").orElse("0")))).toList();
     }
 
-    private Deed each(List<ServiceName> services, BiFunction<ServiceName, IntFunction<Deed>, Deed> one,
-            IntFunction<Deed> then) {
+    private EventStep each(List<ServiceName> services, BiFunction<ServiceName, IntFunction<EventStep>, EventStep> one,
+            IntFunction<EventStep> then) {
         return each(services, 0, one, then);
     }
 
-    private Deed each(List<ServiceName> services, int index, BiFunction<ServiceName, IntFunction<Deed>, Deed> one,
-            IntFunction<Deed> then) {
-        return index == services.size() ? then.apply(Codes.SUCCESS) : one.apply(services.get(index),
-                _ -> new Deed.Then(() -> each(services, index + 1, one, then)));
+    private EventStep each(List<ServiceName> services, int index, BiFunction<ServiceName, IntFunction<EventStep>,
+            EventStep> one, IntFunction<EventStep> then) {
+        return index == services.size() ? then.apply(ScriptCodes.SUCCESS) : one.apply(services.get(index),
+                _ -> new EventStep.Then(() -> each(services, index + 1, one, then)));
     }
 
-    private Deed settleOrPlace(ServiceName service, IntFunction<Deed> then) {
+    private EventStep settleOrPlace(ServiceName service, IntFunction<EventStep> then) {
         if (around.isUnderWay(service) || around.record(service).frozen()) {
             later.accept(service);
-            return then.apply(Codes.SUCCESS);
+            return then.apply(ScriptCodes.SUCCESS);
         }
         // Its policy may be to disable it, or to take it elsewhere: that is not to be forestalled.
         boolean leftToItsPolicy = around.record(service).is(RECOVERING) && hasItsTurn.test(service);
-        return leftToItsPolicy ? then.apply(Codes.SUCCESS) : place(service, then);
+        return leftToItsPolicy ? then.apply(ScriptCodes.SUCCESS) : place(service, then);
     }
 
-    private Deed startIfNobodyRunsIt(ServiceName service, IntFunction<Deed> then) {
+    private EventStep startIfNobodyRunsIt(ServiceName service, IntFunction<EventStep> then) {
         int owner = around.ownerOf(service);
         boolean runs = around.isOnline(owner) && !around.isMaintained(owner);
-        return runs && !around.isUnderWay(service) ? then.apply(Codes.SUCCESS) : settleOrPlace(service, then);
+        return runs && !around.isUnderWay(service) ? then.apply(ScriptCodes.SUCCESS) : settleOrPlace(service, then);
     }
 
-    private Deed place(ServiceName service, IntFunction<Deed> then) {
+    private EventStep place(ServiceName service, IntFunction<EventStep> then) {
         return placing.moveOrStart(service, candidates.allowed(service), false, then);
     }
 
-    private Deed recover(CentralEvent.Service event, IntFunction<Deed> then) {
+    private EventStep recover(CentralEvent.Service event, IntFunction<EventStep> then) {
         var service = event.record().name();
         var record = around.record(service);
         // What happened since has its own event.
         if (!around.has(service) || !event.is(record.state())) {
-            return then.apply(Codes.SUCCESS);
+            return then.apply(ScriptCodes.SUCCESS);
         }
         if (event.is(STOPPED) && record.lastOwner() != 0 && !around.mayBeGiven(record.lastOwner())) {
             // It was stopped since its owner's manager ends, or is written so since its owner is off.
             return place(service, then);
         }
         return event.is(RECOVERING) ? recover(service, record.lastOwner(), event.exceeded(), then)
-                : then.apply(Codes.SUCCESS);
+                : then.apply(ScriptCodes.SUCCESS);
     }
 
-    private Deed recover(ServiceName service, int lastOwner, boolean exceeded, IntFunction<Deed> then) {
+    private EventStep recover(ServiceName service, int lastOwner, boolean exceeded, IntFunction<EventStep> then) {
         String policy = around.policy(service).recovery().toLowerCase(Locale.ROOT);
         boolean giveUp = exceeded && !policy.equals("relocate") && policy.contains("disable");
         if (policy.equals("disable") || giveUp) {
@@ -125,15 +125,15 @@ public final class BuiltInRules {
         }
         var nodes = candidates.allowed(service);
         if (!exceeded) {
-            return placing.moveOrStart(service, Nodes.first(lastOwner, nodes), false, then);
+            return placing.moveOrStart(service, NodeLists.first(lastOwner, nodes), false, then);
         }
-        var others = Nodes.last(lastOwner, nodes);
+        var others = NodeLists.last(lastOwner, nodes);
         return others.equals(List.of(lastOwner)) ? orders.stop(service, false, then)
                 : placing.moveOrStart(service, others, false, then);
     }
 
     /** What depends on the service, and what needs a node for itself that may be free now. */
-    private Deed follow(CentralEvent.Service event, IntFunction<Deed> then) {
+    private EventStep follow(CentralEvent.Service event, IntFunction<EventStep> then) {
         var name = event.record().name();
         var dependents = around.services().stream()
                 .filter(s -> around.policy(s).depend().filter(name::equals).isPresent()).toList();
@@ -143,15 +143,15 @@ public final class BuiltInRules {
                         foundNoRoom.add(s);
                     }
                     return next.apply(code);
-                }) : next.apply(Codes.SUCCESS), then));
+                }) : next.apply(ScriptCodes.SUCCESS), then));
     }
 
-    private Deed depend(ServiceName dependent, CentralEvent.Service event, IntFunction<Deed> then) {
+    private EventStep depend(ServiceName dependent, CentralEvent.Service event, IntFunction<EventStep> then) {
         boolean runs = around.ownerOf(event.record().name()) != 0;
         if (event.is(STARTED) && runs && around.record(dependent).is(STOPPED)) {
             return place(dependent, then);
         }
-        return isLeftAlone(dependent) ? orders.stop(dependent, false, then) : then.apply(Codes.SUCCESS);
+        return isLeftAlone(dependent) ? orders.stop(dependent, false, then) : then.apply(ScriptCodes.SUCCESS);
     }
 
     /** Whether it runs, and what it depends on does not. */
@@ -175,7 +175,7 @@ public final class BuiltInRules {
         return candidates;
     }
 
-    Orders orders() {
+    ServiceOperations orders() {
         return orders;
     }
 

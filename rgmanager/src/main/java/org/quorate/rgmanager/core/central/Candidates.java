@@ -13,9 +13,9 @@ import org.quorate.rgmanager.core.domain.FailoverDomain;
 final class Candidates {
     private static final int LAST_PRIORITY = 100;
 
-    private final Overview around;
+    private final MasterView around;
 
-    Candidates(Overview around) {
+    Candidates(MasterView around) {
         this.around = around;
     }
 
@@ -40,15 +40,16 @@ final class Candidates {
     /** Where a service may run now, the best first. */
     List<Integer> allowed(ServiceName service) {
         int owner = around.ownerOf(service);
-        var online = Nodes.first(owner, spread(around.available()));
+        var online = NodeLists.first(owner, spread(around.available()));
         var domain = around.domain(service);
         if (domain.isEmpty()) {
             return online;
         }
-        var nodes = new ArrayList<>(Nodes.intersection(ofDomain(domain.get(), owner), online));
+        var nodes = new ArrayList<>(NodeLists.intersection(ofDomain(domain.get(), owner), online));
         if (!domain.get().restricted()) {
-            nodes.addAll(Nodes.subtract(online, nodes));
+            nodes.addAll(NodeLists.subtract(online, nodes));
         }
-        return domain.get().nofailback() || !domain.get().ordered() ? Nodes.first(owner, nodes) : List.copyOf(nodes);
+        return domain.get().nofailback() || !domain.get().ordered() ? NodeLists.first(owner, nodes)
+                : List.copyOf(nodes);
     }
 }

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.function.IntFunction;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.rgmanager.core.request.Presence;
+import org.quorate.rgmanager.core.policy.Presence;
 
 /** Brings a service to the best of some members, wherever it is now. */
 final class Placing {
-    private final Overview around;
-    private final Orders orders;
+    private final MasterView around;
+    private final ServiceOperations orders;
 
-    Placing(Overview around, Orders orders) {
+    Placing(MasterView around, ServiceOperations orders) {
         this.around = around;
         this.orders = orders;
     }
@@ -29,7 +29,7 @@ final class Placing {
      * @param byUser whether somebody asked for it: then it is started though it is disabled
      * @param then   given the node id of its owner, or a code why it is not started or not moved
      */
-    Deed moveOrStart(ServiceName service, List<Integer> nodes, boolean byUser, IntFunction<Deed> then) {
+    EventStep moveOrStart(ServiceName service, List<Integer> nodes, boolean byUser, IntFunction<EventStep> then) {
         var record = around.record(service);
         int owner = around.ownerOf(service);
         boolean runs = owner != 0 && around.isOnline(owner);
@@ -39,23 +39,23 @@ final class Placing {
         }
         if (!hasWhatItNeeds(service)) {
             if (runs && around.dependsSoftly(service)) {
-                return then.apply(Codes.ERR_RUNNING);
+                return then.apply(ScriptCodes.ERR_RUNNING);
             }
-            return stopped(service, owner, _ -> then.apply(Codes.ERR_DEPEND));
+            return stopped(service, owner, _ -> then.apply(ScriptCodes.ERR_DEPEND));
         }
         if (owner != 0 && !runs) {
             return around.presence(owner) == Presence.GONE
-                    ? orders.stop(service, false, code -> code == Codes.SUCCESS
+                    ? orders.stop(service, false, code -> code == ScriptCodes.SUCCESS
                             ? go(service, nodes, 0, byUser, then) : then.apply(code))
                     // It may run there still.
                     : then.apply(ServiceResult.FENCING.code());
         }
         if (nodes.isEmpty()) {
-            return stopped(service, owner, _ -> then.apply(Codes.ERR_DOMAIN));
+            return stopped(service, owner, _ -> then.apply(ScriptCodes.ERR_DOMAIN));
         }
         if (record.is(DISABLED) && !byUser || record.is(FAILED) || record.frozen()
                 || around.waitsForItsAdministrator(service) && !byUser) {
-            return then.apply(Codes.FAIL);
+            return then.apply(ScriptCodes.FAIL);
         }
         // It may be that no member takes what is to recover.
         return go(service, nodes, owner, byUser, code -> code < 0 && around.record(service).is(RECOVERING)
@@ -68,18 +68,19 @@ final class Placing {
                 .map(owner -> owner != 0 && around.presence(owner) != Presence.GONE).orElse(true);
     }
 
-    private Deed stopped(ServiceName service, int owner, IntFunction<Deed> then) {
+    private EventStep stopped(ServiceName service, int owner, IntFunction<EventStep> then) {
         // What is recovering has no owner either, and nobody else would ever write that it does not recover.
-        return owner == 0 && !around.record(service).is(RECOVERING) ? then.apply(Codes.SUCCESS)
+        return owner == 0 && !around.record(service).is(RECOVERING) ? then.apply(ScriptCodes.SUCCESS)
                 : orders.stop(service, false, then);
     }
 
-    private Deed go(ServiceName service, List<Integer> nodes, int owner, boolean byUser, IntFunction<Deed> then) {
+    private EventStep go(ServiceName service, List<Integer> nodes, int owner, boolean byUser,
+            IntFunction<EventStep> then) {
         if (nodes.isEmpty()) {
-            return then.apply(Codes.ERR_DOMAIN);
+            return then.apply(ScriptCodes.ERR_DOMAIN);
         }
         if (owner == nodes.getFirst()) {
-            return then.apply(Codes.ERR_RUNNING);
+            return then.apply(ScriptCodes.ERR_RUNNING);
         }
         if (owner == 0) {
             return start(service, nodes, then);
@@ -87,37 +88,39 @@ final class Placing {
         if (around.policy(service).migratable() && around.record(service).is(STARTED) && !byUser) {
             int target = nodes.getFirst();
             return orders.byOwner(MIGRATE, service, target,
-                    code -> code != Codes.SUCCESS && around.isMaintained(owner) && around.ownerOf(service) == owner
-                            ? stopAndStart(service, nodes, then) : then.apply(code == Codes.SUCCESS ? target : code));
+                    code -> code != ScriptCodes.SUCCESS && around.isMaintained(owner)
+                    && around.ownerOf(service) == owner
+                            ? stopAndStart(service, nodes, then)
+                            : then.apply(code == ScriptCodes.SUCCESS ? target : code));
         }
         return stopAndStart(service, nodes, then);
     }
 
-    private Deed stopAndStart(ServiceName service, List<Integer> nodes, IntFunction<Deed> then) {
+    private EventStep stopAndStart(ServiceName service, List<Integer> nodes, IntFunction<EventStep> then) {
         return orders.stop(service, false,
-                code -> code == Codes.SUCCESS ? start(service, nodes, then) : then.apply(code));
+                code -> code == ScriptCodes.SUCCESS ? start(service, nodes, then) : then.apply(code));
     }
 
     /** Starts it; an exclusive one where nothing runs, or in place of one that insists less. */
-    private Deed start(ServiceName service, List<Integer> nodes, IntFunction<Deed> then) {
+    private EventStep start(ServiceName service, List<Integer> nodes, IntFunction<EventStep> then) {
         if (around.exclusivity(service) == 0) {
             return orders.start(service, nodes, then);
         }
         var empty = nodes.stream().filter(n -> around.load(n) == 0).toList();
-        return orders.start(service, empty, code -> code == Codes.FAIL || code == Codes.ERR_DEPEND
+        return orders.start(service, empty, code -> code == ScriptCodes.FAIL || code == ScriptCodes.ERR_DEPEND
                 || code == ServiceResult.EXCLUSIVE.code() ? displace(service, nodes, then) : then.apply(code));
     }
 
-    private Deed displace(ServiceName service, List<Integer> nodes, IntFunction<Deed> then) {
+    private EventStep displace(ServiceName service, List<Integer> nodes, IntFunction<EventStep> then) {
         var weaker = around.services().stream().filter(other -> !other.equals(service)
                 && around.exclusivity(other) > around.exclusivity(service)
                 && nodes.contains(around.ownerOf(other)))
                 .max(Comparator.comparingInt(around::exclusivity));
         if (weaker.isEmpty()) {
-            return then.apply(Codes.ERR_DOMAIN);
+            return then.apply(ScriptCodes.ERR_DOMAIN);
         }
         int node = around.ownerOf(weaker.get());
-        return orders.stop(weaker.get(), false, code -> code == Codes.SUCCESS
-                ? orders.start(service, List.of(node), then) : then.apply(Codes.ERR_DOMAIN));
+        return orders.stop(weaker.get(), false, code -> code == ScriptCodes.SUCCESS
+                ? orders.start(service, List.of(node), then) : then.apply(ScriptCodes.ERR_DOMAIN));
     }
 }

@@ -62,7 +62,7 @@ public final class ScriptVariables {
     }
 
     private static void service(SortedMap<String, String> variables, ServiceRecord record, boolean exceeded) {
-        int owner = Overview.ownerOf(record);
+        int owner = MasterView.ownerOf(record);
         variables.put("service_name", record.name().text());
         variables.put("service_state", record.state().text());
         put(variables, "service_owner", owner == 0 ? -1 : owner);
@@ -87,13 +87,13 @@ public final class ScriptVariables {
         put(variables, "USER_FREEZE", ServiceRequest.FREEZE.number());
         put(variables, "USER_UNFREEZE", ServiceRequest.UNFREEZE.number());
         put(variables, "USER_CONVALESCE", ServiceRequest.CONVALESCE.number());
-        put(variables, "SUCCESS", Codes.SUCCESS);
-        put(variables, "FAIL", Codes.FAIL);
-        put(variables, "ERR_ABORT", Codes.ERR_ABORT);
-        put(variables, "ERR_INVALID", Codes.ERR_INVALID);
-        put(variables, "ERR_DEPEND", Codes.ERR_DEPEND);
-        put(variables, "ERR_DOMAIN", Codes.ERR_DOMAIN);
-        put(variables, "ERR_RUNNING", Codes.ERR_RUNNING);
+        put(variables, "SUCCESS", ScriptCodes.SUCCESS);
+        put(variables, "FAIL", ScriptCodes.FAIL);
+        put(variables, "ERR_ABORT", ScriptCodes.ERR_ABORT);
+        put(variables, "ERR_INVALID", ScriptCodes.ERR_INVALID);
+        put(variables, "ERR_DEPEND", ScriptCodes.ERR_DEPEND);
+        put(variables, "ERR_DOMAIN", ScriptCodes.ERR_DOMAIN);
+        put(variables, "ERR_RUNNING", ScriptCodes.ERR_RUNNING);
     }
 
     private static void put(SortedMap<String, String> variables, String name, int value) {

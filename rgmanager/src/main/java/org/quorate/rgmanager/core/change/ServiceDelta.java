@@ -1,8 +1,7 @@
 package org.quorate.rgmanager.core.change;
 
 import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.request.ServiceConfiguration;
-import org.quorate.rgmanager.core.tree.Delta;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 
 /**
  * What a change of configuration does to each service as a whole.

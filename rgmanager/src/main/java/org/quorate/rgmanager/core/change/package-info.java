@@ -1,7 +1,7 @@
 /**
  * What a new configuration would do to the services, told before it is done.
  *
- * <p>{@link org.quorate.rgmanager.core.change.Foretelling} goes through the change on copies of both trees, with the
+ * <p>{@link org.quorate.rgmanager.core.change.ChangePreview} goes through the change on copies of both trees, with the
  * same marks and the same walks as the change itself, and notes which agents would be called. Nothing that runs and
  * nothing that is remembered of it is touched.
  *

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.config.Element;
-import org.quorate.rgmanager.core.tree.LeadingNumber;
-import org.quorate.rgmanager.core.tree.Place;
+import org.quorate.rgmanager.core.rule.ConfigPath;
+import org.quorate.rgmanager.core.rule.LeadingNumber;
 
 /**
  * All failover domains of a cluster.conf.
@@ -25,8 +25,8 @@ public record FailoverDomains(List<FailoverDomain> all, List<String> problems) {
     public static FailoverDomains read(Element cluster) {
         List<FailoverDomain> domains = new ArrayList<>();
         List<String> problems = new ArrayList<>();
-        Place block = Place.root(cluster, "cluster").children("rm").children("failoverdomains");
-        for (Place element : block.childrenUpTo("failoverdomain", "name")) {
+        ConfigPath block = ConfigPath.root(cluster, "cluster").children("rm").children("failoverdomains");
+        for (ConfigPath element : block.childrenUpTo("failoverdomain", "name")) {
             String name = element.attribute("name").orElseThrow();
             if (domains.stream().anyMatch(d -> d.name().equalsIgnoreCase(name))) {
                 problems.add("#31: Domain " + name + " defined multiple times");
@@ -40,14 +40,14 @@ public record FailoverDomains(List<FailoverDomain> all, List<String> problems) {
     }
 
     /** A number other than 0; {@code yes} is none. */
-    private static boolean isSet(Place element, String attribute) {
+    private static boolean isSet(ConfigPath element, String attribute) {
         return LeadingNumber.of(element.attribute(attribute).orElse("0")) != 0;
     }
 
-    private static List<FailoverDomain.Node> nodes(Element cluster, Place domain, String domainName,
+    private static List<FailoverDomain.Node> nodes(Element cluster, ConfigPath domain, String domainName,
             boolean ordered, List<String> problems) {
         List<FailoverDomain.Node> nodes = new ArrayList<>();
-        for (Place element : domain.childrenUpTo("failoverdomainnode", "name")) {
+        for (ConfigPath element : domain.childrenUpTo("failoverdomainnode", "name")) {
             String name = element.attribute("name").orElseThrow();
             if (nodes.stream().anyMatch(n -> n.name().equalsIgnoreCase(name))) {
                 problems.add("#30: Node " + name + " defined multiple times in domain " + domainName);
@@ -61,7 +61,7 @@ public record FailoverDomains(List<FailoverDomain> all, List<String> problems) {
     }
 
     private static int idOf(Element cluster, String name) {
-        return Place.root(cluster, "cluster").children("clusternodes").children("clusternode").elements().stream()
+        return ConfigPath.root(cluster, "cluster").children("clusternodes").children("clusternode").elements().stream()
                 .filter(n -> n.attribute("name", "").equals(name)).flatMap(n -> n.attribute("nodeid").stream())
                 .findFirst().map(LeadingNumber::of).orElse(-1);
     }

@@ -32,6 +32,6 @@ public enum Score {
      */
     public static Score of(Optional<FailoverDomain> domain, SortedMap<Integer, String> online, int member,
             Optional<Whereabouts> service) {
-        return Ground.of(domain, online, member, service).score();
+        return ScoreReason.of(domain, online, member, service).score();
     }
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.quorate.rgmanager.core.tree.AgentApi;
+import org.quorate.rgmanager.core.rule.AgentApi;
 import org.quorate.rgmanager.core.tree.ResourceAttribute;
 import org.quorate.rgmanager.core.tree.TreeNode;
 

@@ -11,7 +11,8 @@ import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.rgmanager.core.request.Step.Answer;
+import org.quorate.rgmanager.core.policy.ClusterState;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
 
 /** Whether a service may be started or stopped here, by what is written of it. */
 public sealed interface Advice {
@@ -28,8 +29,8 @@ public sealed interface Advice {
     record Refuse(ServiceResult result, String why) implements Advice {}
 
     /** Whether it may be started. */
-    static Advice toStart(ServiceRecord record, ServiceRequest asked, Surroundings around) {
-        var reasons = new Reasons(record.name(), around);
+    static Advice toStart(ServiceRecord record, ServiceRequest asked, ClusterState around) {
+        var reasons = new RefusalReasons(record.name(), around);
         if (record.frozen()) {
             return new Refuse(ServiceResult.FROZEN, reasons.frozen());
         }
@@ -48,8 +49,8 @@ public sealed interface Advice {
         };
     }
 
-    private static Advice toTakeOver(ServiceRecord record, Surroundings around) {
-        var reasons = new Reasons(record.name(), around);
+    private static Advice toTakeOver(ServiceRecord record, ClusterState around) {
+        var reasons = new RefusalReasons(record.name(), around);
         int owner = record.owner();
         if (owner == 0) {
             return unlessLocked(reasons);
@@ -66,13 +67,13 @@ public sealed interface Advice {
         };
     }
 
-    private static Advice unlessLocked(Reasons reasons) {
+    private static Advice unlessLocked(RefusalReasons reasons) {
         return reasons.around().locked() ? new Refuse(ServiceResult.TRY_AGAIN, reasons.locked()) : new Go();
     }
 
     /** Whether it may be stopped. */
-    static Advice toStop(ServiceRecord record, ServiceRequest asked, Surroundings around) {
-        var reasons = new Reasons(record.name(), around);
+    static Advice toStop(ServiceRecord record, ServiceRequest asked, ClusterState around) {
+        var reasons = new RefusalReasons(record.name(), around);
         if (record.frozen()) {
             return new Refuse(ServiceResult.FROZEN, reasons.frozen());
         }
@@ -87,8 +88,8 @@ public sealed interface Advice {
     }
 
     /** What is left of it is where it failed, and can only be stopped there. */
-    private static Advice toStopRemains(ServiceRecord record, Surroundings around) {
-        var reasons = new Reasons(record.name(), around);
+    private static Advice toStopRemains(ServiceRecord record, ClusterState around) {
+        var reasons = new RefusalReasons(record.name(), around);
         int where = record.lastOwner();
         return switch (around.presence(where)) {
             case VICTIM -> new Refuse(ServiceResult.FENCING, reasons.notFenced(where));
@@ -97,8 +98,8 @@ public sealed interface Advice {
         };
     }
 
-    private static Advice toStopRunning(ServiceRecord record, ServiceRequest asked, Surroundings around) {
-        var reasons = new Reasons(record.name(), around);
+    private static Advice toStopRunning(ServiceRecord record, ServiceRequest asked, ClusterState around) {
+        var reasons = new RefusalReasons(record.name(), around);
         int owner = record.owner();
         if (owner == 0 || owner == around.self()) {
             return new Go();
@@ -113,7 +114,7 @@ public sealed interface Advice {
     }
 
     /** Why a start is refused, if it is. */
-    static Optional<Answer> againstStart(ServiceRecord record, ServiceRequest asked, Surroundings around) {
+    static Optional<Answer> againstStart(ServiceRecord record, ServiceRequest asked, ClusterState around) {
         return switch (toStart(record, asked, around)) {
             case Go() -> Optional.empty();
             case Nothing() -> Optional.of(Answer.done());

@@ -13,7 +13,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.domain.Score;
-import org.quorate.rgmanager.core.request.Step.Answer;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
 
 /** How a service moves while it runs. */
 final class Migrating {
@@ -24,25 +24,25 @@ final class Migrating {
     /** The agent says that it stayed where it was. */
     private static final int STAYED = 150;
 
-    private final Subject subject;
+    private final ServiceContext subject;
 
-    Migrating(Subject subject) {
+    Migrating(ServiceContext subject) {
         this.subject = subject;
     }
 
-    Step migrate(int target) {
+    RequestStep migrate(int target) {
         var refused = against(target, subject.record());
         if (refused.isPresent()) {
             return refused.get();
         }
         // A member that cannot tell whether it has the guest would expect it for ever, and keep all others from it.
-        return new Step.Ask(target, ServiceRequest.STATUS_ELSEWHERE,
+        return new RequestStep.Ask(target, ServiceRequest.STATUS_ELSEWHERE,
                 found -> found.result() == ServiceResult.FAILURE ? notReady(target, found) : announce(target));
     }
 
-    private Step announce(int target) {
-        return new Step.Ask(target, ServiceRequest.EXPECT, ready -> ready.isDone()
-                ? against(target, subject.record()).<Step>map(now -> now).orElseGet(() -> send(target))
+    private RequestStep announce(int target) {
+        return new RequestStep.Ask(target, ServiceRequest.EXPECT, ready -> ready.isDone()
+                ? against(target, subject.record()).<RequestStep>map(now -> now).orElseGet(() -> send(target))
                 : notReady(target, ready));
     }
 
@@ -51,21 +51,21 @@ final class Migrating {
     }
 
     /** The target's node is known to the locks as one that may have it, until it has or has not. */
-    private Step send(int target) {
+    private RequestStep send(int target) {
         String agent = "its agent answered ";
-        return new Step.Migrate(target, code -> switch (code) {
+        return new RequestStep.Migrate(target, code -> switch (code) {
             // It may have come here a moment ago only, and gone before its lock followed it.
-            case 0 -> new Step.NotArrived(() -> arrived(target));
+            case 0 -> new RequestStep.NotArrived(() -> arrived(target));
             case NOT_CONFIGURED -> Answer.because(ServiceResult.INVALID, agent + code + ": not configured for that");
             case NOT_RUNNING -> Answer.because(ServiceResult.FAILURE, agent + code + ": it did not run");
             case STAYED -> new Answer(ServiceResult.ORIGINAL_OWNER, subject.self(), agent + code);
-            default -> new Step.Because(agent + code, () -> subject.markFailed(
+            default -> new RequestStep.Because(agent + code, () -> subject.markFailed(
                     () -> Answer.because(ServiceResult.FAILURE, agent + code)));
         });
     }
 
-    private Step arrived(int target) {
-        return new Step.Write(r -> r.owner() == subject.self()
+    private RequestStep arrived(int target) {
+        return new RequestStep.Write(r -> r.owner() == subject.self()
                 ? Optional.of(r.released().ownedBy(target)) : Optional.empty(), false,
                 () -> new Answer(ServiceResult.SUCCESS, target, ""),
                 () -> Answer.because(ServiceResult.FAILURE, subject.reasons().isSo(subject.record())));

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.rgmanager.core.request.Step.Answer;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
 
 /** How a service moves to another member, or to whichever takes it. */
 final class Relocating {
@@ -21,9 +21,9 @@ final class Relocating {
     private static final int ASKED_AGAIN = 4;
     private static final Duration BEFORE_ASKING_AGAIN = Duration.ofSeconds(3);
 
-    private final Subject subject;
+    private final ServiceContext subject;
 
-    Relocating(Subject subject) {
+    Relocating(ServiceContext subject) {
         this.subject = subject;
     }
 
@@ -32,8 +32,8 @@ final class Relocating {
      *
      * @param preferred node id of the member asked for, 0 for none
      */
-    Step relocate(int preferred, Function<Answer, Step> then) {
-        return against(preferred).<Step>map(then).orElseGet(() -> stopFirst(online(preferred), then));
+    RequestStep relocate(int preferred, Function<Answer, RequestStep> then) {
+        return against(preferred).<RequestStep>map(then).orElseGet(() -> stopFirst(online(preferred), then));
     }
 
     /**
@@ -42,11 +42,12 @@ final class Relocating {
      * @param preferred node id of the member asked for, 0 for none
      * @param refusals  what is said against this member
      */
-    Step relocate(int preferred, List<String> refusals, Function<Answer, Step> then) {
+    RequestStep relocate(int preferred, List<String> refusals, Function<Answer, RequestStep> then) {
         if (subject.record().is(DISABLED, UNINITIALIZED)) {
             return then.apply(Answer.because(ServiceResult.INVALID, subject.reasons().notPutElsewhere(refusals)));
         }
-        return against(preferred).<Step>map(then).orElseGet(() -> place(online(preferred), START_RECOVER, refusals,
+        return against(preferred).<RequestStep>map(then)
+                .orElseGet(() -> place(online(preferred), START_RECOVER, refusals,
                 why -> stayStopped(why, then), then));
     }
 
@@ -63,7 +64,7 @@ final class Relocating {
         return subject.around().isOnline(preferred) ? preferred : 0;
     }
 
-    private Step stopFirst(int preferred, Function<Answer, Step> then) {
+    private RequestStep stopFirst(int preferred, Function<Answer, RequestStep> then) {
         return new Stopping(subject).stop(START_REMOTE, stopped -> switch (stopped.result()) {
             case SUCCESS -> place(preferred, START_REMOTE, List.of(), why -> backHome(why, then), then);
             case FAILURE -> subject.markFailed(() -> then.apply(
@@ -78,8 +79,8 @@ final class Relocating {
      * @param how     START_REMOTE, or START_RECOVER if it has failed; after a refusal it is always the latter
      * @param nowhere what is done if nobody takes it
      */
-    private Step place(int preferred, ServiceRequest how, List<String> refusals, Function<String, Step> nowhere,
-            Function<Answer, Step> then) {
+    private RequestStep place(int preferred, ServiceRequest how, List<String> refusals,
+            Function<String, RequestStep> nowhere, Function<Answer, RequestStep> then) {
         if (preferred == subject.self() && subject.isForbiddenHere()) {
             var no = Answer.because(ServiceResult.FAILURE,
                     subject.reasons().mayNotRun(preferred, List.of(preferred)));
@@ -96,17 +97,18 @@ final class Relocating {
         if (subject.choice().best(subject.name(), sorted(preferred), subject.self()) != preferred) {
             return backHome(subject.refusedBy(List.of(preferred), refusals), then);
         }
-        var others = Subject.without(subject.others(), preferred);
+        var others = ServiceContext.without(subject.others(), preferred);
         return prefer(preferred, how, ASKED_AGAIN, then, answer -> next(others, START_RECOVER,
                 subject.refused(refusals, preferred, answer), nowhere, then));
     }
 
-    private Step prefer(int preferred, ServiceRequest how, int timesLeft, Function<Answer, Step> then,
-            Function<Answer, Step> refused) {
-        return new Step.Ask(preferred, how, answer -> switch (answer.result()) {
+    private RequestStep prefer(int preferred, ServiceRequest how, int timesLeft, Function<Answer, RequestStep> then,
+            Function<Answer, RequestStep> refused) {
+        return new RequestStep.Ask(preferred, how, answer -> switch (answer.result()) {
             case SUCCESS -> then.apply(new Answer(ServiceResult.SUCCESS, preferred, ""));
             case NO_SERVICE -> timesLeft == 0 ? refused.apply(answer)
-                    : new Step.Pause(BEFORE_ASKING_AGAIN, () -> prefer(preferred, how, timesLeft - 1, then, refused));
+                    : new RequestStep.Pause(BEFORE_ASKING_AGAIN,
+                            () -> prefer(preferred, how, timesLeft - 1, then, refused));
             default -> refused.apply(answer);
         });
     }
@@ -115,8 +117,8 @@ final class Relocating {
         return List.of(Math.min(preferred, subject.self()), Math.max(preferred, subject.self()));
     }
 
-    private Step next(List<Integer> candidates, ServiceRequest how, List<String> refusals,
-            Function<String, Step> nowhere, Function<Answer, Step> then) {
+    private RequestStep next(List<Integer> candidates, ServiceRequest how, List<String> refusals,
+            Function<String, RequestStep> nowhere, Function<Answer, RequestStep> then) {
         if (candidates.isEmpty()) {
             return nowhere.apply(subject.reasons().nowhere(refusals));
         }
@@ -124,23 +126,24 @@ final class Relocating {
         if (target == subject.self()) {
             return backHome(subject.refusedBy(candidates, refusals), then);
         }
-        return ask(target, how, ASKED_AGAIN, then, answer -> next(Subject.without(candidates, target), START_RECOVER,
+        return ask(target, how, ASKED_AGAIN, then,
+                answer -> next(ServiceContext.without(candidates, target), START_RECOVER,
                 subject.refused(refusals, target, answer), nowhere, then));
     }
 
-    private Step stayStopped(String why, Function<Answer, Step> then) {
-        return new Step.Because(why,
+    private RequestStep stayStopped(String why, Function<Answer, RequestStep> then) {
+        return new RequestStep.Because(why,
                 () -> subject.stopEnded(STOPPED, () -> then.apply(Answer.because(ServiceResult.FAILURE, why))));
     }
 
-    private Step ask(int target, ServiceRequest how, int timesLeft, Function<Answer, Step> then,
-            Function<Answer, Step> refused) {
-        return new Step.Ask(target, how, answer -> switch (answer.result()) {
+    private RequestStep ask(int target, ServiceRequest how, int timesLeft, Function<Answer, RequestStep> then,
+            Function<Answer, RequestStep> refused) {
+        return new RequestStep.Ask(target, how, answer -> switch (answer.result()) {
             case SUCCESS -> then.apply(new Answer(ServiceResult.SUCCESS, target, ""));
             case RUNNING -> then.apply(new Answer(ServiceResult.SUCCESS, subject.record().owner(),
                     "somebody else started it"));
             case NO_SERVICE -> timesLeft == 0 ? refused.apply(answer)
-                    : new Step.Pause(BEFORE_ASKING_AGAIN, () -> ask(target, how, timesLeft - 1, then, refused));
+                    : new RequestStep.Pause(BEFORE_ASKING_AGAIN, () -> ask(target, how, timesLeft - 1, then, refused));
             case FAILURE, DEPENDENCY, DEADLOCK -> refused.apply(answer);
             case ABORTED -> subject.reportFailure(
                     () -> then.apply(Answer.because(ServiceResult.FAILURE, answer.why())));
@@ -149,7 +152,7 @@ final class Relocating {
         });
     }
 
-    private Step backHome(String why, Function<Answer, Step> then) {
+    private RequestStep backHome(String why, Function<Answer, RequestStep> then) {
         if (subject.around().locked()) {
             return giveUp(subject.reasons().locked(), then);
         }
@@ -157,15 +160,15 @@ final class Relocating {
         if (subject.isForbiddenHere()) {
             return giveUp(subject.reasons().mayNotRun(subject.self(), List.of(subject.self())), then);
         }
-        return new Step.Because("no other member takes it: " + why, () -> new Starting(subject).startHere(
+        return new RequestStep.Because("no other member takes it: " + why, () -> new Starting(subject).startHere(
                 START_RECOVER, answer -> answer.isDone()
                         ? then.apply(new Answer(ServiceResult.ORIGINAL_OWNER, subject.self(), why))
                         : giveUp(why + "; " + answer.why(), then)));
     }
 
-    private Step giveUp(String why, Function<Answer, Step> then) {
+    private RequestStep giveUp(String why, Function<Answer, RequestStep> then) {
         var failure = Answer.because(ServiceResult.FAILURE, why);
-        return new Step.Because(why, () -> new Stopping(subject).stop(STOP, stopped -> stopped.isDone()
+        return new RequestStep.Because(why, () -> new Stopping(subject).stop(STOP, stopped -> stopped.isDone()
                 || !Stopping.wasTried(stopped) ? then.apply(failure)
                 : subject.markFailed(() -> subject.reportFailure(() -> then.apply(failure)))));
     }

@@ -19,8 +19,8 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.domain.Score;
-import org.quorate.rgmanager.core.request.Step.Answer;
-import org.quorate.rgmanager.core.tree.Operation;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.walk.Operation;
 
 /** How a service is started: here, or where it works if it does not work here. */
 final class Starting {
@@ -28,9 +28,9 @@ final class Starting {
     private static final Duration BEFORE_TRYING_AGAIN = Duration.ofSeconds(1);
     private static final int TIMES = 3;
 
-    private final Subject subject;
+    private final ServiceContext subject;
 
-    Starting(Subject subject) {
+    Starting(ServiceContext subject) {
         this.subject = subject;
     }
 
@@ -39,14 +39,14 @@ final class Starting {
      *
      * @param asked START, ENABLE, RESTART or START_RECOVER
      */
-    Step start(ServiceRequest asked) {
+    RequestStep start(ServiceRequest asked) {
         if (subject.policy().migratable()) {
-            return Elsewhere.of(subject).look(found -> found, () -> startIfFit(asked));
+            return InstanceLookup.of(subject).look(found -> found, () -> startIfFit(asked));
         }
         return startIfFit(asked);
     }
 
-    private Step startIfFit(ServiceRequest asked) {
+    private RequestStep startIfFit(ServiceRequest asked) {
         if (asked != RESTART && asked != START_RECOVER) {
             Score score = subject.around().score(subject.name(), subject.self(), subject.around().online());
             if (asked == ENABLE ? score == Score.ILLEGAL : score != Score.BEST) {
@@ -65,26 +65,27 @@ final class Starting {
         if (!subject.choice().dependencyMet(subject.name())) {
             var refused = Answer.because(ServiceResult.DEPENDENCY, subject.reasons().dependency());
             return asked == START_RECOVER
-                    ? new Step.Because(refused.why(), () -> subject.stopEnded(STOPPED, () -> refused)) : refused;
+                    ? new RequestStep.Because(refused.why(), () -> subject.stopEnded(STOPPED, () -> refused)) : refused;
         }
         return startHere(asked, answer -> switch (answer.result()) {
             case SUCCESS -> subject.record().is(STARTED) ? subject.runsHere() : answer;
             // A recovery that is given up must not look as if it went on.
             case TRY_AGAIN -> asked == START_RECOVER
-                    ? new Step.Because(answer.why(), () -> subject.stopEnded(STOPPED, () -> answer)) : answer;
+                    ? new RequestStep.Because(answer.why(), () -> subject.stopEnded(STOPPED, () -> answer)) : answer;
             case RUNNING, FROZEN -> answer;
             case EXCLUSIVE -> elsewhere(answer.why());
-            default -> new Step.Because(answer.why(), () -> undo(answer.why()));
+            default -> new RequestStep.Because(answer.why(), () -> undo(answer.why()));
         });
     }
 
-    private Step undo(String why) {
+    private RequestStep undo(String why) {
         return new Stopping(subject).stop(STOP_RECOVER, stopped -> stopped.isDone() ? elsewhere(why)
-                : subject.markFailed(() -> Answer.because(ServiceResult.ABORTED, Reasons.then(why, stopped.why()))));
+                : subject.markFailed(() ->
+                        Answer.because(ServiceResult.ABORTED, RefusalReasons.then(why, stopped.why()))));
     }
 
-    private Step elsewhere(String why) {
-        return new Step.Because(why, () -> new Relocating(subject).relocate(0, List.of(why), moved -> {
+    private RequestStep elsewhere(String why) {
+        return new RequestStep.Because(why, () -> new Relocating(subject).relocate(0, List.of(why), moved -> {
             if (moved.result() != ServiceResult.FAILURE) {
                 return moved;
             }
@@ -99,35 +100,37 @@ final class Starting {
      *
      * @param then with SUCCESS if it runs, or if somebody else sees to it
      */
-    Step startHere(ServiceRequest asked, Function<Answer, Step> then) {
+    RequestStep startHere(ServiceRequest asked, Function<Answer, RequestStep> then) {
         var refused = Advice.againstStart(subject.record(), asked, subject.around());
         if (refused.isPresent()) {
             return then.apply(refused.get());
         }
-        return new Step.Own(() -> Advice.againstStart(subject.record(), asked, subject.around()),
+        return new RequestStep.Own(() -> Advice.againstStart(subject.record(), asked, subject.around()),
                 () -> writeIfAlone(asked, then, _ -> writeUnlessElsewhere(asked, TIMES, then)),
                 () -> writeUnlessElsewhere(asked, TIMES, then), then);
     }
 
     /** A guest may have come to another member since nobody had it: who sent it has ended, but not before. */
-    private Step writeUnlessElsewhere(ServiceRequest asked, int times, Function<Answer, Step> then) {
-        return subject.policy().migratable() ? Elsewhere.underItsLock(subject).look(
+    private RequestStep writeUnlessElsewhere(ServiceRequest asked, int times, Function<Answer, RequestStep> then) {
+        return subject.policy().migratable() ? InstanceLookup.underItsLock(subject).look(
                 found -> then.apply(new Answer(ServiceResult.RUNNING, found.owner(), found.why())),
                 () -> writeIfAlone(asked, then, refused -> times > 1 && subject.around().silent().isEmpty()
-                        ? new Step.Pause(BEFORE_TRYING_AGAIN, () -> writeUnlessElsewhere(asked, times - 1, then))
+                        ? new RequestStep.Pause(BEFORE_TRYING_AGAIN, () -> writeUnlessElsewhere(asked, times - 1, then))
                         : then.apply(refused))) : write(asked, then);
     }
 
     /** Who cannot be asked may have been sent the guest, and nobody who could tell need be left. */
-    private Step writeIfAlone(ServiceRequest asked, Function<Answer, Step> then, Function<Answer, Step> otherwise) {
-        return subject.policy().migratable() ? new Step.Alone(() -> write(asked, then), otherwise)
+    private RequestStep writeIfAlone(ServiceRequest asked, Function<Answer, RequestStep> then,
+            Function<Answer, RequestStep> otherwise) {
+        return subject.policy().migratable() ? new RequestStep.Alone(() -> write(asked, then), otherwise)
                 : write(asked, then);
     }
 
-    private Step write(ServiceRequest asked, Function<Answer, Step> then) {
-        return new Step.Write(r -> taken().isEmpty() && Advice.toStart(r, asked, subject.around()) instanceof Advice.Go
+    private RequestStep write(ServiceRequest asked, Function<Answer, RequestStep> then) {
+        return new RequestStep.Write(r -> taken().isEmpty()
+                && Advice.toStart(r, asked, subject.around()) instanceof Advice.Go
                 ? Optional.of(starting(r)) : Optional.empty(), false,
-                () -> new Step.Operate(Operation.START, started -> ended(started, then)),
+                () -> new RequestStep.Operate(Operation.START, started -> ended(started, then)),
                 () -> taken().map(why -> then.apply(Answer.because(ServiceResult.EXCLUSIVE, why)))
                         .orElseGet(() -> startHere(asked, then)));
     }
@@ -144,18 +147,18 @@ final class Starting {
         return subject.in(before.ownedBy(subject.self()).restarted(restarts), STARTING);
     }
 
-    private Step ended(Step.Outcome started, Function<Answer, Step> then) {
+    private RequestStep ended(RequestStep.Outcome started, Function<Answer, RequestStep> then) {
         boolean success = !started.failure();
         var failed = Answer.because(ServiceResult.FAILURE, subject.reasons().didNotStart(started.why()));
         // Also after a failure: what was started of it has to be stopped as if it ran.
-        var write = new Step.Write(r -> r.owner() == subject.self() && r.is(STARTING)
+        var write = new RequestStep.Write(r -> r.owner() == subject.self() && r.is(STARTING)
                 ? Optional.of(subject.in(r, STARTED)) : Optional.empty(), success,
                 () -> then.apply(success ? Answer.done() : failed), () -> then.apply(failed));
-        return success ? write : new Step.Because(failed.why(), () -> write);
+        return success ? write : new RequestStep.Because(failed.why(), () -> write);
     }
 
     /** Starts it here on behalf of another member, which goes on looking if it does not work. */
-    Step startFor(ServiceRequest asked) {
+    RequestStep startFor(ServiceRequest asked) {
         var around = subject.around();
         if (around.locked()) {
             return Answer.because(ServiceResult.FAILURE, subject.reasons().locked());
@@ -176,33 +179,33 @@ final class Starting {
             case SUCCESS -> subject.runsHere();
             case RUNNING -> new Answer(answer.result(), subject.record().owner(), answer.why());
             case FROZEN, EXCLUSIVE -> answer;
-            case TRY_AGAIN -> new Step.Because(answer.why(), () -> subject.giveUpRecovery(
+            case TRY_AGAIN -> new RequestStep.Because(answer.why(), () -> subject.giveUpRecovery(
                     () -> Answer.because(ServiceResult.FAILURE, answer.why())));
-            default -> new Step.Because(answer.why(), () -> new Stopping(subject).stop(
+            default -> new RequestStep.Because(answer.why(), () -> new Stopping(subject).stop(
                     around.central() ? STOP : STOP_RECOVER,
                     stopped -> stopped.isDone() ? Answer.because(ServiceResult.FAILURE, answer.why())
                     : subject.markFailed(() -> Answer.because(ServiceResult.ABORTED,
-                            Reasons.then(answer.why(), stopped.why())))));
+                            RefusalReasons.then(answer.why(), stopped.why())))));
         });
     }
 
     /** Starts it where its failover domain likes it best. */
-    Step followDomain() {
+    RequestStep followDomain() {
         return followDomain(subject.around().online(), List.of());
     }
 
-    private Step followDomain(List<Integer> candidates, List<String> refusals) {
+    private RequestStep followDomain(List<Integer> candidates, List<String> refusals) {
         int target = subject.choice().best(subject.name(), candidates, 0);
         if (target == 0) {
             return Answer.because(ServiceResult.FAILURE, subject.refusedBy(candidates, refusals));
         }
-        Function<Answer, Step> then = answer -> switch (answer.result()) {
-            case FAILURE, EXCLUSIVE -> followDomain(Subject.without(candidates, target),
+        Function<Answer, RequestStep> then = answer -> switch (answer.result()) {
+            case FAILURE, EXCLUSIVE -> followDomain(ServiceContext.without(candidates, target),
                     subject.refused(refusals, target, answer));
             case ABORTED -> subject.reportFailure(() -> Answer.because(ServiceResult.FAILURE, answer.why()));
             default -> answer;
         };
-        return target == subject.self() ? Steps.whenAnswered(startFor(START_RECOVER), then)
-                : new Step.Ask(target, START_RECOVER, then);
+        return target == subject.self() ? RequestSteps.whenAnswered(startFor(START_RECOVER), then)
+                : new RequestStep.Ask(target, START_RECOVER, then);
     }
 }

@@ -17,20 +17,20 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
-import org.quorate.rgmanager.core.request.Step.Answer;
-import org.quorate.rgmanager.core.tree.Operation;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.walk.Operation;
 
 /** How a service is stopped, for whatever reason. */
 final class Stopping {
-    private final Subject subject;
+    private final ServiceContext subject;
     private final boolean vouched;
 
-    Stopping(Subject subject) {
+    Stopping(ServiceContext subject) {
         this(subject, false);
     }
 
     /** One that is asked for by somebody who may have said that nothing of the service runs. */
-    Stopping(Subject subject, boolean vouched) {
+    Stopping(ServiceContext subject, boolean vouched) {
         this.subject = subject;
         this.vouched = vouched;
     }
@@ -41,17 +41,17 @@ final class Stopping {
      * @param asked which stop: what state it is in meanwhile and afterwards
      * @param then  with SUCCESS if nothing runs any more
      */
-    Step stop(ServiceRequest asked, Function<Answer, Step> then) {
+    RequestStep stop(ServiceRequest asked, Function<Answer, RequestStep> then) {
         if (!subject.around().quorate()) {
             // Nobody may write. What all others do is not ours to know; what runs here has to stop.
-            return new Step.Operate(Operation.STOP,
+            return new RequestStep.Operate(Operation.STOP,
                     stopped -> then.apply(stopped.failure() ? notStopped(stopped) : Answer.done()));
         }
         return switch (Advice.toStop(subject.record(), asked, subject.around())) {
             case Advice.Go() -> begin(asked, then);
             case Advice.Nothing() -> then.apply(Answer.done());
             case Advice.Refuse(var result, var why) -> then.apply(Answer.because(result, why));
-            case Advice.MarkStopped() -> new Step.Write(r -> when(Advice.toStop(r, asked, subject.around())
+            case Advice.MarkStopped() -> new RequestStep.Write(r -> when(Advice.toStop(r, asked, subject.around())
                     instanceof Advice.MarkStopped, subject.in(r.released(), STOPPED).flagged(false, false)), true,
                     () -> then.apply(Answer.done()), () -> stop(asked, then));
         };
@@ -69,7 +69,7 @@ final class Stopping {
         };
     }
 
-    private Answer notStopped(Step.Outcome stopped) {
+    private Answer notStopped(RequestStep.Outcome stopped) {
         return Answer.because(ServiceResult.FAILURE, subject.reasons().didNotStop(stopped.why()));
     }
 
@@ -81,27 +81,27 @@ final class Stopping {
         return Advice.toStop(record, asked, subject.around()) instanceof Advice.Go;
     }
 
-    private Step begin(ServiceRequest asked, Function<Answer, Step> then) {
+    private RequestStep begin(ServiceRequest asked, Function<Answer, RequestStep> then) {
         ServiceState before = subject.record().state();
         if (before == RECOVERING) {
             // Nobody else is to recover it any more.
-            return new Step.Write(r -> when(r.is(RECOVERING) && mayGo(r, asked),
+            return new RequestStep.Write(r -> when(r.is(RECOVERING) && mayGo(r, asked),
                     subject.in(r, wanted(asked)).flagged(false, false)), false,
                     () -> operate(asked, before, then), () -> stop(asked, then));
         }
         return operate(asked, before, then);
     }
 
-    private Step operate(ServiceRequest asked, ServiceState before, Function<Answer, Step> then) {
+    private RequestStep operate(ServiceRequest asked, ServiceState before, Function<Answer, RequestStep> then) {
         ServiceState meanwhile = asked == STOP_RECOVER ? RECOVERABLE : STOPPING;
         // What was just written as recovering may look stopped already; its tree is stopped again all the same.
-        return new Step.Write(r -> when(before == RECOVERING || mayGo(r, asked), subject.in(r, meanwhile)), false,
-                () -> new Step.Operate(Operation.STOP, stopped -> finish(asked, before, stopped, then)),
+        return new RequestStep.Write(r -> when(before == RECOVERING || mayGo(r, asked), subject.in(r, meanwhile)),
+                false, () -> new RequestStep.Operate(Operation.STOP, stopped -> finish(asked, before, stopped, then)),
                 () -> stop(asked, then));
     }
 
-    private Step finish(ServiceRequest asked, ServiceState before, Step.Outcome stopped,
-            Function<Answer, Step> then) {
+    private RequestStep finish(ServiceRequest asked, ServiceState before, RequestStep.Outcome stopped,
+            Function<Answer, RequestStep> then) {
         if (!stopped.failure()) {
             ServiceState after = subject.record().is(RECOVERABLE) ? RECOVERING : wanted(asked);
             // What nobody ran may have been started elsewhere meanwhile: then it is disabled there.
@@ -112,15 +112,15 @@ final class Stopping {
         boolean again = asked == DISABLE && (before == FAILED || before == DISABLED);
         if (again && before == FAILED && !subject.around().givesUp(vouched)) {
             var stays = Answer.because(ServiceResult.WARNING, subject.reasons().staysFailed(stopped.why()));
-            return new Step.Because(stays.why(), () -> subject.stopEnded(FAILED, () -> then.apply(stays)));
+            return new RequestStep.Because(stays.why(), () -> subject.stopEnded(FAILED, () -> then.apply(stays)));
         }
         if (again) {
-            return new Step.Because(failed.why(), () -> subject.stopEnded(DISABLED, () -> new Step.Alert(
+            return new RequestStep.Because(failed.why(), () -> subject.stopEnded(DISABLED, () -> new RequestStep.Alert(
                     "Marking " + subject.name() + " as 'disabled', but some resources may still be allocated!",
                     subject.name() + " is disabled though its agents could not stop it",
                     () -> then.apply(Answer.because(ServiceResult.WARNING, failed.why())))));
         }
-        return new Step.Because(failed.why(), () -> subject.stopEnded(FAILED, () -> then.apply(failed)));
+        return new RequestStep.Because(failed.why(), () -> subject.stopEnded(FAILED, () -> then.apply(failed)));
     }
 
     private static ServiceState wanted(ServiceRequest asked) {

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.config.Element;
-import org.quorate.config.ResourceNaming;
+import org.quorate.config.validation.ResourceNaming;
+import org.quorate.rgmanager.core.rule.AgentApi;
+import org.quorate.rgmanager.core.rule.ParameterRule;
+import org.quorate.rgmanager.core.rule.ResourceRule;
 
 /**
  * Resources whose type has no agent on this node. They stay in the tree, so that no service counts as started without

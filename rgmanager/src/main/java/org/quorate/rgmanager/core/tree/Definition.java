@@ -4,19 +4,27 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.rgmanager.core.rule.ActionRule;
+import org.quorate.rgmanager.core.rule.ActionTable;
+import org.quorate.rgmanager.core.rule.AgentDuration;
+import org.quorate.rgmanager.core.rule.ConfigPath;
+import org.quorate.rgmanager.core.rule.Diagnostic;
+import org.quorate.rgmanager.core.rule.LeadingNumber;
+import org.quorate.rgmanager.core.rule.ParameterRule;
+import org.quorate.rgmanager.core.rule.ResourceRule;
 
 /** Makes a resource of the element that defines it. */
 final class Definition {
     private final ResourceRule rule;
-    private final Place place;
+    private final ConfigPath place;
 
-    private Definition(ResourceRule rule, Place place) {
+    private Definition(ResourceRule rule, ConfigPath place) {
         this.rule = rule;
         this.place = place;
     }
 
     /** The resource, or none where there is no element, where it lacks something required, or has nothing at all. */
-    static Optional<Resource> read(ResourceRule rule, Place place, boolean inline, List<Message> messages) {
+    static Optional<Resource> read(ResourceRule rule, ConfigPath place, boolean inline, List<Diagnostic> messages) {
         Definition definition = new Definition(rule, place);
         return place.exists()
                 ? definition.attributes().map(a -> new Resource(rule, a, definition.actions(messages), inline))
@@ -38,9 +46,9 @@ final class Definition {
         return attributes.isEmpty() ? Optional.empty() : Optional.of(attributes);
     }
 
-    private List<ActionRule> actions(List<Message> messages) {
+    private List<ActionRule> actions(List<Diagnostic> messages) {
         ActionTable table = new ActionTable(rule.actions(), messages);
-        for (Place action : place.childrenUpTo("action", "name")) {
+        for (ConfigPath action : place.childrenUpTo("action", "name")) {
             String name = action.attribute("name").orElseThrow();
             Optional<Integer> depth = ActionRule.hasDepths(name)
                     ? action.attribute("depth").filter(d -> !d.startsWith("*")).map(LeadingNumber::of)

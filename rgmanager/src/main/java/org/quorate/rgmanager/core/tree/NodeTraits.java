@@ -2,6 +2,9 @@ package org.quorate.rgmanager.core.tree;
 
 import java.time.Duration;
 import java.util.Optional;
+import org.quorate.rgmanager.core.rule.AgentDuration;
+import org.quorate.rgmanager.core.rule.ConfigPath;
+import org.quorate.rgmanager.core.rule.LeadingNumber;
 
 /**
  * What the element of one use says besides which resource is used; read from references, too.
@@ -16,7 +19,7 @@ record NodeTraits(boolean independent, boolean nonCritical, boolean enforceTimeo
         Duration failureExpiry, int maxRestarts, Duration restartExpiry) {
 
     /** Reads them from the element of one use. */
-    static NodeTraits read(Place use) {
+    static NodeTraits read(ConfigPath use) {
         String subtree = use.attribute("__independent_subtree").orElse("");
         boolean independent = LeadingNumber.of(subtree) == 1 || subtree.equalsIgnoreCase("yes");
         boolean nonCritical = LeadingNumber.of(subtree) == 2 || subtree.equalsIgnoreCase("non-critical");
@@ -26,11 +29,11 @@ record NodeTraits(boolean independent, boolean nonCritical, boolean enforceTimeo
                 number(use, "__max_restarts"), duration(use, "__restart_expire_time"));
     }
 
-    private static int number(Place use, String attribute) {
+    private static int number(ConfigPath use, String attribute) {
         return Math.max(use.attribute(attribute).map(LeadingNumber::of).orElse(0), 0);
     }
 
-    private static Duration duration(Place use, String attribute) {
+    private static Duration duration(ConfigPath use, String attribute) {
         return use.attribute(attribute).map(AgentDuration::parse).orElse(Duration.ZERO);
     }
 

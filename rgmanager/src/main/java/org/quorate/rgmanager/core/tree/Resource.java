@@ -6,6 +6,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.rgmanager.core.rule.ActionRule;
+import org.quorate.rgmanager.core.rule.ResourceRule;
 
 /**
  * A configured thing of a type. It is defined once and may be used at several places of the tree.
@@ -94,7 +96,7 @@ public final class Resource {
      * twice if two services had it. As with a resource of our own that has one instance, the first that refers to it
      * has it.
      */
-    Optional<String> refusalOf(TreeNode use) {
+    public Optional<String> refusalOf(TreeNode use) {
         return refusal.or(() -> rule.groups().stream().flatMap(group -> group.of(this::property).stream())
                 .filter(_ -> uses.getFirst() != use).findFirst()
                 .map(own -> "its agent wants " + own + " to be unique, and "
@@ -119,11 +121,11 @@ public final class Resource {
         return Collections.unmodifiableSet(marks);
     }
 
-    void mark(Mark mark) {
+    public void mark(Mark mark) {
         marks.add(mark);
     }
 
-    boolean isMarked(Mark mark) {
+    public boolean isMarked(Mark mark) {
         return marks.contains(mark);
     }
 
@@ -144,11 +146,11 @@ public final class Resource {
     }
 
     /** Whether another walk is starting or stopping it right now. */
-    boolean held() {
+    public boolean held() {
         return held;
     }
 
-    void held(boolean is) {
+    public void held(boolean is) {
         held = is;
     }
 

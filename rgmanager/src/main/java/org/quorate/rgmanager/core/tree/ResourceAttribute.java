@@ -1,5 +1,7 @@
 package org.quorate.rgmanager.core.tree;
 
+import org.quorate.rgmanager.core.rule.ParameterRule;
+
 /**
  * An attribute that a resource has.
  *
@@ -14,7 +16,7 @@ public record ResourceAttribute(ParameterRule rule, String value, boolean inheri
     }
 
     /** Whether the two differ in anything but the value. */
-    boolean differsInKind(ResourceAttribute other) {
+    public boolean differsInKind(ResourceAttribute other) {
         return inherited != other.inherited || rule.primary() != other.rule.primary()
                 || rule.unique() != other.rule.unique() || rule.required() != other.rule.required()
                 || rule.reconfig() != other.rule.reconfig();

@@ -3,6 +3,9 @@ package org.quorate.rgmanager.core.tree;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.config.Element;
+import org.quorate.rgmanager.core.rule.ConfigPath;
+import org.quorate.rgmanager.core.rule.Diagnostic;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 
 /**
  * The resources and the tree that a cluster.conf gives, with everything that was said while they were read.
@@ -13,7 +16,7 @@ import org.quorate.config.Element;
  * @param messages  in order
  */
 public record ResourceConfiguration(ResourceRules rules, ResourceList resources, ResourceTree tree,
-        List<Message> messages) {
+        List<Diagnostic> messages) {
 
     /** Which resources the defaults in {@code resource-defaults} are for. */
     public enum Defaults {
@@ -35,9 +38,9 @@ public record ResourceConfiguration(ResourceRules rules, ResourceList resources,
      * @param defaults which resources get the configured defaults
      */
     public static ResourceConfiguration read(Element cluster, ResourceRules types, Defaults defaults) {
-        List<Message> messages = new ArrayList<>();
-        Place rm = Place.root(cluster, "cluster").children("rm");
-        Place configured = rm.children("resource-defaults");
+        List<Diagnostic> messages = new ArrayList<>();
+        ConfigPath rm = ConfigPath.root(cluster, "cluster").children("rm");
+        ConfigPath configured = rm.children("resource-defaults");
         ResourceList resources = new ResourceList();
         return switch (defaults) {
             case FOR_ALL -> {

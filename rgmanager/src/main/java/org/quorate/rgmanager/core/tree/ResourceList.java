@@ -10,6 +10,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.agents.OcfName;
+import org.quorate.rgmanager.core.rule.AgentApi;
+import org.quorate.rgmanager.core.rule.ConfigPath;
+import org.quorate.rgmanager.core.rule.Diagnostic;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 
 /** All resources: those of the {@code resources} block, type by type, then those defined where they are used. */
 public final class ResourceList {
@@ -23,12 +27,12 @@ public final class ResourceList {
     }
 
     /** Reads the {@code resources} block: of each type up to the first entry that is missing or invalid. */
-    void read(ResourceRules rules, Place block, List<Message> messages) {
+    void read(ResourceRules rules, ConfigPath block, List<Diagnostic> messages) {
         rules.all().forEach(rule -> read(rules, rule.type(), block, messages));
         read(rules, OcfName.ELEMENT, block, messages);
     }
 
-    private void read(ResourceRules rules, String type, Place block, List<Message> messages) {
+    private void read(ResourceRules rules, String type, ConfigPath block, List<Diagnostic> messages) {
         Optional<Resource> entry = entry(rules, block.child(type, 1), messages);
         for (int n = 2; entry.isPresent(); n++) {
             store(entry.get(), messages);
@@ -36,7 +40,7 @@ public final class ResourceList {
         }
     }
 
-    private static Optional<Resource> entry(ResourceRules rules, Place place, List<Message> messages) {
+    private static Optional<Resource> entry(ResourceRules rules, ConfigPath place, List<Diagnostic> messages) {
         return rules.of(place).flatMap(rule -> Definition.read(rule, place, false, messages));
     }
 
@@ -46,16 +50,16 @@ public final class ResourceList {
      * <p>One that an OCF agent runs stays where another has a value that its agent wants for itself: a node that
      * cannot ask the agent would have it too, and trees must not differ by that. It is not started.
      */
-    boolean store(Resource resource, List<Message> messages) {
+    boolean store(Resource resource, List<Diagnostic> messages) {
         boolean ocf = resource.rule().api() == AgentApi.OCF;
         Optional<ResourceAttribute> collision =
                 collision(resource, a -> a.rule().primary() || a.rule().unique() && !ocf);
         if (collision.isPresent()) {
             ResourceAttribute attribute = collision.get();
-            messages.add(Message.output("Error: " + (attribute.rule().primary() ? "Primary" : "Unique")
+            messages.add(Diagnostic.output("Error: " + (attribute.rule().primary() ? "Primary" : "Unique")
                     + " attribute collision. type=" + resource.type() + " attr=" + attribute.name()
                     + " value=" + attribute.value()));
-            messages.add(Message.output("Error storing " + resource.type() + " resource"));
+            messages.add(Diagnostic.output("Error storing " + resource.type() + " resource"));
             return false;
         }
         List<String> together = resource.rule().groups().stream()
@@ -76,12 +80,12 @@ public final class ResourceList {
                 .min(Comparator.comparing(a -> taken.get(key(resource, a))));
     }
 
-    private void refuse(Resource resource, String values, List<Message> messages) {
+    private void refuse(Resource resource, String values, List<Diagnostic> messages) {
         String why = "its " + values + " is already used by "
                 + resources.get(taken.get(key(resource, values))).fullName()
                 + ", and its agent wants it to be unique; change one of them";
         resource.refuse(why);
-        messages.add(Message.output(resource.fullName() + " is refused: " + why));
+        messages.add(Diagnostic.output(resource.fullName() + " is refused: " + why));
     }
 
     /** All that OCF agents run is of one type, so names are; what else is unique is so to one agent. */

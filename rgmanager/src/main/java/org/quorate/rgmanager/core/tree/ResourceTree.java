@@ -29,14 +29,14 @@ public final class ResourceTree {
      * Otherwise what this root shares with others would count as unused, and stopping one would take it from all.
      */
     public void adopt(TreeNode root) {
-        root.state(NodeState.STARTED);
+        root.state(ResourceState.STARTED);
         root.inUse(true);
         root.children().forEach(this::adopt);
     }
 
     /** Takes back what {@link #adopt} said of a root: it does not run here. */
     public void release(TreeNode root) {
-        root.state(NodeState.STOPPED);
+        root.state(ResourceState.STOPPED);
         root.inUse(false);
         root.children().forEach(this::release);
     }

@@ -3,7 +3,12 @@ package org.quorate.rgmanager.core.tree;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.config.Element;
-import org.quorate.config.ResourceNaming;
+import org.quorate.config.validation.ResourceNaming;
+import org.quorate.rgmanager.core.rule.ChildRule;
+import org.quorate.rgmanager.core.rule.ConfigPath;
+import org.quorate.rgmanager.core.rule.Diagnostic;
+import org.quorate.rgmanager.core.rule.ResourceRule;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 
 /** Builds the tree of cluster.conf's {@code rm}, resource by resource. */
 final class TreeBuilder {
@@ -19,10 +24,10 @@ final class TreeBuilder {
     private final ResourceRules rules;
     private final ResourceList resources;
     private final boolean keepsAbsent;
-    private final List<Message> messages;
+    private final List<Diagnostic> messages;
     private final ResourceTree tree = new ResourceTree();
 
-    private TreeBuilder(ResourceRules rules, ResourceList resources, boolean keepsAbsent, List<Message> messages) {
+    private TreeBuilder(ResourceRules rules, ResourceList resources, boolean keepsAbsent, List<Diagnostic> messages) {
         this.rules = rules;
         this.resources = resources;
         this.keepsAbsent = keepsAbsent;
@@ -34,23 +39,23 @@ final class TreeBuilder {
      *
      * @param keepsAbsent whether resources without an agent are part of the tree, or left out as rg_test does it
      */
-    static ResourceTree build(ResourceRules rules, ResourceList resources, Place rm, boolean keepsAbsent,
-            List<Message> messages) {
+    static ResourceTree build(ResourceRules rules, ResourceList resources, ConfigPath rm, boolean keepsAbsent,
+            List<Diagnostic> messages) {
         TreeBuilder builder = new TreeBuilder(rules, resources, keepsAbsent, messages);
         builder.undeclaredChildren(Optional.empty(), rm);
-        builder.tree.roots().forEach(root -> AbsentAgent.below(root).ifPresent(why -> messages.add(Message.error(
+        builder.tree.roots().forEach(root -> AbsentAgent.below(root).ifPresent(why -> messages.add(Diagnostic.error(
                 root.resource().fullName() + " does not run on this node: " + why + "; install it, then restart "
                         + "rgmanager here or bring a newer cluster.conf into force"))));
         return builder.tree;
     }
 
-    private void children(TreeNode parent, Place place) {
+    private void children(TreeNode parent, ConfigPath place) {
         declaredChildren(parent, place);
         undeclaredChildren(Optional.of(parent), place);
     }
 
     /** The types that the parent declares, grouped by type; of each up to the first that is missing or invalid. */
-    private void declaredChildren(TreeNode parent, Place place) {
+    private void declaredChildren(TreeNode parent, ConfigPath place) {
         for (ChildRule declared : parent.resource().rule().children()) {
             Optional<ResourceRule> rule = rules.find(declared.type())
                     .filter(r -> r.type().equals(declared.type()) && !declared.forbid());
@@ -65,8 +70,8 @@ final class TreeBuilder {
     }
 
     /** All other children in document order; an invalid definition hides those behind it. */
-    private void undeclaredChildren(Optional<TreeNode> parent, Place place) {
-        Place child = place.anyChild(1);
+    private void undeclaredChildren(Optional<TreeNode> parent, ConfigPath place) {
+        ConfigPath child = place.anyChild(1);
         for (int position = 1; child.exists(); child = place.anyChild(++position)) {
             String name = child.name().orElseThrow();
             Optional<ResourceRule> known = rules.find(name);
@@ -75,13 +80,13 @@ final class TreeBuilder {
             }
             Optional<ResourceRule> rule = known.filter(_ -> !isDeclared(parent, name));
             if (rule.isPresent() && node(rule.get(), parent, child) == Outcome.ABSENT) {
-                messages.add(Message.output("No resource found @ " + child.path()));
+                messages.add(Diagnostic.output("No resource found @ " + child.path()));
                 return;
             }
         }
     }
 
-    private void absent(TreeNode parent, Place place) {
+    private void absent(TreeNode parent, ConfigPath place) {
         Element element = place.elements().getFirst();
         boolean forbidden = parent.resource().rule().children().stream()
                 .anyMatch(c -> c.forbid() && c.type().equals(element.name()));
@@ -96,7 +101,7 @@ final class TreeBuilder {
                 .anyMatch(c -> c.type().equals(name));
     }
 
-    private Outcome node(ResourceRule rule, Optional<TreeNode> parent, Place place) {
+    private Outcome node(ResourceRule rule, Optional<TreeNode> parent, ConfigPath place) {
         if (!place.exists()) {
             return Outcome.ABSENT;
         }
@@ -110,7 +115,7 @@ final class TreeBuilder {
             return Outcome.REFUSED;
         }
         if (!resource.get().usesLeft()) {
-            messages.add(Message.output("Warning: Max references exceeded for resource "
+            messages.add(Diagnostic.output("Warning: Max references exceeded for resource "
                     + resource.get().attributes().getFirst().name() + " (type " + rule.type() + ")"));
             return Outcome.REFUSED;
         }
@@ -122,10 +127,10 @@ final class TreeBuilder {
     private Optional<Resource> refer(String type, String text) {
         Optional<Resource> found = resources.refer(type, text);
         if (found.isEmpty()) {
-            messages.add(Message.output("Error: Reference to nonexistent resource " + text
+            messages.add(Diagnostic.output("Error: Reference to nonexistent resource " + text
                     + " (type " + type + ")"));
         } else if (found.get().inline()) {
-            messages.add(Message.output("Error: Reference to inlined resource " + text
+            messages.add(Diagnostic.output("Error: Reference to inlined resource " + text
                     + " (type " + type + ") is illegal"));
             return Optional.empty();
         }
@@ -138,7 +143,7 @@ final class TreeBuilder {
             resource.nonCritical(true);
         }
         if (resource.nonCritical() && !resource.uses().isEmpty()) {
-            messages.add(Message.output("Non-critical flag for " + resource.fullName()
+            messages.add(Diagnostic.output("Non-critical flag for " + resource.fullName()
                     + " is being cleared due to multiple references."));
             resource.nonCritical(false);
         }

@@ -3,6 +3,11 @@ package org.quorate.rgmanager.core.tree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
+import org.quorate.rgmanager.core.rule.ActionRule;
+import org.quorate.rgmanager.core.rule.ChildRule;
+import org.quorate.rgmanager.core.rule.ParameterRule;
+import org.quorate.rgmanager.core.rule.ResourceRule;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 
 /** Resources and tree as rg_test prints them; each text ends with a newline, or is empty where there is nothing. */
 public final class TreeListing {

@@ -7,6 +7,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.rgmanager.core.rule.AgentDuration;
+import org.quorate.rgmanager.core.rule.LeadingNumber;
 
 /** One use of a resource in the tree, and what is known of it on this node. The walk that visits it changes it. */
 public final class TreeNode {
@@ -21,7 +23,7 @@ public final class TreeNode {
     private final List<TreeNode> children = new ArrayList<>();
     private final Set<Mark> marks = EnumSet.noneOf(Mark.class);
     private final CheckMemory checks = new CheckMemory();
-    private NodeState state = NodeState.STOPPED;
+    private ResourceState state = ResourceState.STOPPED;
     private boolean inUse;
 
     TreeNode(Resource resource, Optional<TreeNode> parent, NodeTraits traits) {
@@ -91,7 +93,7 @@ public final class TreeNode {
     }
 
     /** Failed checks that are overlooked. */
-    Optional<Threshold> tolerance() {
+    public Optional<Threshold> tolerance() {
         return tolerance;
     }
 
@@ -100,16 +102,16 @@ public final class TreeNode {
         return restarts;
     }
 
-    CheckMemory checks() {
+    public CheckMemory checks() {
         return checks;
     }
 
     /** What is known of it. */
-    public NodeState state() {
+    public ResourceState state() {
         return state;
     }
 
-    void state(NodeState now) {
+    public void state(ResourceState now) {
         state = now;
     }
 
@@ -118,15 +120,15 @@ public final class TreeNode {
         return Collections.unmodifiableSet(marks);
     }
 
-    boolean isMarked(Mark mark) {
+    public boolean isMarked(Mark mark) {
         return marks.contains(mark);
     }
 
-    void mark(Mark mark) {
+    public void mark(Mark mark) {
         marks.add(mark);
     }
 
-    void clear(Mark mark) {
+    public void clear(Mark mark) {
         marks.remove(mark);
     }
 
@@ -135,12 +137,12 @@ public final class TreeNode {
         return inUse;
     }
 
-    void inUse(boolean is) {
+    public void inUse(boolean is) {
         inUse = is;
     }
 
     /** How many other uses of the same resource were started on this node: agents then leave shared things alone. */
-    long otherUses() {
+    public long otherUses() {
         return resource.uses().stream().filter(use -> use != this && use.inUse).count();
     }
 
@@ -161,15 +163,15 @@ public final class TreeNode {
     }
 
     /** Changes state and marks of the whole subtree. */
-    void markSubtree(NodeState now, Set<Mark> added) {
+    public void markSubtree(ResourceState now, Set<Mark> added) {
         state = now;
         marks.addAll(added);
         children.forEach(child -> child.markSubtree(now, added));
     }
 
     /** Out of service with its subtree, and nothing is left to be done to it. */
-    void disableSubtree() {
-        state = NodeState.DISABLED;
+    public void disableSubtree() {
+        state = ResourceState.DISABLED;
         marks.clear();
         children.forEach(TreeNode::disableSubtree);
     }
@@ -183,7 +185,7 @@ public final class TreeNode {
         return resource.attribute(attribute).flatMap(this::value);
     }
 
-    Optional<String> value(ResourceAttribute attribute) {
+    public Optional<String> value(ResourceAttribute attribute) {
         if (!attribute.inherited()) {
             return Optional.of(attribute.value());
         }

@@ -3,8 +3,8 @@
  * and checked, in which order, and what a failure means.
  *
  * <p>{@link org.quorate.rgmanager.core.tree.ResourceConfiguration} makes list and tree of cluster.conf,
- * {@link org.quorate.rgmanager.core.tree.TreeWalk} operates on them step by step, asking for one agent call at a time,
- * and {@link org.quorate.rgmanager.core.tree.Delta} tells what a new configuration stops and starts.
+ * {@link org.quorate.rgmanager.core.walk.TreeWalk} operates on them step by step, asking for one agent call at a time,
+ * and {@link org.quorate.rgmanager.core.change.Delta} tells what a new configuration stops and starts.
  *
  * <p><b>Knows:</b> {@code org.quorate.config} (raw elements), {@code org.quorate.time} (moments).
  * <b>Must not know:</b> how agents are run, services' states and owners, other nodes.

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.quorate.config.Element;
-import org.quorate.rgmanager.core.tree.LeadingNumber;
-import org.quorate.rgmanager.core.tree.Place;
+import org.quorate.rgmanager.core.rule.ConfigPath;
+import org.quorate.rgmanager.core.rule.LeadingNumber;
 import org.quorate.rgmanager.core.trigger.EventTrigger.Script;
 import org.quorate.rgmanager.core.trigger.EventTrigger.Subject;
 
@@ -40,7 +40,7 @@ public record EventTriggers(List<EventTrigger> all, List<String> problems) {
     public static EventTriggers read(Element cluster) {
         Reader reader = new Reader(cluster, new ArrayList<>());
         List<EventTrigger> triggers = new ArrayList<>();
-        Place.root(cluster, "cluster").children("rm").children("events").childrenUpTo("event", "name")
+        ConfigPath.root(cluster, "cluster").children("rm").children("events").childrenUpTo("event", "name")
                 .forEach(event -> reader.trigger(event).ifPresent(triggers::add));
         triggers.add(DEFAULT);
         triggers.sort(Comparator.comparingInt(EventTrigger::priority));
@@ -48,12 +48,12 @@ public record EventTriggers(List<EventTrigger> all, List<String> problems) {
     }
 
     /** Which events an element with the same conditions as an event is for; empty if that is wrong, with a problem. */
-    static Optional<Subject> subject(Element cluster, Place element, String name, List<String> problems) {
+    static Optional<Subject> subject(Element cluster, ConfigPath element, String name, List<String> problems) {
         return new Reader(cluster, problems).subject(element, name);
     }
 
     private record Reader(Element cluster, List<String> problems) {
-        Optional<EventTrigger> trigger(Place event) {
+        Optional<EventTrigger> trigger(ConfigPath event) {
             String name = event.attribute("name").orElseThrow();
             Optional<Script> script = event.attribute("file").<Script>map(Script.InFile::new)
                     .or(() -> Optional.of(event.text()).filter(t -> !t.isEmpty()).map(Script.Inline::new));
@@ -70,7 +70,7 @@ public record EventTriggers(List<EventTrigger> all, List<String> problems) {
             return subject(event, name).map(subject -> new EventTrigger(name, priority, subject, script.get(), limit));
         }
 
-        Optional<Subject> subject(Place event, String name) {
+        Optional<Subject> subject(ConfigPath event, String name) {
             Optional<String> kind = event.attribute("class").map(k -> k.toLowerCase(Locale.ROOT));
             if (kind.isEmpty()) {
                 return Optional.of(new Subject.Any());
@@ -83,7 +83,7 @@ public record EventTriggers(List<EventTrigger> all, List<String> problems) {
             };
         }
 
-        private Optional<Subject> node(Place event, String name) {
+        private Optional<Subject> node(ConfigPath event, String name) {
             Optional<Integer> id = event.attribute("node_id").map(LeadingNumber::of);
             if (id.filter(i -> i < 1).isPresent()) {
                 return refuse(name, "is for node id " + event.attribute("node_id").orElseThrow()
@@ -114,11 +114,11 @@ public record EventTriggers(List<EventTrigger> all, List<String> problems) {
             };
         }
 
-        private static Optional<Boolean> flag(Place event, String attribute) {
+        private static Optional<Boolean> flag(ConfigPath event, String attribute) {
             return event.attribute(attribute).map(v -> LeadingNumber.of(v) != 0);
         }
 
-        private static Subject service(Place event) {
+        private static Subject service(ConfigPath event) {
             return new Subject.Service(event.attribute("service"),
                     event.attribute("service_state").map(Reader::serviceState), event.attribute("service_owner"));
         }

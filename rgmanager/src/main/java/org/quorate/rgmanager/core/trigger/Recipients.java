@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.config.Element;
-import org.quorate.rgmanager.core.tree.LeadingNumber;
-import org.quorate.rgmanager.core.tree.Place;
+import org.quorate.rgmanager.core.rule.ConfigPath;
+import org.quorate.rgmanager.core.rule.LeadingNumber;
 
 /**
  * All recipients of a cluster.conf.
@@ -26,8 +26,8 @@ public record Recipients(List<Recipient> all, List<String> problems) {
     public static Recipients read(Element cluster) {
         var all = new ArrayList<Recipient>();
         var problems = new ArrayList<String>();
-        for (var element : Place.root(cluster, "cluster").children("rm").children("notify").elements()) {
-            var place = Place.root(element, "notify");
+        for (var element : ConfigPath.root(cluster, "cluster").children("rm").children("notify").elements()) {
+            var place = ConfigPath.root(element, "notify");
             var program = written(place, "program");
             var mail = written(place, "mail");
             String name = "for " + program.or(() -> mail).orElse("nobody");
@@ -42,7 +42,7 @@ public record Recipients(List<Recipient> all, List<String> problems) {
         return new Recipients(all, problems);
     }
 
-    private static Optional<String> written(Place element, String attribute) {
+    private static Optional<String> written(ConfigPath element, String attribute) {
         return element.attribute(attribute).map(String::strip).filter(text -> !text.isEmpty());
     }
 }

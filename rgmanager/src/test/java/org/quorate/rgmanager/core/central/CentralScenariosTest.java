@@ -17,7 +17,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.Fixture;
-import org.quorate.rgmanager.core.request.Presence;
+import org.quorate.rgmanager.core.policy.Presence;
 
 /** Events as courses: at the margin what happens, indented what the master has done about it. */
 class CentralScenariosTest {
@@ -49,7 +49,7 @@ class CentralScenariosTest {
             """;
 
     private final List<String> trace = new ArrayList<>();
-    private Stage stage;
+    private CentralFixture stage;
     private ScriptCalls script;
 
     @ParameterizedTest
@@ -81,7 +81,7 @@ class CentralScenariosTest {
             case "refuse" -> stage.refuse(Integer.parseInt(words[1]), service(words[2]),
                     ServiceResult.valueOf(words[3]));
             case "allowed" -> trace.add("  nodes "
-                    + Nodes.text(stage.rules.allowed(service(words[1]))));
+                    + NodeLists.text(stage.rules.allowed(service(words[1]))));
             case "node" -> happens(new CentralEvent.Node(Integer.parseInt(words[1]), "n" + words[1],
                     words[2].equals("up")));
             case "configuration" -> happens(new CentralEvent.Configuration(2));
@@ -90,7 +90,7 @@ class CentralScenariosTest {
             case "service" -> happens(serviceEvent(words));
             case "user" -> happens(user(words));
             case "place" -> trace.add("  = " + stage.carryOut(stage.rules.placing().moveOrStart(service(words[1]),
-                    words.length > 2 ? Nodes.parse(words[2]) : List.of(), false, Deed.Over::new)));
+                    words.length > 2 ? NodeLists.parse(words[2]) : List.of(), false, EventStep.Over::new)));
             case "script" -> {
                 script = new ScriptCalls(stage, stage.rules, words.length > 1 && words[1].equals("user")
                         ? user(Arrays.copyOfRange(words, 1, words.length)) : new CentralEvent.Node(3, "n3", false));
@@ -109,14 +109,14 @@ class CentralScenariosTest {
             boolean root = l.startsWith("<service") || l.startsWith("<vm");
             return !root || wanted.stream().anyMatch(n -> l.contains("name=\"" + n + "\""));
         }).collect(Collectors.joining("\n"));
-        stage = new Stage(Fixture.configuration(1, 3, "central_processing=\"1\"", rm), trace::add);
+        stage = new CentralFixture(Fixture.configuration(1, 3, "central_processing=\"1\"", rm), trace::add);
         stage.online = List.of(1, 2, 3);
     }
 
     private void happens(CentralEvent event) {
         int code = stage.carryOut(stage.rules.decide(event));
         if (event instanceof CentralEvent.User) {
-            trace.add("  = " + code + " (" + Codes.result(code).text() + ")");
+            trace.add("  = " + code + " (" + ScriptCodes.result(code).text() + ")");
         }
         stage.later.forEach(s -> trace.add("  later: " + s));
         stage.later.clear();

@@ -20,7 +20,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.Fixture;
-import org.quorate.rgmanager.core.ServicesEffect.RunScript;
+import org.quorate.rgmanager.core.state.ServicesEffect.RunScript;
 import org.quorate.rgmanager.core.trigger.EventTrigger.Script;
 import org.quorate.rgmanager.script.EventScripts;
 
@@ -30,7 +30,7 @@ class RealScriptsTest {
     private static final CentralEvent DOWN = new CentralEvent.Node(1, "n1", false);
 
     private final List<String> trace = new ArrayList<>();
-    private final Stage stage = new Stage(Fixture.configuration(3, """
+    private final CentralFixture stage = new CentralFixture(Fixture.configuration(3, """
             <service name="a"/><service name="b"/><service name="other"/>"""), trace::add);
     private ScriptCalls calls;
     private EventScripts scripts;
@@ -131,7 +131,7 @@ class RealScriptsTest {
           2,3    | 2 | 2 | a      | n2: user stop service:b, n3: remote start service:b
         """)
     void oneServiceFollowsAnother(String online, int a, int b, String master, String done) throws Exception {
-        stage.online = Nodes.parse(online);
+        stage.online = NodeLists.parse(online);
         set("a", a);
         set("b", b);
         set("other", stage.online.getFirst());

@@ -11,6 +11,9 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.Fixture;
+import org.quorate.rgmanager.core.policy.ClusterState;
+import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.time.Moment;
 
 class AdviceTest {
@@ -18,7 +21,7 @@ class AdviceTest {
     private static final ServiceConfiguration CONFIGURATION = Fixture.configuration(5, "");
 
     /** A member 1; node 2 is online, 3 is a member without a manager, 4 is a victim, all others are off. */
-    private record Around(boolean locked) implements Surroundings {
+    private record Around(boolean locked) implements ClusterState {
         @Override
         public ServiceConfiguration configuration() {
             return CONFIGURATION;

@@ -14,9 +14,13 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
-import org.quorate.rgmanager.core.request.Step.Answer;
-import org.quorate.rgmanager.core.tree.Operation;
-import org.quorate.rgmanager.core.tree.WalkResult;
+import org.quorate.rgmanager.core.policy.ClusterState;
+import org.quorate.rgmanager.core.policy.Evaluation;
+import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.walk.Operation;
+import org.quorate.rgmanager.core.walk.WalkResult;
 import org.quorate.time.Moment;
 
 /** Several members that share one book of records, do each step at once, and write down what they do. */
@@ -85,43 +89,43 @@ final class TracedCluster {
     }
 
     Answer request(int node, ServiceRequest request, ServiceName service, int target, boolean domain) {
-        return carryOut(node, service, new Requests(around(node)).begin(request, service, target, domain),
+        return carryOut(node, service, new RequestPlans(around(node)).begin(request, service, target, domain),
                 request == ServiceRequest.MIGRATE);
     }
 
-    private Answer carryOut(int node, ServiceName service, Step first, boolean migrates) {
-        Step step = first;
+    private Answer carryOut(int node, ServiceName service, RequestStep first, boolean migrates) {
+        RequestStep step = first;
         while (true) {
             switch (step) {
                 case Answer answer -> {
                     return answer;
                 }
-                case Step.Own own -> step = own.then().get();
-                case Step.Alone alone -> step = alone.then().get();
-                case Step.NotArrived arrived -> step = arrived.then().get();
-                case Step.Write write -> {
+                case RequestStep.Own own -> step = own.then().get();
+                case RequestStep.Alone alone -> step = alone.then().get();
+                case RequestStep.NotArrived arrived -> step = arrived.then().get();
+                case RequestStep.Write write -> {
                     var changed = write.change().apply(records.get(service));
                     changed.ifPresent(r -> write(node, r, write.event()));
                     step = changed.isPresent() ? write.then().get() : write.otherwise().get();
                 }
-                case Step.Operate(var operation, var then) -> step = then.apply(
-                        new Step.Outcome(operate(node, service, operation), "test"));
-                case Step.Migrate(int target, var then) -> {
+                case RequestStep.Operate(var operation, var then) -> step = then.apply(
+                        new RequestStep.Outcome(operate(node, service, operation), "test"));
+                case RequestStep.Migrate(int target, var then) -> {
                     int code = told(node, service, "migrate").orElse(0);
                     trace.accept("  [" + node + "] OP migrate " + service + " to " + target + " -> " + code);
                     step = then.apply(code);
                 }
                 // The original does not ask the target before it sends a guest there.
-                case Step.Ask(int target, var request, var then) -> step = then.apply(
+                case RequestStep.Ask(int target, var request, var then) -> step = then.apply(
                         migrates && request == ServiceRequest.STATUS_ELSEWHERE ? Answer.of(ServiceResult.NO)
                                 : ask(node, service, target, request));
-                case Step.Pause(Duration length, var then) -> {
+                case RequestStep.Pause(Duration length, var then) -> {
                     seconds += length.toSeconds();
                     step = then.get();
                 }
-                case Step.Because because -> step = because.then().get();
-                case Step.Decide decide -> step = decide.then().get();
-                case Step.Alert alert -> step = alert.then().get();
+                case RequestStep.Because because -> step = because.then().get();
+                case RequestStep.Decide decide -> step = decide.then().get();
+                case RequestStep.Alert alert -> step = alert.then().get();
             }
         }
     }
@@ -219,8 +223,8 @@ final class TracedCluster {
         }
     }
 
-    Surroundings around(int node) {
-        return new Surroundings() {
+    ClusterState around(int node) {
+        return new ClusterState() {
             @Override
             public ServiceConfiguration configuration() {
                 return configuration;

@@ -12,6 +12,8 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.rgmanager.core.policy.MemberChoice;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 
 /** Reads commands such as {@code req 1 enable service:a}, has them done, and gives the trace. */
 final class TracedCommands {

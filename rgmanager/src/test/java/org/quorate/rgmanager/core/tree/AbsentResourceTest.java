@@ -8,8 +8,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
-import org.quorate.rgmanager.core.tree.Step.OperationEnded;
-import org.quorate.rgmanager.core.tree.Step.RunAgent;
+import org.quorate.rgmanager.core.walk.CheckSlots;
+import org.quorate.rgmanager.core.walk.Operation;
+import org.quorate.rgmanager.core.walk.TreeWalk;
+import org.quorate.rgmanager.core.walk.WalkStep;
+import org.quorate.rgmanager.core.walk.WalkStep.OperationEnded;
+import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.time.Moment;
 
 /** What becomes of resources whose type has no agent here. */
@@ -45,12 +49,12 @@ class AbsentResourceTest {
         var root = configuration.tree().roots().getFirst().resource();
         var walk = TreeWalk.of(configuration.tree(), operation, root, CheckSlots.unlimited());
         var step = walk.next(Moment.START);
-        while (!(step instanceof Step.Finished)) {
+        while (!(step instanceof WalkStep.Finished)) {
             said.add(step instanceof RunAgent run ? run.line() : step.toString());
             step = step instanceof RunAgent run ? walk.on(new OperationEnded(run.node(), 0), Moment.START)
                     : walk.next(Moment.START);
         }
-        said.add(((Step.Finished) step).result().success() ? "success" : "failure");
+        said.add(((WalkStep.Finished) step).result().success() ? "success" : "failure");
         return said;
     }
 

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import org.quorate.config.Element;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
 
 /** The types of {@code agents/agents.xml}, and configurations that use them. */
@@ -20,12 +21,12 @@ public final class Agents {
     }
 
     /** A configuration with this text below {@code rm}. */
-    static ResourceConfiguration configuration(String rm) {
+    public static ResourceConfiguration configuration(String rm) {
         Element cluster = Xml.parse("<cluster><rm>" + rm + "</rm></cluster>");
         return ResourceConfiguration.read(cluster, rules(), Defaults.FOR_ALL);
     }
 
-    static String resource(String name) {
+    public static String resource(String name) {
         try (InputStream in = Agents.class.getResourceAsStream(name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.rgmanager.core.rule.Diagnostic;
+import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
 
 class TreeBuilderTest {
@@ -18,7 +20,7 @@ class TreeBuilderTest {
     }
 
     private static List<String> texts(ResourceConfiguration configuration) {
-        return configuration.messages().stream().map(Message::text).toList();
+        return configuration.messages().stream().map(Diagnostic::text).toList();
     }
 
     @ParameterizedTest(name = "{3}")

@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.quorate.rgmanager.core.change.Delta;
 
 class TreeListingTest {
     private static final String OLD = """

@@ -1,0 +1,219 @@
+package org.quorate.ccsd.core;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
+import org.quorate.ccsd.core.CcsdEffect.Adopt;
+import org.quorate.ccsd.core.CcsdEffect.Conflict;
+import org.quorate.ccsd.core.CcsdEffect.FetchFrom;
+import org.quorate.ccsd.core.CcsdEffect.RecordAgreement;
+import org.quorate.ccsd.core.CcsdEffect.Release;
+import org.quorate.ccsd.core.CcsdEffect.Trouble;
+import org.quorate.ccsd.core.CcsdEffect.WakeAt;
+import org.quorate.ccsd.core.CcsdEvent.FetchDue;
+import org.quorate.ccsd.core.CcsdEvent.FetchFailed;
+import org.quorate.ccsd.core.CcsdEvent.Fetched;
+import org.quorate.ccsd.core.CcsdEvent.Offered;
+import org.quorate.ccsd.core.GroupMessage.Announce;
+import org.quorate.time.Moment;
+
+/**
+ * What this node takes over from the other members: in a quorate epoch, once all have said what they have, all have to
+ * have the same. What a quorate cluster has agreed on comes before what has only stood in somebody's file; then the
+ * higher version; of several configurations of one version the one that most members have, then that of the lowest
+ * node id. Without quorum nothing is taken over.
+ */
+final class CatchUp {
+    private static final Duration RETRY = Duration.ofSeconds(2);
+
+    private final LocalState here;
+    private final SortedMap<NodeId, Announce> announced = new TreeMap<>();
+    private boolean fetching;
+    /** The conflict that was logged last in this epoch. */
+    private String reported = "";
+    /** What was logged last of a configuration that cannot be fetched; it is tried again and again. */
+    private String failure = "";
+
+    /** What all members ought to have. */
+    private record Aim(int version, String digest, Basis basis, NodeId holder) {
+        boolean is(Candidate candidate) {
+            return version == candidate.version() && digest.equals(candidate.digest());
+        }
+    }
+
+    CatchUp(LocalState here) {
+        this.here = here;
+    }
+
+    SortedMap<NodeId, Announce> announced() {
+        return announced;
+    }
+
+    void leave() {
+        announced.clear();
+        fetching = false;
+        reported = "";
+    }
+
+    List<CcsdEffect> hear(NodeId from, Announce said) {
+        var before = announced.put(from, said);
+        // Somebody who now has what this node has is no reason to look for something else.
+        boolean news = before == null || from.equals(here.self()) || !said.has(here.active()) || !here.isAgreed();
+        return news ? follow() : List.of();
+    }
+
+    private List<CcsdEffect> follow() {
+        var aim = aim();
+        if (aim.isEmpty()) {
+            return List.of();
+        }
+        if (announced.values().stream().allMatch(said -> said.has(here.active()))) {
+            return agree(aim.get());
+        }
+        var goal = aim.get();
+        var effects = new ArrayList<CcsdEffect>(conflicts(goal));
+        if (!goal.is(here.active()) && !fetching) {
+            fetching = true;
+            effects.add(new FetchFrom(goal.holder(), here.name(goal.holder()), goal.version(), goal.digest(),
+                    here.active()));
+        }
+        return effects;
+    }
+
+    /** All members have the same: what they agreed on before keeps its epoch, so that it is no later than it was. */
+    private List<CcsdEffect> agree(Aim aim) {
+        long latest = announced.values().stream().mapToLong(Announce::epoch).max().orElse(0);
+        var before = aim.basis();
+        long since = before.agreed() && before.epoch() > 0 ? before.epoch()
+                : Math.max(here.epoch().number(), latest);
+        boolean news = !here.basis().equals(new Basis(since, true));
+        here.agree(since);
+        return news ? List.of(new RecordAgreement(here.active(), since)) : List.of();
+    }
+
+    private Optional<Aim> aim() {
+        if (!here.maySettle() || !announced.keySet().containsAll(here.members())) {
+            return Optional.empty();
+        }
+        return choices().values().stream().reduce((best, other) -> isBefore(other, best) ? other : best)
+                .map(best -> new Aim(best.version(), best.digest(), best.basis(), best.holders().getFirst()));
+    }
+
+    /** All members come to the same answer. */
+    private boolean isBefore(Choice one, Choice other) {
+        // Of a cluster that forms, a file that was put there while all were stopped may be what is wanted.
+        boolean forms = announced.values().stream().noneMatch(Announce::settled);
+        // An older ccsd knows no epochs of agreements.
+        boolean older = announced.values().stream().anyMatch(said -> said.epoch() == 0);
+        var basis = one.basis();
+        boolean differ = basis.agreed() != other.basis().agreed();
+        if (differ && (older || !forms)) {
+            return basis.agreed();
+        }
+        if (!older && basis.epoch() > 0 && other.basis().epoch() > 0 && basis.epoch() != other.basis().epoch()) {
+            return basis.epoch() > other.basis().epoch();
+        }
+        if (one.version() != other.version() || differ) {
+            return one.version() != other.version() ? one.version() > other.version() : basis.agreed();
+        }
+        return one.holders().size() != other.holders().size() ? one.holders().size() > other.holders().size()
+                : one.holders().getFirst().compareTo(other.holders().getFirst()) < 0;
+    }
+
+    /** One configuration that some members have, lowest node id first. */
+    private record Choice(int version, String digest, Basis basis, List<NodeId> holders) {
+        Choice with(NodeId holder, Announce said) {
+            holders.add(holder);
+            boolean news = said.agreed() && !basis.agreed()
+                    || said.agreed() == basis.agreed() && said.basis().epoch() > basis.epoch();
+            return news ? new Choice(version, digest, said.basis(), holders) : this;
+        }
+    }
+
+    /** What the members have; this node's own as it is by now. */
+    private SortedMap<String, Choice> choices() {
+        var said = new TreeMap<>(announced);
+        said.put(here.self(), here.announcement());
+        var choices = new TreeMap<String, Choice>();
+        said.forEach((node, one) -> {
+            var key = one.version() + " " + one.digest();
+            var choice = choices.getOrDefault(key,
+                    new Choice(one.version(), one.digest(), Basis.UNKNOWN, new ArrayList<>()));
+            choices.put(key, choice.with(node, one));
+        });
+        return choices;
+    }
+
+    private List<CcsdEffect> conflicts(Aim aim) {
+        var holders = new TreeMap<String, List<NodeName>>();
+        choices().values().stream().filter(choice -> choice.version() == aim.version()).forEach(choice ->
+                holders.put(choice.digest(), choice.holders().stream().map(here::name).toList()));
+        var conflict = new Conflict(aim.version(), holders, aim.digest());
+        if (holders.size() < 2 || reported.equals(conflict.line())) {
+            return List.of();
+        }
+        reported = conflict.line();
+        return List.of(conflict);
+    }
+
+    List<CcsdEffect> fetched(Fetched came) {
+        fetching = false;
+        var wanted = aim().filter(goal -> goal.is(came.candidate()) && !goal.is(here.active())
+                && came.candidate().cluster().equals(here.active().cluster()));
+        if (wanted.isEmpty()) {
+            var effects = new ArrayList<CcsdEffect>(List.of(new Release(came.ticket())));
+            effects.addAll(follow());
+            return effects;
+        }
+        var basis = wanted.get().basis();
+        var adopted = adopt(came.ticket(), came.candidate(), here.name(came.from()), basis);
+        if (basis.agreed()) {
+            here.settle(came.candidate(), basis);
+        }
+        return List.of(adopted);
+    }
+
+    private Adopt adopt(long ticket, Candidate candidate, NodeName from, Basis basis) {
+        var before = here.active();
+        here.take(candidate, basis);
+        return new Adopt(ticket, candidate, basis, from, before.version(), before.version() >= candidate.version());
+    }
+
+    List<CcsdEffect> failed(FetchFailed failed, Moment now) {
+        fetching = false;
+        var effects = new ArrayList<CcsdEffect>(List.of(new WakeAt(now.plus(RETRY), new FetchDue())));
+        var line = "cannot fetch the configuration of " + here.name(failed.from()) + ": " + failed.why()
+                + "; tried again every " + RETRY.toSeconds() + " s";
+        if (!line.equals(failure)) {
+            failure = line;
+            effects.add(new Trouble(line));
+        }
+        return effects;
+    }
+
+    List<CcsdEffect> due() {
+        return follow();
+    }
+
+    /**
+     * As long as no quorate cluster is there, a node that comes up with a later agreement wins, as at start. A file
+     * that nobody has agreed on does so too, but not where a quorate cluster has agreed on something with this node
+     * since it was started. A quorate cluster takes what a quorate cluster agreed on after all that it knows, as one of
+     * two nodes may have while the other was off; not while an update is under way, which could have that version.
+     */
+    List<CcsdEffect> offered(Offered offer, boolean busy) {
+        boolean before = offer.basis().isBefore(offer.candidate().version(), here.basis(), here.active().version());
+        boolean later = offer.basis().agreed() && offer.basis().epoch() > here.basis().epoch()
+                && offer.candidate().version() > here.active().version();
+        boolean wanted = here.epoch().quorate() ? later && here.basis().epoch() > 0 && !busy
+                : offer.asked() || before && (later || !here.isSettled());
+        boolean welcome = wanted && offer.candidate().cluster().equals(here.active().cluster());
+        return List.of(welcome ? adopt(offer.ticket(), offer.candidate(), offer.from(), offer.basis())
+                : new Release(offer.ticket()));
+    }
+}

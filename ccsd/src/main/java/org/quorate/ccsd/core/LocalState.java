@@ -1,0 +1,184 @@
+package org.quorate.ccsd.core;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Victim;
+import org.quorate.ccsd.core.GroupMessage.Announce;
+import org.quorate.wire.Refused;
+
+/** What this node has in force and in which epoch it is: what all parts of the core know of. */
+final class LocalState {
+    private final NodeId self;
+    /** What is in force on this node. */
+    private Candidate active;
+    /** What {@link #active} rests on; changes with it. */
+    private Basis basis;
+    /** What a quorate cluster agreed on last while this node was in it, also before this start. */
+    private Optional<Candidate> agreed;
+    /** Whether a quorate cluster has agreed on something with this node since ccsd was started. */
+    private boolean settled;
+    /** An update that may be in force on a node that is away; its version is higher than that of {@link #active}. */
+    private Optional<Candidate> interrupted;
+    private Epoch epoch = Epoch.NONE;
+    /** Nodes that failed and are not fenced yet; those of {@link #epoch} to begin with. */
+    private List<Victim> victims = List.of();
+    /** Why {@link #active} is not on the disk; empty when it is. */
+    private String trouble = "";
+    /** Whether it is not known yet if the disk takes {@link #active}; nothing is announced until then. */
+    private boolean writing;
+
+    LocalState(NodeId self, Candidate active, Basis basis, Optional<Candidate> interrupted) {
+        this.self = self;
+        this.active = active;
+        this.basis = basis;
+        this.agreed = basis.agreed() ? Optional.of(active) : Optional.empty();
+        this.interrupted = interrupted.filter(one -> one.version() > active.version());
+    }
+
+    NodeId self() {
+        return self;
+    }
+
+    Candidate active() {
+        return active;
+    }
+
+    /** What a quorate cluster agreed on when this node last was in one. */
+    Optional<Candidate> agreed() {
+        return agreed;
+    }
+
+    Basis basis() {
+        return basis;
+    }
+
+    boolean isAgreed() {
+        return basis.agreed();
+    }
+
+    boolean isSettled() {
+        return settled;
+    }
+
+    /** All members of a quorate epoch have what this node has. */
+    void agree(long since) {
+        settle(active, new Basis(since, true));
+    }
+
+    /** Takes this as being in force in the quorate cluster that this node is in. */
+    void settle(Candidate candidate, Basis restsOn) {
+        take(candidate, restsOn);
+        settled = true;
+    }
+
+    /** Takes this as being in force; what was interrupted before it is over. */
+    void take(Candidate candidate, Basis restsOn) {
+        writing |= !candidate.equals(active);
+        active = candidate;
+        basis = restsOn;
+        if (restsOn.agreed()) {
+            agreed = Optional.of(candidate);
+        }
+        interrupted = interrupted.filter(one -> one.version() > candidate.version());
+    }
+
+    /** An update that was staged here when the membership changed: it may be in force somewhere. */
+    Optional<Candidate> interrupted() {
+        return interrupted;
+    }
+
+    void interrupt(Optional<Candidate> candidate) {
+        interrupted = candidate;
+    }
+
+    Epoch epoch() {
+        return epoch;
+    }
+
+    void enter(Epoch installed) {
+        epoch = installed;
+        victims = installed.victims();
+    }
+
+    /** A victim of this epoch is none any more. */
+    void settle(NodeId node, long through) {
+        victims = victims.stream().filter(one -> !one.id().equals(node) || one.failedAt() > through).toList();
+    }
+
+    /**
+     * Why others may be quorate without this node: as many as quorum needs here failed and are not fenced, which two
+     * nodes say of each other when they are cut apart. Each of the halves could make the next version then, and what
+     * one of them was told is done would be undone once they meet.
+     */
+    Optional<Refused> rival() {
+        return victims.size() < epoch.quorum() ? Optional.empty() : Optional.of(new Refused("EAGAIN",
+                victims.stream().map(Victim::name).toList() + " failed and may be quorate still, with an update of its "
+                        + "own", "wait until it is fenced (see fence_tool ls), or make sure that it is off and run "
+                        + "fence_ack_manual " + victims.getFirst().name()));
+    }
+
+    boolean isMember() {
+        return epoch.has(self);
+    }
+
+    /** Why what is in force is not on the disk; empty when it is. */
+    String trouble() {
+        return trouble;
+    }
+
+    boolean isWriting() {
+        return writing;
+    }
+
+    /** The disk has taken what is in force, or says why not. */
+    void written(String why) {
+        writing = false;
+        trouble = why;
+    }
+
+    Announce announcement() {
+        return new Announce(active.version(), active.digest(), isAgreed(), trouble,
+                basis.epoch() > 0 ? basis.epoch() : Announce.NOT_KNOWN, settled);
+    }
+
+    /** The members whose ccsd takes part, in the order of their ids. */
+    List<NodeId> members() {
+        return epoch.groupMembers(Distribution.GROUP);
+    }
+
+    /**
+     * Whether the members whose ccsd takes part are quorate by themselves. One of them alone, while the others' are
+     * started anew, must not decide what the cluster has agreed on.
+     */
+    boolean maySettle() {
+        int all = epoch.members().stream().mapToInt(Member::votes).sum();
+        int silent = epoch.members().stream().filter(member -> !member.isIn(Distribution.GROUP))
+                .mapToInt(Member::votes).sum();
+        return epoch.quorate() && isMember() && Math.max(all, epoch.votes()) - silent >= epoch.quorum();
+    }
+
+    NodeName name(NodeId node) {
+        return epoch.member(node).map(Member::name).orElseGet(() -> new NodeName("node " + node));
+    }
+
+    /** Why this configuration cannot follow the one in force. */
+    Optional<Refused> whyNot(Candidate candidate) {
+        if (!candidate.cluster().equals(active.cluster())) {
+            return Optional.of(new Refused("EINVAL", "the new configuration is for cluster " + candidate.cluster()
+                    + ", this is " + active.cluster()));
+        }
+        if (candidate.version() <= active.version()) {
+            return Optional.of(new Refused("EINVAL", "version " + candidate.version() + " is not greater than "
+                    + active.version() + ", which is in force", "raise config_version"));
+        }
+        // Should the interrupted one be in force on a node that is away, no other may ever have its number.
+        return interrupted.filter(one -> candidate.version() <= one.version() && !candidate.equals(one))
+                .map(one -> new Refused("EINVAL", "an update to version " + one.version() + " (" + one.checksum()
+                        + ") was interrupted and may be in force on a node that is away",
+                        "bring the same file into force again, or raise config_version to " + (one.version() + 1)));
+    }
+}

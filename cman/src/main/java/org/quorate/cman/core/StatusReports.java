@@ -1,0 +1,112 @@
+package org.quorate.cman.core;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.Member;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.message.FailureRecord;
+import org.quorate.cman.core.message.NodeReport.Start;
+import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.state.LocalMember;
+
+/** What {@code cman_tool status} and {@code cman_tool nodes} show. */
+final class StatusReports {
+    private static final int CMAN_PORT = 0;
+    private static final int RGMANAGER_PORT = 177;
+
+    private StatusReports() {}
+
+    static CmanReply.Status status(LocalMember me, AdmissionWait waiting, boolean leaving, int subscribers) {
+        var self = me.self();
+        var flags = new ArrayList<String>();
+        if (me.settings().twoNode()) {
+            flags.add("2node");
+        }
+        if (leaving) {
+            flags.add("Shutdown");
+        }
+        if (me.groups().stateful()) {
+            flags.add("HaveState");
+        }
+        var ports = new ArrayList<>(List.of(CMAN_PORT));
+        if (me.groups().ownerOf("rgmanager").isPresent()) {
+            ports.add(RGMANAGER_PORT);
+        }
+        String state = me.epoch().number() == 0 ? "Joining" : leaving ? "Leaving" : "Cluster-Member";
+        return new CmanReply.Status(state, me.settings().version(), self.cluster(), self.clusterId(),
+                me.epoch().number(), me.expected(), me.deviceVotes(), me.localVotes().votes(), flags, subscribers + 1,
+                ports, self.name().name(), self.id().number(), self.multicast(), self.addresses(), me.epoch(),
+                waiting.refusal().map(r -> "admission: " + r.why()).orElseGet(() -> waitsFor(me)));
+    }
+
+    /** What is missing until the present epoch would be quorate, in words. */
+    private static String waitsFor(LocalMember me) {
+        var epoch = me.epoch();
+        if (epoch.quorate()) {
+            return "";
+        }
+        var absent = new ArrayList<String>();
+        me.settings().nodes().stream()
+                .filter(n -> epoch.members().stream().noneMatch(m -> m.name().equals(n.name())))
+                .forEach(n -> absent.add(n.name() + " (" + votes(n.votes()) + ")"));
+        if (me.device().registered() && !me.device().alive()) {
+            absent.add("quorum device " + me.device().name());
+        }
+        String missing = me.waitsForAll() ? "all nodes to be here once (wait_for_all)"
+                : votes(Math.max(1, epoch.quorum() - epoch.votes())) + " more";
+        return missing + (absent.isEmpty() ? "" : "; absent: " + String.join(", ", absent));
+    }
+
+    private static String votes(int count) {
+        return count + (count == 1 ? " vote" : " votes");
+    }
+
+    static CmanReply.Nodes nodes(LocalMember me) {
+        // By name: a newer cluster.conf may give the number of a member or victim to another node.
+        var ids = new TreeMap<NodeName, NodeId>();
+        me.settings().nodes().forEach(n -> ids.put(n.name(), n.id()));
+        me.knowledge().victims().forEach(v -> ids.put(v.name(), v.id()));
+        me.epoch().members().forEach(m -> ids.put(m.name(), m.id()));
+        var rows = new ArrayList<CmanReply.Node>();
+        if (me.device().registered()) {
+            rows.add(new CmanReply.Node(0, me.device().name(), me.device().alive() ? "Member" : "Dead", 0,
+                    Math.max(me.device().votes(), 0), 0, 0, List.of(), 0, "", false));
+        }
+        ids.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .forEach(e -> rows.add(node(me, e.getValue(), e.getKey())));
+        return new CmanReply.Nodes(rows);
+    }
+
+    private static CmanReply.Node node(LocalMember me, NodeId id, NodeName name) {
+        var member = me.epoch().members().stream().filter(m -> m.name().equals(name)).findFirst();
+        var heard = me.lastHeard(name);
+        var standing = me.knowledge().of(name).orElse(FailureRecord.unknown(id, name));
+        int configuredVotes = me.settings().nodes().stream()
+                .filter(n -> n.name().equals(name))
+                .mapToInt(Settings.ConfiguredNode::votes)
+                .findFirst()
+                .orElse(0);
+        boolean fenced = standing.settled() > 0 && !standing.how().equals("member");
+        return new CmanReply.Node(id.number(), name.name(), state(me, member),
+                me.since(name),
+                member.map(Member::votes).orElse(configuredVotes),
+                heard == null ? 0 : heard.expected(),
+                member.map(Member::joinedAtMillis).orElse(0L),
+                heard == null ? List.of() : heard.addresses(),
+                fenced ? standing.atMillis() : 0,
+                fenced ? standing.how() + " of node " + standing.by() : "",
+                standing.victim());
+    }
+
+    private static String state(LocalMember me, Optional<Member> member) {
+        return member.map(m -> me.knowledge().knowsCleanLeave(new Start(m.id(), m.name(), m.incarnation()))
+                        ? "Leaving" : "Member")
+                .orElse("Dead");
+    }
+}

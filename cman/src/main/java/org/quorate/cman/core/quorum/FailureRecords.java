@@ -1,0 +1,70 @@
+package org.quorate.cman.core.quorum;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Victim;
+import org.quorate.cman.core.message.FailureRecord;
+import org.quorate.cman.core.message.NodeReport.Start;
+
+/**
+ * The standings of all nodes that ever failed or left, as far as they are known here. A node is known by its name: a
+ * newer cluster.conf may give its number to another machine.
+ */
+public final class FailureRecords {
+    private final TreeMap<NodeName, FailureRecord> standings = new TreeMap<>();
+
+    public FailureRecords copy() {
+        var copy = new FailureRecords();
+        copy.standings.putAll(standings);
+        return copy;
+    }
+
+    public void merge(Iterable<FailureRecord> others) {
+        for (var other : others) {
+            standings.merge(other.name(), other, FailureRecord::merge);
+        }
+    }
+
+    void change(NodeId id, NodeName name, UnaryOperator<FailureRecord> how) {
+        var known = standings.get(name);
+        standings.put(name, how.apply(known == null ? FailureRecord.unknown(id, name) : known));
+    }
+
+    public Optional<FailureRecord> of(NodeName name) {
+        return Optional.ofNullable(standings.get(name));
+    }
+
+    public boolean isVictim(NodeName name) {
+        return of(name).map(FailureRecord::victim).orElse(false);
+    }
+
+    public boolean knowsCleanLeave(Start start) {
+        return of(start.name()).map(s -> s.left() >= start.incarnation()).orElse(false);
+    }
+
+    public List<FailureRecord> all() {
+        return new ArrayList<>(standings.values());
+    }
+
+    /** The victim that failed under this number. */
+    public Optional<Victim> victim(NodeId id) {
+        return victims().stream().filter(v -> v.id().equals(id)).findFirst();
+    }
+
+    /**
+     * All victims, in the order of their numbers. Of two that had the same number one is told after the other, since
+     * what they held is known by the number.
+     */
+    public List<Victim> victims() {
+        var byNumber = new TreeMap<NodeId, Victim>();
+        standings.values().stream()
+                .filter(FailureRecord::victim)
+                .forEach(s -> byNumber.putIfAbsent(s.id(), new Victim(s.id(), s.name(), s.failedAt())));
+        return List.copyOf(byNumber.values());
+    }
+}

@@ -1,0 +1,92 @@
+package org.quorate.cman.core.quorum;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.message.NodeReport;
+import org.quorate.cman.core.message.VoteChange;
+
+/** This node's own votes, what it expects, and what it has agreed to. */
+public final class LocalVotes {
+    private static final int KEPT = 16;
+
+    private final List<VoteChange> changes = new ArrayList<>();
+    /** As cluster.conf or an administrator last said; they count from the next epoch that may decide so. */
+    private int votes;
+    /** As they counted in the last epoch; below 0 before the first. */
+    private int counted = -1;
+    private int expected;
+    private int ratchet;
+    private int agreedVersion;
+    private int version;
+    /** Nodes whose votes were taken out of the count and that have not been taken in again. */
+    private List<NodeName> out = List.of();
+
+    /** Takes over what the configuration says; what an administrator said before is void with the old version. */
+    public void configure(Settings settings) {
+        version = settings.version();
+        votes = settings.votes();
+        expected = settings.expectedVotes();
+    }
+
+    /** What an administrator asks for; it comes into force with the next epoch, or not at all. */
+    public void change(VoteChange change) {
+        if (!changes.contains(change)) {
+            changes.add(change);
+        }
+    }
+
+    public void agree(Agreement agreement, NodeReport self) {
+        changes.clear();
+        // Kept for members that skip this epoch, as long as that may matter.
+        var inForce = agreement.votes().changes();
+        changes.addAll(inForce.subList(Math.max(0, inForce.size() - KEPT), inForce.size()));
+        if (agreement.votes().out().contains(self.name())) {
+            // The others do not count on this node, and it decided nothing with them.
+            return;
+        }
+        out = List.copyOf(agreement.votes().out());
+        ratchet = agreement.votes().quorum().needed();
+        // A configuration that was read while the exchange went on has other votes, which no change was about.
+        counted = agreement.votes().of().get(self.id());
+        boolean decided = agreement.votes().decided();
+        if (self.configVersion() == version) {
+            votes = decided ? counted : votes;
+            expected = agreement.votes().expects().get(self.id());
+        }
+        agreedVersion = agreement.version() > 0 && decided ? agreement.version() : agreedVersion;
+    }
+
+    public int votes() {
+        return votes;
+    }
+
+    public int counted() {
+        return counted < 0 ? votes : counted;
+    }
+
+    public int expected() {
+        return expected;
+    }
+
+    public List<NodeName> out() {
+        return out;
+    }
+
+    public int ratchet() {
+        return ratchet;
+    }
+
+    public int agreedVersion() {
+        return agreedVersion;
+    }
+
+    /** Whether there is a change that the others must hear, made in the present epoch. */
+    public boolean hasNews(long epoch) {
+        return changes.stream().anyMatch(change -> change.epoch() == epoch);
+    }
+
+    public List<VoteChange> changes() {
+        return List.copyOf(changes);
+    }
+}

@@ -1,0 +1,56 @@
+package org.quorate.cman.core.quorum;
+
+import java.time.Duration;
+import org.quorate.time.Moment;
+
+/** The quorum device (quorum disk) as its daemon on this node reports it. */
+public final class QuorumDevice {
+    private String name = "";
+    private int votes;
+    private boolean alive;
+    private Moment heard = Moment.START;
+
+    public boolean registered() {
+        return !name.isEmpty();
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public boolean alive() {
+        return alive;
+    }
+
+    /** Votes that it gives now; -1 when there is none or it is lost. */
+    public int votes() {
+        return alive ? votes : -1;
+    }
+
+    public void register(String newName, int newVotes) {
+        name = newName;
+        votes = newVotes;
+    }
+
+    public void unregister() {
+        name = "";
+        alive = false;
+    }
+
+    /** Whether its state changed. */
+    public boolean poll(boolean isAlive, Moment now) {
+        boolean changed = alive != isAlive;
+        alive = isAlive;
+        heard = now;
+        return changed;
+    }
+
+    /** Whether it is lost by now, having been silent for so long. */
+    public boolean lost(Moment now, Duration limit) {
+        return alive && !now.isBefore(heard.plus(limit));
+    }
+
+    public Moment heard() {
+        return heard;
+    }
+}

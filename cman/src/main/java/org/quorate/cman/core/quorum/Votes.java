@@ -1,0 +1,206 @@
+package org.quorate.cman.core.quorum;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.message.NodeReport;
+import org.quorate.cman.core.message.NodeReport.Start;
+import org.quorate.cman.core.message.VoteChange;
+
+/**
+ * The votes of the epoch to be. Quorum rises by itself. It sinks only by a decision: of members that reach the quorum
+ * that held before, or of an administrator who knew of all losses when giving the word. Whose votes are not expected
+ * any more then has none before members that are quorate without it take it in again: it could make up for votes that
+ * another partition counts on.
+ *
+ * @param quorum   needed and present
+ * @param expected the highest that any member expects
+ * @param device   votes of the quorum device; -1 without one
+ * @param of       each member's votes
+ * @param expects  what each member expects from now on
+ * @param changes  of votes, in force from this epoch on
+ * @param decided  whether what members newly say of votes counts; otherwise the votes of their last epoch do
+ * @param lost     whether a member of the last epoch is gone without a goodbye
+ * @param out      nodes whose votes are not expected any more
+ */
+public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, Integer> of,
+        SortedMap<NodeId, Integer> expects,
+        List<VoteChange> changes, boolean decided, boolean lost, SortedSet<NodeName> out) {
+    static Votes of(List<NodeReport> nodes, FailureRecords knowledge, Settings settings) {
+        var out = new TreeSet<NodeName>();
+        if (nodes.stream().allMatch(n -> n.rules() > 0)) {
+            latest(nodes).forEach(n -> out.addAll(n.out()));
+        }
+        var gone = new Gone(nodes, knowledge, settings);
+        if (VoteChange.anyOrder(VoteChange.counting(nodes, gone.unclean), nodes)) {
+            nodes.forEach(n -> out.remove(n.name()));
+        }
+        var voters = nodes.stream().filter(n -> !out.contains(n.name())).toList();
+        if (voters.size() == nodes.size() || voters.isEmpty()) {
+            return of(nodes, deciding(nodes), 0, gone, settings, out);
+        }
+        var without = of(voters, deciding(voters), 0, gone, settings, out);
+        if (without.quorum.reached()) {
+            nodes.forEach(n -> out.remove(n.name()));
+            return of(nodes, deciding(voters), 0, gone, settings, out);
+        }
+        if (absentVotes(nodes, settings, out) < without.quorum.needed()) {
+            // Nobody else can go by that decision: all votes of cluster.conf are expected again.
+            int all = settings.nodes().stream().mapToInt(Settings.ConfiguredNode::votes).sum();
+            return of(nodes, nodes, all, gone, settings, new TreeSet<>());
+        }
+        nodes.forEach(n -> without.of.putIfAbsent(n.id(), 0));
+        return without;
+    }
+
+    /** Who starts knows of no decision about votes and expects what the others do. */
+    private static List<NodeReport> deciding(List<NodeReport> nodes) {
+        boolean equal = Agreement.version(nodes) > 0 && nodes.stream().allMatch(n -> n.rules() > 0);
+        var known = nodes.stream().filter(n -> n.last() > 0).toList();
+        return equal && !known.isEmpty() ? known : nodes;
+    }
+
+    /** The most votes that expected nodes have which are not here. */
+    private static int absentVotes(List<NodeReport> nodes, Settings settings, SortedSet<NodeName> out) {
+        var votes = new TreeMap<NodeName, Integer>();
+        settings.nodes().forEach(n -> votes.put(n.name(), n.votes()));
+        nodes.forEach(n -> {
+            for (int i = 0; i < n.lastVotes().size(); i++) {
+                votes.merge(n.lastMembers().get(i).name(), n.lastVotes().get(i), Math::max);
+            }
+        });
+        nodes.forEach(n -> votes.remove(n.name()));
+        votes.keySet().removeAll(out);
+        return votes.values().stream().mapToInt(v -> v).sum();
+    }
+
+    /**
+     * Computes them.
+     *
+     * @param deciding whose quorum and expectation hold for all
+     * @param least    votes that are expected at least
+     */
+    private static Votes of(List<NodeReport> nodes, List<NodeReport> deciding, int least, Gone gone, Settings settings,
+            SortedSet<NodeName> out) {
+        var changes = VoteChange.counting(nodes, gone.unclean);
+        int device = nodes.stream().mapToInt(NodeReport::deviceVotes).max().orElse(-1);
+        int agreed = agreed(deciding);
+        int before = nodes.stream().mapToInt(NodeReport::countedVotes).sum() + Math.max(device, 0);
+        // Who left to be removed had its say, unless others are missing who may not have heard it.
+        boolean reached = before + (gone.unclean ? 0 : gone.removedVotes()) >= agreed;
+        boolean ordered = VoteChange.anyOrder(changes, nodes);
+        var votes = new TreeMap<NodeId, Integer>();
+        nodes.forEach(n -> votes.put(n.id(), VoteChange.votesOf(n, reached || ordered ? n.votes() : n.countedVotes(),
+                VoteChange.of(n, changes, nodes))));
+        int present = votes.values().stream().mapToInt(v -> v).sum() + Math.max(device, 0);
+        var expects = new TreeMap<NodeId, Integer>();
+        nodes.forEach(n -> {
+            int removed = gone.removedVotes(n);
+            var known = VoteChange.of(n, changes, nodes);
+            int expected = VoteChange.expectedBy(n, known) + VoteChange.moreVotes(n, votes, known);
+            expects.put(n.id(), Math.max(least, removed == 0 ? expected : Math.max(expected - removed, present)));
+        });
+        int known = deciding.stream().mapToInt(n -> expects.get(n.id())).max().orElse(0);
+        nodes.stream().filter(n -> !deciding.contains(n)).forEach(n ->
+                expects.merge(n.id(), Math.max(known, present), Math::min));
+        int expected = expects.values().stream().mapToInt(v -> v).max().orElse(0);
+        boolean mayLower = ordered
+                || reached && (gone.anyRemoved() || VoteChange.anyNew(changes, nodes) || newConfiguration(nodes));
+        boolean together = !gone.unclean && reached;
+        var quorum = Quorum.of(expected, present, mayLower ? 0 : agreed, twoNode(nodes, agreed, together),
+                nodes.size());
+        if (together && goOn(nodes)) {
+            quorum = quorum.goingOn(expected, agreed);
+        }
+        var notExpected = new TreeSet<>(out);
+        notExpected.addAll(gone.removed.keySet());
+        if (ordered && expected <= present) {
+            settings.nodes().forEach(n -> notExpected.add(n.name()));
+        }
+        nodes.forEach(n -> notExpected.remove(n.name()));
+        return new Votes(quorum, expected, device, votes, expects, changes, reached || ordered, gone.unclean,
+                notExpected);
+    }
+
+    /** The highest quorum agreed to; who has skipped an epoch does not know that it was lowered there. */
+    private static int agreed(List<NodeReport> nodes) {
+        return latest(nodes).stream().mapToInt(NodeReport::ratchet).max().orElse(0);
+    }
+
+    private static List<NodeReport> latest(List<NodeReport> nodes) {
+        return nodes.stream()
+                .filter(n -> nodes.stream().noneMatch(z -> z.last() > n.last() && z.lastHad(n)))
+                .toList();
+    }
+
+    /** The first epoch in which all use the new configuration. */
+    private static boolean newConfiguration(List<NodeReport> nodes) {
+        return Agreement.version(nodes) > 0
+                && nodes.stream().anyMatch(n -> n.agreedVersion() > 0 && n.agreedVersion() != n.configVersion());
+    }
+
+    /** Two-node mode begins with one that starts, or with exactly two that are together. */
+    private static boolean twoNode(List<NodeReport> nodes, int agreed, boolean together) {
+        return nodes.size() <= 2 && nodes.stream().allMatch(NodeReport::twoNode)
+                && (agreed <= 1 || nodes.size() == 2 && together);
+    }
+
+    /** Whether these were quorate in their last epoch, and all know that they may go on with half of the votes. */
+    private static boolean goOn(List<NodeReport> nodes) {
+        long last = nodes.stream().mapToLong(NodeReport::last).max().orElse(0);
+        return nodes.stream().anyMatch(n -> n.last() == last && n.quorate())
+                && nodes.stream().allMatch(n -> n.rules() > 0);
+    }
+
+    /** Members of the last epoch that are not here. */
+    private static final class Gone {
+        private final TreeMap<NodeName, Integer> removed = new TreeMap<>();
+        private boolean unclean;
+
+        Gone(List<NodeReport> nodes, FailureRecords knowledge, Settings settings) {
+            var present = new TreeSet<NodeName>();
+            nodes.forEach(n -> present.add(n.name()));
+            long last = nodes.stream().mapToLong(NodeReport::last).max().orElse(0);
+            for (var node : nodes) {
+                for (int i = 0; i < node.lastMembers().size(); i++) {
+                    var start = node.lastMembers().get(i);
+                    if (present.contains(start.name())) {
+                        continue;
+                    }
+                    if (!knowledge.knowsCleanLeave(start)) {
+                        unclean |= node.last() == last;
+                    } else if (knowledge.of(start.name()).orElseThrow().removed()) {
+                        removed.putIfAbsent(start.name(), node.lastVotes().size() > i ? node.lastVotes().get(i)
+                                : configured(settings, start));
+                    }
+                }
+            }
+        }
+
+        private static int configured(Settings settings, Start start) {
+            return settings.nodes().stream()
+                    .filter(n -> n.name().equals(start.name()))
+                    .mapToInt(Settings.ConfiguredNode::votes)
+                    .findFirst()
+                    .orElse(1);
+        }
+
+        boolean anyRemoved() {
+            return !removed.isEmpty();
+        }
+
+        int removedVotes() {
+            return removed.values().stream().mapToInt(v -> v).sum();
+        }
+
+        /** Votes that this node expected of them; after its next epoch it does so no more. */
+        int removedVotes(NodeReport node) {
+            return removed.isEmpty() ? 0
+                    : node.lastMembers().stream().mapToInt(start -> removed.getOrDefault(start.name(), 0)).sum();
+        }
+    }
+}

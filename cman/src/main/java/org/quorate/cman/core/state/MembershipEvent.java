@@ -1,0 +1,76 @@
+package org.quorate.cman.core.state;
+
+import java.util.List;
+import org.quorate.api.cman.CmanRequest;
+import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.EpochId;
+import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.message.ViewId;
+import org.quorate.cman.core.quorum.Settings;
+
+/** What the membership is told. */
+public sealed interface MembershipEvent {
+    /**
+     * The transport has a new view. From now on, what is multicast goes to these peers, the sender included.
+     *
+     * @param view    its name, the same for all that install it
+     * @param members this peer among them; their order means nothing
+     */
+    record ViewInstalled(ViewId view, List<Peer> members) implements MembershipEvent {
+        public ViewInstalled {
+            members = List.copyOf(members);
+        }
+    }
+
+    /** A message came; those of one sender come in the order in which they were sent. */
+    record Received(Peer from, CmanMessage message) implements MembershipEvent {}
+
+    /**
+     * A program of this node asks or tells.
+     *
+     * @param client     its connection
+     * @param request    for the answer; 0 when none is awaited
+     * @param what       it asks; that it may ask so was seen to
+     * @param wallMillis wall-clock time, for display only
+     */
+    record ClientAsked(long client, long request, CmanRequest what, long wallMillis) implements MembershipEvent {}
+
+    /** A program's connection is over. */
+    record ClientGone(long client) implements MembershipEvent {}
+
+    /**
+     * A configuration has been read, at start or later.
+     *
+     * @param replaced whether it has taken the place of another of the same version
+     */
+    record ConfigurationRead(Settings settings, boolean replaced) implements MembershipEvent {}
+
+    /** A message of this exchange may be missing. */
+    record ExchangeOverdue(ViewId view, int round) implements MembershipEvent {}
+
+    /** This node may still not be admitted. */
+    record AdmissionOverdue() implements MembershipEvent {}
+
+    /** What programs of this node have found wrong with others has been gathered. */
+    record ComplaintsGathered() implements MembershipEvent {}
+
+    /**
+     * A member that was to end may not have.
+     *
+     * @param peer it
+     * @param why  it was to
+     */
+    record KillOverdue(Peer peer, String why) implements MembershipEvent {}
+
+    /** The next member of this epoch is to be looked after. */
+    record NeighbourDue(EpochId epoch) implements MembershipEvent {}
+
+    /** Whoever has not answered this attempt to leave says no. */
+    record ShutdownOverdue(long attempt) implements MembershipEvent {}
+
+    /** Whoever has not heard that this node leaves will take it for failed. */
+    record LeaveOverdue() implements MembershipEvent {}
+
+    /** The quorum device may be silent. */
+    record DeviceOverdue() implements MembershipEvent {}
+}

@@ -1,0 +1,24 @@
+package org.quorate.cman.group;
+
+import java.io.Closeable;
+import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.Peer;
+
+/** What carries messages to the other cmands. */
+public interface GroupTransport extends Closeable {
+    /** How this peer is called. */
+    Peer self();
+
+    /** Sends to all peers of the present view, this one included. */
+    void multicast(CmanMessage message);
+
+    /** Sends to one peer. */
+    void sendTo(Peer peer, CmanMessage message);
+
+    /** A member is known to have no power: it fails at once. */
+    void isOff(String node);
+
+    /** Leaves: the others see it at once, without having to find out. */
+    @Override
+    void close();
+}

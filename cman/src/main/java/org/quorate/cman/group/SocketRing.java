@@ -1,0 +1,201 @@
+package org.quorate.cman.group;
+
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jgroups.Address;
+import org.jgroups.Event;
+import org.jgroups.blocks.cs.Connection;
+import org.jgroups.blocks.cs.NioServer;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.FD_SOCK2;
+import org.jgroups.stack.IpAddress;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Each member holds a TCP connection to the next one, whose end shows a dead process at once. Anybody can open and
+ * close such connections, though, and a live member may be slow to answer. So the end of one is only a reason to look,
+ * by {@link ProcessCheck}. Whoever is not found dead is left to {@link Heartbeats}.
+ *
+ * <p>To neighbours with JGroups' own {@code FD_SOCK2} it is one of them.
+ */
+final class SocketRing extends FD_SOCK2 {
+    /** The TCP port is so much above the UDP port. */
+    static final int PORTS_ABOVE = 100;
+
+    private static final Logger LOG = LoggerFactory.getLogger(SocketRing.class);
+
+    /** Messages of the ring are far smaller; without a limit a stranger could ask for all of the memory. */
+    private static final int LONGEST_MESSAGE = 4096;
+
+    /** Of ccsd and dlmd. */
+    private static final List<Integer> OTHER_PORTS = List.of(50006, 21064);
+
+    /** Of the message in hand. */
+    private static final ScopedValue<Address> SENDER = ScopedValue.newInstance();
+
+    private final int port;
+    private final Duration token;
+    /** Members that are being looked at. */
+    private final Set<Address> checked = ConcurrentHashMap.newKeySet();
+    /** Members that this node was once connected to. */
+    private final Set<Address> reached = ConcurrentHashMap.newKeySet();
+    /** Members whose ring port cannot be reached though they live; the log names each once. */
+    private final Set<Address> unreachable = ConcurrentHashMap.newKeySet();
+
+    SocketRing(GroupSettings settings) {
+        id = ClassConfigurator.getProtocolId(FD_SOCK2.class);
+        port = settings.port();
+        token = settings.token();
+        offset = PORTS_ABOVE;
+        connect_timeout = Math.toIntExact(token.toMillis());
+        setBindAddress(settings.source());
+    }
+
+    /** Members of older versions have any port, and probe a few more above it. */
+    @Override
+    protected int[] computeBindPorts(int udpPort) {
+        return udpPort == port ? new int[] {port + PORTS_ABOVE} : super.computeBindPorts(udpPort);
+    }
+
+    @Override
+    protected NioServer createServer(int[] ports) {
+        var server = super.createServer(ports);
+        server.setMaxLength(LONGEST_MESSAGE);
+        return server;
+    }
+
+    /** Looks at once, and not only when the next member but one has been reached. */
+    @Override
+    public void connectionClosed(Connection connection) {
+        super.connectionClosed(connection);
+        if (connection != null && connection.peerAddress() instanceof IpAddress peer && !shutting_down) {
+            members.getMembers().stream().filter(member -> isRingOf(member, peer)).forEach(member -> {
+                reached.add(member);
+                check(member);
+            });
+        }
+    }
+
+    private boolean isRingOf(Address member, IpAddress peer) {
+        var at = physical(member);
+        return at != null && !member.equals(local_addr) && at.getIpAddress().equals(peer.getIpAddress())
+                && Arrays.stream(computeBindPorts(at.getPort())).anyMatch(each -> each == peer.getPort());
+    }
+
+    /** Its fence device says that a member is off: all hear of it, as they would of a dead process. */
+    void isOff(Address member) {
+        super.broadcastSuspectMessage(new ArrayList<>(List.of(member)));
+    }
+
+    @Override
+    protected void broadcastSuspectMessage(List<Address> suspects) {
+        if (suspects != null) {
+            List.copyOf(suspects).forEach(this::check);
+        }
+    }
+
+    @Override
+    protected Object handle(FdHeader header, Address sender) {
+        return ScopedValue.where(SENDER, sender).call(() -> super.handle(header, sender));
+    }
+
+    /** Members of older versions suspect whoever does not answer within a second: what they say is looked into. */
+    @Override
+    protected void suspect(Collection<Address> suspects) {
+        var sender = SENDER.isBound() ? physical(SENDER.get()) : null;
+        if (suspects == null || sender == null || sender.getPort() == port) {
+            super.suspect(suspects);
+            return;
+        }
+        for (var suspect : List.copyOf(suspects)) {
+            Thread.ofVirtual().name("check-" + suspect).start(() -> {
+                var at = physical(suspect);
+                if (at == null || ask(suspect, at) == ProcessCheck.DEAD) {
+                    super.suspect(new HashSet<>(Set.of(suspect)));
+                } else {
+                    broadcastUnuspectMessage(suspect);
+                }
+            });
+        }
+    }
+
+    private void check(Address member) {
+        if (members.contains(member) && checked.add(member)) {
+            Thread.ofVirtual().name("check-" + member).start(() -> {
+                try {
+                    judge(member);
+                } catch (InterruptedException ending) {
+                    Thread.currentThread().interrupt();
+                } finally {
+                    checked.remove(member);
+                }
+            });
+        }
+    }
+
+    private void judge(Address member) throws InterruptedException {
+        var at = physical(member);
+        if (at == null) {
+            return;
+        }
+        switch (ask(member, at)) {
+            case DEAD -> super.broadcastSuspectMessage(new ArrayList<>(List.of(member)));
+            case ALIVE -> {
+                unreachable.remove(member);
+                watchAgain(member);
+            }
+            case UNREACHABLE -> {
+                if (hasNoTcp(member, at.getIpAddress())) {
+                    super.broadcastSuspectMessage(new ArrayList<>(List.of(member)));
+                }
+                Thread.sleep(token);
+                watchAgain(member);
+            }
+        }
+    }
+
+    private IpAddress physical(Address member) {
+        return (IpAddress) down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, member));
+    }
+
+    private ProcessCheck ask(Address member, IpAddress at) {
+        var ports = Arrays.stream(computeBindPorts(at.getPort())).boxed().toList();
+        return ProcessCheck.of(at.getIpAddress(), at.getPort(), ports, reached.contains(member), token);
+    }
+
+    /** Without the ring's port alone the cluster works, without any TCP it does not: then the path counts as broken. */
+    private boolean hasNoTcp(Address member, InetAddress address) {
+        if (!members.contains(member)) {
+            return false;
+        }
+        if (ProcessCheck.answersOnAny(address, OTHER_PORTS, token.dividedBy(OTHER_PORTS.size()))) {
+            if (unreachable.add(member)) {
+                LOG.warn("{} cannot be reached on TCP port {}: should its cmand die, that is noticed only after the "
+                        + "token timeout; see that no firewall is in the way", address.getHostAddress(),
+                        port + PORTS_ABOVE);
+            }
+            return false;
+        }
+        // Its heartbeats may have ended meanwhile: then there is no more to say.
+        if (members.contains(member)) {
+            LOG.warn("{} answers on no TCP port, though its heartbeats may come: it counts as failed; see that no "
+                    + "firewall is in the way of ports {}, {}", address.getHostAddress(), port + PORTS_ABOVE,
+                    OTHER_PORTS);
+        }
+        return true;
+    }
+
+    private void watchAgain(Address member) {
+        if (members.contains(member) && !shutting_down) {
+            handle(new FdHeader(FdHeader.UNSUSPECT).mbrs(Set.of(member)), local_addr);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package org.quorate.cman;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
+
+class DeferredOutputTest {
+    private final DeferredOutput told = new DeferredOutput();
+    private final ArrayList<String> heard = new ArrayList<>();
+
+    @Test
+    void keepsTheOrderAcrossWhatIsWaitedFor() {
+        told.then(() -> heard.add("at once"));
+        long first = told.hold();
+        told.then(() -> heard.add("after the first"));
+        long second = told.hold();
+        told.then(() -> heard.add("after the second"));
+        assertThat(heard).containsExactly("at once");
+        told.release(first);
+        assertThat(heard).containsExactly("at once", "after the first");
+        told.then(() -> heard.add("last"));
+        told.release(second);
+        assertThat(heard).containsExactly("at once", "after the first", "after the second", "last");
+    }
+
+    @Test
+    void passesOverATicketThatComesAgain() {
+        long first = told.hold();
+        told.release(first);
+        told.hold();
+        told.then(() -> heard.add("held"));
+        told.release(first);
+        assertThat(heard).isEmpty();
+    }
+}

@@ -1,0 +1,90 @@
+package org.quorate.config.validation;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
+import org.quorate.config.Problem;
+import org.quorate.config.Problems;
+import org.quorate.config.Section;
+
+/**
+ * Warnings about right settings that do not do here what somebody expects of them: fencing that may leave a node
+ * running,
+ * and a quorum disk, for which there is no daemon.
+ */
+public final class SettingAdvice {
+    /** They report success while the node may still run, or run again, when its power is only cycled. */
+    private static final Set<String> BY_BMC = Set.of("fence_ipmilan", "fence_ilo3", "fence_ilo4", "fence_ilo5",
+            "fence_imm", "fence_idrac");
+
+    private SettingAdvice() {}
+
+    /** All of them, by place. */
+    public static List<Problem> of(ClusterConfig config) {
+        Problems problems = new Problems();
+        Section cluster = Section.of(config.root(), problems);
+        check(cluster, config);
+        quorumDisk(cluster.child("quorumd"), config);
+        return problems.inOrder();
+    }
+
+    private static void check(Section cluster, ClusterConfig config) {
+        for (Section device : cluster.child("fencedevices").children("fencedevice")) {
+            device.text("agent").ifPresent(agent -> {
+                cycles(device, agent);
+                key(device, agent, config);
+            });
+        }
+        Map<String, String> agents = new TreeMap<>();
+        config.fenceDevices().forEach(device -> agents.putIfAbsent(device.name(), device.agent()));
+        for (Section node : cluster.child("clusternodes").children("clusternode")) {
+            for (Section method : node.child("fence").children("method")) {
+                for (Section device : method.children("device")) {
+                    device.text("name").map(agents::get).ifPresent(agent -> cycles(device, agent));
+                }
+            }
+        }
+    }
+
+    /** What somebody ought to know whose services no node can take over by itself; empty where one can. */
+    public static Optional<String> withoutFencing(ClusterConfig config) {
+        boolean fenced = config.nodes().stream().anyMatch(node -> !node.methods().isEmpty());
+        boolean services = config.root().child("rm").stream()
+                .anyMatch(rm -> rm.child("service").isPresent() || rm.child("vm").isPresent());
+        return fenced || !services || config.nodes().size() < 2 ? Optional.empty()
+                : Optional.of("No clusternode has a fence method: when a node fails, its services wait until a person "
+                        + "runs fence_ack_manual. Add fencedevices, and a method to each node.");
+    }
+
+    private static void quorumDisk(Section quorumd, ClusterConfig config) {
+        if (quorumd.element().isPresent()) {
+            int votes = config.nodes().stream().mapToInt(NodeConfig::votes).sum();
+            quorumd.warning("qdisk-absent", "quorumd gives no votes, since there is no quorum disk daemon here",
+                    "leave it out, and give cman " + (config.nodes().size() == 2
+                            ? "two_node=\"1\" expected_votes=\"1\"" : "expected_votes=\"" + votes + "\""));
+        }
+    }
+
+    private static void key(Section device, String agent, ClusterConfig config) {
+        boolean without = config.nodes().stream().flatMap(node -> node.methods().stream())
+                .flatMap(method -> method.devices().stream())
+                .filter(used -> device.text("name").filter(used.name()::equals).isPresent())
+                .anyMatch(used -> used.setting("key").isEmpty());
+        if (agent.equals("fence_scsi") && without) {
+            device.warning("fence-scsi-key", device.subject() + " is used without a key",
+                    "fence_scsi asks corosync for one then, which does not run here; give each node's device a key");
+        }
+    }
+
+    private static void cycles(Section device, String agent) {
+        if (BY_BMC.contains(agent) && device.text("method").filter("cycle"::equals).isPresent()) {
+            device.warning("method-cycle", device.subject() + " has method \"cycle\": " + agent
+                    + " says that it has succeeded before the node is off, and its services could run twice",
+                    "write method=\"onoff\"");
+        }
+    }
+}

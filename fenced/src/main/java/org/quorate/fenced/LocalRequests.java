@@ -1,0 +1,143 @@
+package org.quorate.fenced;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.quorate.api.cman.NodeName;
+import org.quorate.api.fence.FenceReply;
+import org.quorate.api.fence.FenceRequest;
+import org.quorate.fenced.core.state.FenceEffect;
+import org.quorate.fenced.core.state.FenceEvent;
+import org.quorate.wire.Refused;
+import org.quorate.wire.server.FrameServer;
+import org.quorate.wire.server.Session;
+
+/** Turns what programs of this node ask into events, and answers into replies to those who asked. */
+final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceReply, Void> {
+    private final Consumer<FenceEvent> eventQueue;
+    private final LastDecisions decisions;
+    private final AtomicLong lastAsk = new AtomicLong();
+    private final Map<Long, Asker> askers = new ConcurrentHashMap<>();
+    /** The operation that each client has begun or waits for. */
+    private final Map<Session<FenceReply, Void>, Long> operations = new ConcurrentHashMap<>();
+    /** Words that a client was refused and may say again and again: for which failure each was given at first. */
+    private final Map<Session<FenceReply, Void>, Map<NodeName, Long>> words = new ConcurrentHashMap<>();
+
+    /** Who waits for an answer, and about which node he vouched, if he did. */
+    private record Asker(Session<FenceReply, Void> session, long id, Optional<NodeName> vouched) {}
+
+    LocalRequests(Consumer<FenceEvent> eventQueue, LastDecisions decisions) {
+        this.eventQueue = eventQueue;
+        this.decisions = decisions;
+    }
+
+    @Override
+    public void received(Session<FenceReply, Void> session, long id, FenceRequest request) {
+        if (!session.caller().root() && !(request instanceof FenceRequest.DomainQuery)) {
+            session.refuse(id, new Refused("EACCES", "Permission denied"));
+            return;
+        }
+        switch (request) {
+            case FenceRequest.Join() -> eventQueue.accept(new FenceEvent.JoinAsked(ask(session, id)));
+            case FenceRequest.Leave() -> eventQueue.accept(new FenceEvent.LeaveAsked(ask(session, id)));
+            case FenceRequest.DomainQuery() -> eventQueue.accept(new FenceEvent.DomainAsked(ask(session, id)));
+            case FenceRequest.Acknowledge(var node, var by) ->
+                    named(session, id, node).ifPresent(name -> vouched(session, id, name, by == null ? "" : by));
+            case FenceRequest.BeginOperation(var node) ->
+                    named(session, id, node).ifPresent(name -> begin(session, id, name));
+            case FenceRequest.EndOperation(var success) -> {
+                end(session, success);
+                session.reply(id, new FenceReply.Done());
+            }
+            case FenceRequest.Dump() -> session.reply(id, new FenceReply.Decisions(decisions.all()));
+            case FenceRequest.ServicesRunning(var count) ->
+                    eventQueue.accept(new FenceEvent.ServicesCounted(Math.max(0, count)));
+        }
+    }
+
+    private long ask(Session<FenceReply, Void> session, long id) {
+        return ask(new Asker(session, id, Optional.empty()));
+    }
+
+    private long ask(Asker asker) {
+        long ask = lastAsk.incrementAndGet();
+        askers.put(ask, asker);
+        return ask;
+    }
+
+    private void vouched(Session<FenceReply, Void> session, long id, NodeName name, String by) {
+        long failure = words.getOrDefault(session, Map.of()).getOrDefault(name, 0L);
+        eventQueue.accept(new FenceEvent.Acknowledged(
+                ask(new Asker(session, id, Optional.of(name))), name, by, failure));
+    }
+
+    private static Optional<NodeName> named(Session<FenceReply, Void> session, long id, String node) {
+        if (node == null || node.isEmpty()) {
+            session.refuse(id, new Refused("unknown-node", "no node name specified"));
+            return Optional.empty();
+        }
+        return Optional.of(new NodeName(node));
+    }
+
+    private void begin(Session<FenceReply, Void> session, long id, NodeName node) {
+        long ask = ask(session, id);
+        if (operations.putIfAbsent(session, ask) != null) {
+            askers.remove(ask);
+            session.refuse(id, new Refused("EBUSY", "this client operates on a node already"));
+            return;
+        }
+        eventQueue.accept(new FenceEvent.OperationAsked(ask, node));
+    }
+
+    private void end(Session<FenceReply, Void> session, boolean success) {
+        var ask = operations.remove(session);
+        if (ask != null) {
+            askers.remove(ask);
+            eventQueue.accept(new FenceEvent.OperationOver(ask, success));
+        }
+    }
+
+    @Override
+    public void closed(Session<FenceReply, Void> session) {
+        end(session, false);
+        words.remove(session);
+        askers.forEach((ask, asker) -> {
+            if (asker.session() == session && askers.remove(ask, asker) && asker.vouched().isPresent()) {
+                eventQueue.accept(new FenceEvent.AskerGone(ask));
+            }
+        });
+    }
+
+    private void refused(Session<FenceReply, Void> session, NodeName name, long failure) {
+        var said = words.computeIfAbsent(session, _ -> new ConcurrentHashMap<>());
+        if (failure == 0) {
+            said.remove(name);
+        } else {
+            said.putIfAbsent(name, failure);
+        }
+    }
+
+    /** Answers a question; whoever is gone does not get it. */
+    void answer(FenceEffect.Answer answer) {
+        var asker = askers.remove(answer.ask());
+        if (asker == null) {
+            return;
+        }
+        if (answer.reply() instanceof FenceReply.AlreadyFenced) {
+            operations.remove(asker.session(), answer.ask());
+        }
+        asker.session().reply(asker.id(), answer.reply());
+    }
+
+    /** Says no. */
+    void refuse(FenceEffect.Refuse refusal) {
+        var asker = askers.remove(refusal.ask());
+        if (asker != null) {
+            operations.remove(asker.session(), refusal.ask());
+            asker.vouched().ifPresent(name -> refused(asker.session(), name, refusal.failure()));
+            asker.session().refuse(asker.id(), new Refused(refusal.code(), refusal.what(), refusal.remedy()));
+        }
+    }
+}

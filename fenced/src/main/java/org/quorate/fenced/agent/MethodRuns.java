@@ -1,0 +1,141 @@
+package org.quorate.fenced.agent;
+
+import java.io.Closeable;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.quorate.config.FenceMethod;
+import org.quorate.fenced.core.state.FenceEffect.AskPower;
+import org.quorate.fenced.core.state.FenceEffect.RunMethod;
+import org.quorate.fenced.core.state.FenceEffect.SwitchOn;
+import org.quorate.fenced.core.state.FenceEffect.Weight;
+import org.quorate.fenced.core.state.FenceEvent.MethodEnded;
+import org.quorate.fenced.core.state.FenceEvent.PowerTold;
+import org.quorate.fenced.core.state.Power;
+import org.quorate.fencing.AgentCatalogue;
+import org.quorate.fencing.DeviceResult;
+import org.quorate.fencing.MethodRun;
+import org.quorate.fencing.StatusCheck;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs methods against victims, each in a virtual thread of its own; all end with {@link #close}. */
+public final class MethodRuns implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(MethodRuns.class);
+
+    private final AgentCatalogue catalogue;
+    private final KnownNodes nodes;
+    private final Map<Long, MethodRun> running = new ConcurrentHashMap<>();
+    private final Map<Long, StatusCheck> asking = new ConcurrentHashMap<>();
+
+    /** Runs nothing yet; {@code nodes} says how at the moment of each attempt. */
+    public MethodRuns(AgentCatalogue catalogue, KnownNodes nodes) {
+        this.catalogue = catalogue;
+        this.nodes = nodes;
+    }
+
+    /** Starts a method; {@code then} is told its end by another thread. */
+    public void start(RunMethod what, Consumer<MethodEnded> then) {
+        var method = method(what);
+        if (method.isEmpty()) {
+            then.accept(new MethodEnded(what.attempt(), false, "cluster.conf does not have it any more"));
+            return;
+        }
+        var run = new MethodRun(catalogue, what.victim().name(), method.get().devices(), Optional.empty(),
+                result -> log(what, result));
+        running.put(what.attempt(), run);
+        Thread.ofVirtual().name("fence-" + what.victim() + "-" + what.level()).start(() -> {
+            try {
+                var outcome = run.run();
+                then.accept(new MethodEnded(what.attempt(), outcome.success(), outcome.line()));
+            } catch (InterruptedException never) {
+                Thread.currentThread().interrupt();
+                then.accept(new MethodEnded(what.attempt(), false, "interrupted"));
+            } finally {
+                running.remove(what.attempt());
+            }
+        });
+    }
+
+    private Optional<FenceMethod> method(RunMethod what) {
+        var methods = nodes.methods(what.victim().name());
+        return what.level() <= methods.size() ? Optional.of(methods.get(what.level() - 1)) : Optional.empty();
+    }
+
+    /** Asks whether a victim is off; {@code then} is told by another thread. */
+    public void ask(AskPower what, Consumer<PowerTold> then) {
+        var check = new StatusCheck(catalogue, what.victim().name());
+        asking.put(what.attempt(), check);
+        Thread.ofVirtual().name("ask-power-" + what.victim()).start(() -> {
+            var power = Power.UNKNOWN;
+            try {
+                power = power(check, what);
+            } catch (InterruptedException never) {
+                Thread.currentThread().interrupt();
+            } finally {
+                asking.remove(what.attempt());
+                then.accept(new PowerTold(what.attempt(), power));
+            }
+        });
+    }
+
+    /** Gives a node its power back where its first method would have; nobody waits for it. */
+    public void switchOn(SwitchOn what) {
+        var methods = nodes.methods(what.victim().name());
+        if (methods.isEmpty()) {
+            return;
+        }
+        var run = new MethodRun(catalogue, what.victim().name(), methods.getFirst().devices(), Optional.empty(),
+                result -> LOG.info("{}", result.line("switching on", what.victim().name(), 0)));
+        Thread.ofVirtual().name("switch-on-" + what.victim()).start(() -> {
+            try {
+                run.switchOn();
+            } catch (InterruptedException never) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    /** Off by one of its methods is off: it would count as cut off by that one, too. */
+    private Power power(StatusCheck check, AskPower what) throws InterruptedException {
+        var power = Power.UNKNOWN;
+        for (var method : nodes.methods(what.victim().name())) {
+            var answers = check.ask(method);
+            answers.stream().filter(answer -> !answer.isKnown()).forEach(answer ->
+                    LOG.info("the fence device of {} does not say whether it is off: {}", what.victim(), answer.why()));
+            switch (StatusCheck.together(answers)) {
+                case OFF -> {
+                    return Power.OFF;
+                }
+                case ON -> power = Power.ON;
+                case UNKNOWN, UNASKED -> { }
+            }
+        }
+        return power;
+    }
+
+    private static void log(RunMethod what, DeviceResult result) {
+        var line = result.line("fence", what.victim().name(), what.level() - 1);
+        if (what.weight() == Weight.DEBUG) {
+            LOG.debug("{}", line);
+        } else {
+            LOG.info("{}", line);
+        }
+    }
+
+    /** Ends an attempt with its agent, at once. */
+    public void stop(long attempt) {
+        var run = running.get(attempt);
+        if (run != null) {
+            // Killing waits for a program that kills; whoever tells us to must not.
+            Thread.ofVirtual().name("stop-fencing").start(run::stop);
+        }
+    }
+
+    @Override
+    public void close() {
+        running.values().forEach(MethodRun::stop);
+        asking.values().forEach(StatusCheck::stop);
+    }
+}

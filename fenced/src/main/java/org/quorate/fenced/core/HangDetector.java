@@ -1,0 +1,70 @@
+package org.quorate.fenced.core;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.api.cman.NodeId;
+import org.quorate.fenced.core.state.DomainView;
+import org.quorate.time.Moment;
+
+/**
+ * Notices a member of the domain whose fenced hangs while somebody has to be fenced: until that is done all members say
+ * again and again that they are there.
+ *
+ * <p>Silence is counted in this node's own words that came back, not in time: when this node itself stood still, it has
+ * not read yet what the others said meanwhile.
+ */
+final class HangDetector {
+    /** Between two words of a member. */
+    static final Duration EVERY = Duration.ofSeconds(3);
+    /** So many of this node's words without one of another member's are a silence. */
+    private static final int MOST_MISSED = 4;
+    /** How long that is at least. */
+    static final Duration SILENCE = EVERY.multipliedBy(MOST_MISSED - 1);
+
+    /** How many words of this node came back since the last one of each member that repeats itself. */
+    private final SortedMap<NodeId, Integer> missed = new TreeMap<>();
+    private Moment next = Moment.START;
+
+    /** A new epoch: all say that they are there anyway. */
+    void install(Moment now) {
+        missed.clear();
+        next = now.plus(EVERY);
+    }
+
+    /** Whether this node has to say that it is there. */
+    boolean isDue(DomainView view, Moment now) {
+        boolean needed = view.inDomain() && !view.epoch().victims().isEmpty()
+                && view.epoch().groupMembers(DomainView.GROUP).size() > 1;
+        if (!needed || now.isBefore(next)) {
+            return false;
+        }
+        next = now.plus(EVERY);
+        return true;
+    }
+
+    Moment next() {
+        return next;
+    }
+
+    /** A member said something; {@code repeats} when it promises to go on. */
+    void heard(NodeId from, boolean repeats) {
+        if (repeats || missed.containsKey(from)) {
+            missed.put(from, 0);
+        }
+    }
+
+    /** This node's own word came back; gives the members that are silent from now on. */
+    List<NodeId> ownWordCame(NodeId self) {
+        var silent = new ArrayList<NodeId>();
+        missed.replaceAll((_, words) -> words + 1);
+        missed.forEach((id, words) -> {
+            if (!id.equals(self) && words == MOST_MISSED) {
+                silent.add(id);
+            }
+        });
+        return silent;
+    }
+}

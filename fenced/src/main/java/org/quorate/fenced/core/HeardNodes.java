@@ -1,0 +1,57 @@
+package org.quorate.fenced.core;
+
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
+import org.quorate.api.cman.NodeId;
+import org.quorate.fenced.core.state.DomainView;
+import org.quorate.fenced.core.state.FenceEffect;
+import org.quorate.fenced.core.state.FenceEffect.Remember;
+
+/**
+ * Whom this node has heard since it started. Of two nodes that cannot hear each other, the one that was cut off starts
+ * alone and quorate: without this it would cut off the one that runs the services, and so on for as long as that lasts.
+ */
+final class HeardNodes {
+    private final NodeId self;
+    /** Nodes that were members together with this one; only grows. */
+    private final SortedSet<NodeId> met = new TreeSet<>();
+    /** How often this node has cut off one that it had not heard, over its starts; 0 again once it hears one. */
+    private int cutUnheard;
+
+    HeardNodes(NodeId self) {
+        this.self = self;
+    }
+
+    /** What was remembered before this start. */
+    void recalled(int times) {
+        cutUnheard = times;
+    }
+
+    void install(Epoch epoch, List<FenceEffect> todo) {
+        // cmand knows also whom it has met before this fenced was started.
+        met.addAll(epoch.met());
+        epoch.members().stream().map(Member::id).filter(id -> !id.equals(self)).forEach(met::add);
+        if (epoch.members().size() > 1 && cutUnheard > 0) {
+            cutUnheard = 0;
+            todo.add(new Remember(0));
+        }
+    }
+
+    int cutUnheard() {
+        return cutUnheard;
+    }
+
+    /** Whether a victim may run the services while this node, alone and quorate, has never heard it. */
+    boolean isStranger(DomainView view, NodeId victim) {
+        return view.isRace() && !met.contains(victim);
+    }
+
+    /** One that was never heard is being cut off; said before it happens, as this node may be next. */
+    void cutting(List<FenceEffect> todo) {
+        cutUnheard++;
+        todo.add(new Remember(cutUnheard));
+    }
+}

@@ -1,0 +1,155 @@
+package org.quorate.fenced.core;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.Victim;
+import org.quorate.fenced.core.state.FencePolicy;
+import org.quorate.fenced.core.state.Reason;
+import org.quorate.time.Moment;
+
+/** How far the fencing of one victim is. Only {@link Victims} touches it. */
+final class VictimProgress {
+    /** What is awaited. */
+    enum Stage {
+        /** Its moment, or that it is this node's to act. */
+        WAITING,
+        /** That this node's claim comes back. */
+        CLAIMED,
+        /** The agents of this node. */
+        RUNNING,
+        /** That the cluster is told it is settled. */
+        CUT
+    }
+
+    /** Joining nodes can put off the fencing of others only so many times their delay, or it might never happen. */
+    private static final int LONGEST_DELAYS = 5;
+
+    /** As the present epoch has it. */
+    Victim victim;
+    final Reason why;
+    Stage stage = Stage.WAITING;
+    /** Of this node's claim, while there is one. */
+    long turn;
+    /** The method that runs; only in stage RUNNING. */
+    long attempt;
+    /** The epoch in which the successful or present attempt began. */
+    long through;
+    int level;
+    int round = 1;
+    /** Whether it was told that there is no method. */
+    boolean helplessSaid;
+    /** Whether a round has failed, here or elsewhere, or there is no method: only then a person's word counts. */
+    boolean tried;
+    /** Since when somebody's agents have been at work; only then a person's word can overtake one that hangs. */
+    Optional<Moment> workedOnSince = Optional.empty();
+    Optional<NodeId> deferredTo = Optional.empty();
+    /** Whether its fence device said so before it counted as failed. */
+    boolean off;
+    /** What its fence device says of it; asked only where that can spare it, or spare us the wait. */
+    final PowerQuery power;
+
+    private final Moment seen;
+    private Moment from;
+    private Reason delayed;
+    private final Race.Turn race;
+    private Optional<Moment> retryAt = Optional.empty();
+    /** Somebody vouches that it is off: there is nothing to wait for. */
+    private boolean hurried;
+
+    VictimProgress(Victim victim, Reason why, Reason delayed, Race.Turn race, PowerQuery power, Moment now) {
+        this.victim = victim;
+        this.why = why;
+        this.delayed = delayed;
+        this.race = race;
+        this.power = power;
+        this.seen = now;
+        this.from = now;
+    }
+
+    NodeId node() {
+        return victim.id();
+    }
+
+    /** How long the victim is left alone at first; negative: for ever. */
+    Duration delay(FencePolicy policy) {
+        var base = baseDelay(policy);
+        return base.isNegative() ? base : base.plus(race.later());
+    }
+
+    Reason delayReason() {
+        return race.why().orElse(delayed);
+    }
+
+    private Duration baseDelay(FencePolicy policy) {
+        return delayed == Reason.POST_FAIL ? policy.postFailDelay() : policy.postJoinDelay();
+    }
+
+    /** When it may be acted upon; nothing: not before somebody does something. */
+    Optional<Moment> due(FencePolicy policy) {
+        if (hurried && retryAt.isEmpty()) {
+            return Optional.of(seen);
+        }
+        if (retryAt.isPresent()) {
+            return retryAt;
+        }
+        var delay = delay(policy);
+        if (delay.isNegative()) {
+            return Optional.empty();
+        }
+        var latest = seen.plus(baseDelay(policy).multipliedBy(LONGEST_DELAYS)).plus(race.later());
+        var due = from.plus(delay);
+        return power.notBefore(latest.isBefore(due) ? latest : due);
+    }
+
+    boolean isDue(FencePolicy policy, Moment now) {
+        return due(policy).filter(due -> !now.isBefore(due)).isPresent();
+    }
+
+    /** Somebody joined while it waits: count the delay anew; true unless it has been tried before. */
+    boolean putOff(Reason reason, Moment now) {
+        if (stage != Stage.WAITING || retryAt.isPresent()) {
+            return false;
+        }
+        delayed = reason;
+        from = now;
+        return true;
+    }
+
+    /** A person says that it is off: it is tried at once, as the word counts only after that. */
+    void hurry() {
+        hurried = true;
+    }
+
+    /**
+     * Nothing worked: wait, then begin again; in a race only while it is not the other's turn.
+     *
+     * @param begun whether agents have been at work at all
+     */
+    Moment failed(Moment next, boolean begun) {
+        stage = Stage.WAITING;
+        round++;
+        tried |= begun;
+        workedOnSince = Optional.empty();
+        var begin = next;
+        if (!race.slot().isZero()) {
+            begin = from.plus(race.later());
+            while (begin.isBefore(next)) {
+                begin = begin.plus(race.slot().multipliedBy(2));
+            }
+        }
+        retryAt = Optional.of(begin);
+        return begin;
+    }
+
+    /** It is cut off as far as failures up to this epoch go; one that failed later must be cut off again. */
+    void cutOff(long throughEpoch) {
+        through = throughEpoch;
+        stage = throughEpoch >= victim.failedAt() ? Stage.CUT : Stage.WAITING;
+        workedOnSince = Optional.empty();
+    }
+
+    boolean isCovered() {
+        return stage == Stage.CUT && through >= victim.failedAt();
+    }
+}

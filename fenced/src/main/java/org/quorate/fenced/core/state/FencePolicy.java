@@ -1,0 +1,89 @@
+package org.quorate.fenced.core.state;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
+
+/**
+ * What the configuration says about fencing, as far as decisions need it.
+ *
+ * @param postJoinDelay how long a victim is waited for after a node joined or quorum was reached; negative: for ever
+ * @param postFailDelay how long it is waited for otherwise; negative: for ever
+ * @param retryDelay    between two rounds over all methods of a victim
+ * @param raceDelay     how much later the second of two nodes may fence, where both may be alive; nothing where the
+ *                      fence devices' speed decides
+ * @param noticing      how much later than the other one of two nodes may notice that they have lost each other
+ * @param twoNode       whether both halves of a split cluster are quorate (cman(5) two_node)
+ * @param nodes         all configured nodes
+ * @param former        nodes that were configured before, with what was known of them then
+ */
+public record FencePolicy(
+        Duration postJoinDelay,
+        Duration postFailDelay,
+        Duration retryDelay,
+        Optional<Duration> raceDelay,
+        Duration noticing,
+        boolean twoNode,
+        List<Node> nodes,
+        List<Node> former) {
+    public FencePolicy {
+        nodes = List.copyOf(nodes);
+        former = List.copyOf(former);
+        if (retryDelay.isNegative() || retryDelay.isZero() || raceDelay.filter(Duration::isNegative).isPresent()) {
+            throw new IllegalArgumentException("retry delay " + retryDelay + ", race delay " + raceDelay);
+        }
+    }
+
+    /** A policy whose race delay is written. */
+    public FencePolicy(Duration postJoinDelay, Duration postFailDelay, Duration retryDelay, Duration raceDelay,
+            boolean twoNode, List<Node> nodes) {
+        this(postJoinDelay, postFailDelay, retryDelay, Optional.of(raceDelay), Duration.ZERO, twoNode, nodes,
+                List.of());
+    }
+
+    /**
+     * A configured node.
+     *
+     * @param methods how many methods of cutting it off there are, 0 or more
+     */
+    public record Node(NodeId id, NodeName name, int methods) {}
+
+    /** The same, which remembers the nodes that an earlier one had: one of them may be a victim. */
+    FencePolicy after(FencePolicy earlier) {
+        var gone = new ArrayList<Node>();
+        earlier.nodes.stream().filter(node -> find(nodes, node.name()).isEmpty()).forEach(gone::add);
+        earlier.former.stream().filter(node -> find(nodes, node.name()).isEmpty() && find(gone, node.name()).isEmpty())
+                .forEach(gone::add);
+        return new FencePolicy(
+                postJoinDelay, postFailDelay, retryDelay, raceDelay, noticing, twoNode, nodes, gone);
+    }
+
+    /** How many methods there are against a node; by its name, as its number may be another's by now. */
+    public int lastLevelOf(NodeName name) {
+        return find(nodes, name).or(() -> find(former, name)).map(Node::methods).orElse(0);
+    }
+
+    private static Optional<Node> find(List<Node> among, NodeName name) {
+        return among.stream().filter(n -> n.name().equals(name)).findFirst();
+    }
+
+    /** The node of this name; case does not matter, as in {@code fence_ack_manual}. */
+    public Optional<Node> node(NodeName name) {
+        return nodes.stream().filter(n -> n.name().name().equalsIgnoreCase(name.name())).findFirst();
+    }
+
+    /** Whose number this is by the configuration. */
+    Optional<NodeName> nameOf(NodeId id) {
+        return nodes.stream().filter(n -> n.id().equals(id)).map(Node::name).findFirst();
+    }
+
+    /** The number in a name such as {@code node 3} or {@code 3}, by which nodes are shown that have no other name. */
+    static OptionalInt numberIn(NodeName name) {
+        var number = name.name().strip().replaceFirst("(?i)^node +", "");
+        return number.matches("[0-9]{1,9}") ? OptionalInt.of(Integer.parseInt(number)) : OptionalInt.empty();
+    }
+}

@@ -1,0 +1,230 @@
+package org.quorate.rgmanager.core;
+
+import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.quorate.api.cman.Epoch;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.ReportExchange;
+import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.Decisions;
+import org.quorate.rgmanager.core.state.Notices;
+import org.quorate.rgmanager.core.state.PeerCalls;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.worker.Assignments;
+import org.quorate.rgmanager.core.worker.Job;
+import org.quorate.rgmanager.core.worker.Worker;
+import org.quorate.rgmanager.core.worker.Workers;
+
+/**
+ * How the managers of an epoch come to the same picture: each reports what it knows, and when all reports are there
+ * all conclude the same from them. Then each does its share of what has to be done.
+ */
+public final class EpochSync {
+    private final CoreContext context;
+    private final PeerCalls peerCalls;
+    private final Workers workers;
+    private final RecordUpdates records;
+    private final ManagerLifecycle part;
+    private final DeferredPlacements second;
+    private final EventMaster events;
+    private final Maintenance maintenance;
+    private final Notices notices;
+    private final SortedSet<ServiceName> adopted = new TreeSet<>();
+    private final SortedMap<Integer, Long> known = new TreeMap<>();
+    private Optional<ReportExchange> exchange = Optional.empty();
+    private boolean fresh = true;
+
+    EpochSync(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records, ManagerLifecycle part,
+            DeferredPlacements second, EventMaster events, Maintenance maintenance) {
+        this.maintenance = maintenance;
+        notices = new Notices(context);
+        this.context = context;
+        this.peerCalls = peerCalls;
+        this.workers = workers;
+        this.records = records;
+        this.part = part;
+        this.second = second;
+        this.events = events;
+    }
+
+    /** This still runs here, though this manager has told nobody yet. */
+    void stillRuns(ServiceName service) {
+        adopted.add(service);
+    }
+
+    /** An epoch is in force that may act: what was agreed before is to be agreed on anew. */
+    void begin() {
+        if (part.is(Phase.JOINING) && context.members().takesPart()) {
+            part.enter(Phase.MEMBER);
+        }
+        if (part.is(Phase.MEMBER) || part.is(Phase.LEAVING)) {
+            exchange = Optional.of(new ReportExchange(context.members().managers()));
+            context.tell(new GroupMessage.Report(fresh, known, context.picture().all(), List.copyOf(adopted),
+                    workers.busy(), context.picture().locked(), context.picture().lockings(), context.wallSeconds(),
+                    events.unhandled(), context.history().numbers(), GroupMessage.Report.MAINTENANCE,
+                    context.configuration().maintained().contains(context.self())));
+            context.wake(PeerCalls.SILENCE, new ServicesEvent.ReportsLate(context.members().epoch(), 0));
+        }
+    }
+
+    /**
+     * The managers may have waited too long for one that says nothing: nobody takes over what a failed node ran before
+     * all have spoken. One of those that have asks for the end of its node; should that one hang too, the next does.
+     */
+    void late(long epoch, int round) {
+        if (!hears(epoch) || exchange.orElseThrow().isComplete()) {
+            return;
+        }
+        var spoken = exchange.orElseThrow().heard();
+        var missing = exchange.orElseThrow().missing();
+        boolean mine = !spoken.isEmpty() && spoken.get(round % spoken.size()) == context.self();
+        for (int node : missing) {
+            String line = "rgmanager on " + context.nameOf(node) + " has not said what runs there for "
+                    + PeerCalls.SILENCE.multipliedBy(round + 1L).toSeconds() + " s";
+            if (mine) {
+                context.put(new ServicesEffect.KillNode(context.nameOf(node), line));
+            } else {
+                context.say(Weight.WARNING, line);
+            }
+        }
+        context.wake(PeerCalls.SILENCE, new ServicesEvent.ReportsLate(epoch, round + 1));
+    }
+
+    /** Another epoch is in force: nothing that was said before counts. */
+    void install(Epoch epoch) {
+        if (epoch.quorate() && context.members().isKnown() && !context.members().quorate()) {
+            context.report(Weight.EVENT, "Quorum Regained", "");
+        }
+        context.members().install(epoch);
+        context.agreed(false);
+        exchange = Optional.empty();
+    }
+
+    /** Whether something told in an epoch is to be heard. */
+    boolean hears(long epoch) {
+        return epoch == context.members().epoch() && exchange.isPresent();
+    }
+
+    /** A manager reports. */
+    void reported(int from, GroupMessage.Report report) {
+        var running = exchange.orElseThrow();
+        running.hear(from, report);
+        if (running.isComplete()) {
+            agree(running);
+        }
+    }
+
+    private void agree(ReportExchange complete) {
+        var before = context.picture().all().stream()
+                .collect(Collectors.toMap(v -> v.record().name(), VersionedRecord::record, (a, b) -> a, TreeMap::new));
+        var concluded = complete.conclude(context.picture(), context.members()::wasOff, context.central());
+        context.agreed(true);
+        fresh = false;
+        maintenance.agreed(complete);
+        notices.agreed(complete);
+        // A member that is new knows nothing of before, and what it hears of first is nothing that changed.
+        concluded.stream().map(ReportExchange.Conclusion::service).filter(before::containsKey)
+                .forEach(s -> notices.changed(before.get(s), context.record(s)));
+        learnHistory(complete);
+        concluded.forEach(c -> conclude(complete, c.service(), c.what(), c.why()));
+        var assignments = new Assignments(context);
+        for (var service : assignments.notAutomatic()) {
+            context.picture().conclude(service, r -> r.in(DISABLED, complete.wallSeconds()));
+            conclude(complete, service, "disabled", "it was never started, and autostart is off");
+        }
+        records.remember();
+        workers.each(Worker::agreed);
+        peerCalls.onAgreed();
+        var stillHere = List.copyOf(adopted);
+        adopted.clear();
+        stillHere.forEach(s -> workers.of(s).accept(Job.own(STATUS, context.self(),
+                "this manager has just started")));
+        // What was found to have ended needs a place as well, though the managers are the same.
+        events.agreed(complete, !concluded.isEmpty());
+        if (complete.isNews() || !concluded.isEmpty()) {
+            second.holdBack();
+            if (!context.central()) {
+                evaluate(complete, assignments);
+            }
+        }
+        tellOfMembers(complete.managers());
+        known.clear();
+        known.putAll(complete.managers());
+        context.members().settled().forEach(records::markDown);
+        if (part.is(Phase.LEAVING)) {
+            part.leave();
+        }
+    }
+
+    /** Who came or went since the last agreement: a manager that was started anew did both. */
+    private void tellOfMembers(SortedMap<Integer, Long> present) {
+        known.forEach((node, joining) -> {
+            if (!joining.equals(present.get(node))) {
+                context.report(Weight.EVENT, "State change: " + context.nameOf(node) + " DOWN", "");
+            }
+        });
+        if (!present.get(context.self()).equals(known.get(context.self()))) {
+            context.report(Weight.EVENT, "State change: Local UP", "");
+        }
+        present.forEach((node, joining) -> {
+            if (node != context.self() && !joining.equals(known.get(node))) {
+                context.report(Weight.EVENT, "State change: " + context.nameOf(node) + " UP", "");
+            }
+        });
+    }
+
+    /** Who knows most tells those who know less; what is decided meanwhile is numbered behind it. */
+    private void learnHistory(ReportExchange complete) {
+        complete.numbers().forEach(context.history()::reached);
+        complete.historians().forEach((service, node) -> {
+            if (node == context.self()) {
+                context.tell(new GroupMessage.Decided(service, context.history().number(service),
+                        context.history().of(service)));
+            }
+        });
+    }
+
+    private void conclude(ReportExchange complete, ServiceName service, String what, String why) {
+        context.say(Weight.EVENT, "Service " + service + " is " + what + ": " + why);
+        new Decisions(context).conclude(service, what, why, complete.wallSeconds());
+    }
+
+    private void evaluate(ReportExchange complete, Assignments assignments) {
+        var newcomers = new ArrayList<>(complete.managers().keySet());
+        newcomers.removeIf(m -> complete.managers().get(m).equals(known.get(m)));
+        context.say(Weight.DETAIL, "epoch " + context.members().epoch() + ": managers on nodes "
+                + complete.managers().keySet() + (newcomers.isEmpty() ? "" : ", new ones " + newcomers));
+        if (context.picture().locked()) {
+            context.say(Weight.EVENT, "starts are locked: services stay as they are");
+            return;
+        }
+        second.passOverBusy(newcomers);
+        var busy = complete.busy();
+        var atRest = context.services().stream().filter(s -> !busy.contains(s)).toList();
+        workers.assign(assignments.places(atRest, "members changed", complete.historians()));
+        workers.assign(assignments.moves(newcomers));
+    }
+
+    /** Nothing that was agreed on counts any more: this manager is like one that has just started. */
+    void forget() {
+        fresh = true;
+        known.clear();
+        adopted.clear();
+        second.forget();
+        events.forget("the cluster may not act");
+        context.picture().forget();
+    }
+}

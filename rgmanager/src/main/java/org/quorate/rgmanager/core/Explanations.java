@@ -1,0 +1,90 @@
+package org.quorate.rgmanager.core;
+
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+import static org.quorate.api.rgmanager.ServiceState.UNINITIALIZED;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.quorate.api.rgmanager.Decision;
+import org.quorate.api.rgmanager.Explanation;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.rgmanager.core.domain.FailoverDomain;
+import org.quorate.rgmanager.core.domain.Score;
+import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.policy.Suitability;
+import org.quorate.rgmanager.core.request.RefusalReasons;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.tree.Threshold;
+import org.quorate.rgmanager.core.worker.StartBlocker;
+
+/** Why a service is where it is, for those who ask. */
+final class Explanations {
+    private final CoreContext context;
+    private final ServiceName service;
+    private final ServiceRecord record;
+
+    /** Explains this service, which the configuration has. */
+    Explanations(CoreContext context, ServiceName service) {
+        this.context = context;
+        this.service = service;
+        record = context.record(service);
+    }
+
+    Explanation explanation() {
+        var nodes = Suitability.ofAll(service, List.copyOf(context.configuration().nodes().keySet()), context).stream()
+                .map(Explanations::node).toList();
+        return new Explanation(record, context.agreed(), context.picture().locked(), policy(), nodes,
+                context.history().of(service), waitsFor());
+    }
+
+    private String waitsFor() {
+        boolean wanted = context.agreed() && !record.is(DISABLED, UNINITIALIZED, FAILED) && !record.frozen();
+        return wanted ? new StartBlocker(service, context).obstacle().orElseGet(this::nobodyStartsIt) : "";
+    }
+
+    /** Who has removed the cause of a failure expects it to start by itself. */
+    private String nobodyStartsIt() {
+        boolean atRest = record.is(STOPPED) && record.transition() != 0 && !context.locked();
+        boolean nowhere = context.online().stream()
+                .allMatch(n -> context.score(service, n, context.online()) == Score.ILLEGAL);
+        var maintained = context.online().stream().filter(context::isMaintained).findFirst();
+        if (atRest && nowhere && maintained.isPresent()) {
+            return "a node that can run it: " + new RefusalReasons(service, context).maintained(maintained.get());
+        }
+        return atRest ? "clusvcadm -e " + service + ", or a member that comes or goes; it does not start by itself"
+                : "";
+    }
+
+    private static Explanation.Node node(Suitability node) {
+        return new Explanation.Node(node.node(), node.name(), node.presence() == Presence.ONLINE,
+                node.score().name().toLowerCase(Locale.ROOT), node.room(), node.why());
+    }
+
+    private Explanation.Policy policy() {
+        var policy = context.policy(service);
+        var domain = context.configuration().domainOf(service);
+        var limit = context.restarts(service);
+        return new Explanation.Policy(policy.domain().orElse(""), domain.isPresent(),
+                domain.map(FailoverDomain::ordered).orElse(false),
+                domain.map(FailoverDomain::restricted).orElse(false),
+                domain.map(FailoverDomain::nofailback).orElse(false), policy.recovery(),
+                limit.map(Threshold::limit).orElse(0), limit.map(t -> t.expiry().toSeconds()).orElse(0L),
+                limit.map(this::restarts).orElse(0), policy.autostart(), policy.exclusive(),
+                policy.depend().map(ServiceName::text).orElse(""),
+                policy.depend().map(d -> context.record(d).state().text()).orElse(""),
+                policy.dependsSoftly() ? "soft" : "hard",
+                policy.migratable());
+    }
+
+    /** They are counted where it runs; what others know of that is what came with the last decision there. */
+    private int restarts(Threshold here) {
+        int at = record.owner() == 0 ? record.lastOwner() : record.owner();
+        Optional<Decision> last = context.history().of(service).reversed().stream().filter(d -> d.node() == at)
+                .findFirst();
+        return at == context.self() ? here.count(context.now()) : last.map(Decision::restarts).orElse(0);
+    }
+}

@@ -1,0 +1,338 @@
+package org.quorate.rgmanager.core;
+
+import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
+import static org.quorate.api.rgmanager.ServiceRequest.ENABLE;
+import static org.quorate.api.rgmanager.ServiceRequest.MIGRATE;
+import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.api.rgmanager.ServiceRequest.RESTART;
+import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
+import static org.quorate.api.rgmanager.ServiceRequest.UNFREEZE;
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.change.ChangePreview;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.request.RefusalReasons;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.Decisions;
+import org.quorate.rgmanager.core.state.PeerCalls;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.worker.Job;
+import org.quorate.rgmanager.core.worker.Workers;
+
+/** Clients on this node and managers of other members: what they ask for, and their answers. */
+final class RequestRouter {
+    /** How often a request is sent after a service that moves away before it arrives. */
+    private static final int FORWARDS = 3;
+    /** So long a client waits for the managers to agree. It takes them milliseconds, unless one of them hangs. */
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    private final CoreContext context;
+    private final Workers workers;
+    private final PeerCalls peerCalls;
+    private final EventMaster events;
+    private final List<Waiting> waiting = new ArrayList<>();
+
+    /**
+     * A client whose request waits for the other managers.
+     *
+     * @param toldIn number of the epoch in which they were told of it, 0 if they were not
+     */
+    private record Waiting(long client, RgRequest request, long toldIn) {}
+
+    RequestRouter(CoreContext context, Workers workers, PeerCalls peerCalls, EventMaster events) {
+        this.events = events;
+        this.context = context;
+        this.workers = workers;
+        this.peerCalls = peerCalls;
+    }
+
+    /** A client asks. What changes anything waits while the managers are telling each other what runs where. */
+    void clientAsks(long client, RgRequest request) {
+        boolean ready = context.agreed() && !context.ending();
+        switch (request) {
+            case RgRequest.Act _, RgRequest.SetLock _ when isSettling() -> await(client, request, 0);
+            case RgRequest.ServicesQuery(), RgRequest.Subscribe() ->
+                    answer(client, new RgReply.Services(context.agreed(), context.agreed() ? records() : List.of()));
+            case RgRequest.ManagersQuery() ->
+                    answer(client, new RgReply.Managers(List.copyOf(context.members().managers().keySet()),
+                            context.master(), maintained()));
+            case RgRequest.LockQuery() -> answer(client, new RgReply.Locked(context.picture().locked()));
+            case RgRequest.ExplainQuery(var service) -> answer(client, context.configuration().has(service)
+                    ? new RgReply.Explained(new Explanations(context, service).explanation())
+                    : new RgReply.Ended(ServiceResult.NO_SERVICE, 0, unknown(service)));
+            case RgRequest.SetLock _ when !ready -> answer(client, notReady());
+            case RgRequest.SetLock(boolean locked) -> {
+                await(client, request, context.members().epoch());
+                context.tell(new GroupMessage.LockStarts(locked));
+            }
+            case RgRequest.EffectQuery _ ->
+                    throw new AssertionError("LocalRequests turns this request into an event of its own");
+            case RgRequest.Act act when !ready -> answer(client, notReady());
+            case RgRequest.Act act when isThereAlready(act) ->
+                    answer(client, new RgReply.Ended(ServiceResult.SUCCESS, act.target(), "it runs there already"));
+            case RgRequest.Act act when context.isMaintained(act.target()) && isStart(act.request()) ->
+                    reply(client, act, new Answer(ServiceResult.FAILURE, context.record(act.service()).owner(),
+                            new RefusalReasons(act.service(), context).maintained(act.target())));
+            case RgRequest.Act act when isForMaster(act) -> askMaster(client, act, FORWARDS);
+            case RgRequest.Act act -> act(client, act);
+        }
+    }
+
+    /** Of members what all go by; of others what cluster.conf says. */
+    private List<Integer> maintained() {
+        return context.configuration().nodes().keySet().stream().filter(n -> context.isMaintained(n)
+                || !context.isOnline(n) && context.configuration().maintained().contains(n)).toList();
+    }
+
+    private static boolean isStart(ServiceRequest request) {
+        return request == ENABLE || request == RELOCATE || request == MIGRATE;
+    }
+
+    private void await(long client, RgRequest request, long toldIn) {
+        waiting.add(new Waiting(client, request, toldIn));
+        context.wake(PATIENCE, new ServicesEvent.PatienceOver(client));
+    }
+
+    /** A client has waited long enough, if it still does. */
+    void patienceOver(long client) {
+        if (waiting.removeIf(w -> w.client() == client)) {
+            answer(client, notReady());
+        }
+    }
+
+    /** Goes on with the clients that wait, unless it is still for the same. */
+    void look() {
+        if (waiting.isEmpty() || isSettling()) {
+            return;
+        }
+        var stillWaiting = List.copyOf(waiting);
+        waiting.clear();
+        for (var one : stillWaiting) {
+            if (context.agreed() && one.toldIn() == context.members().epoch()) {
+                waiting.add(one);
+            } else {
+                clientAsks(one.client(), one.request());
+            }
+        }
+    }
+
+    /** All have heard that starts are locked, or are not any more: so has the client that asked for it. */
+    void startsLocked(int from, boolean locked) {
+        if (from != context.self()) {
+            return;
+        }
+        waiting.stream().filter(w -> w.toldIn() == context.members().epoch()).findFirst().ifPresent(asker -> {
+            waiting.remove(asker);
+            answer(asker.client(), new RgReply.Locked(locked));
+        });
+    }
+
+    /** Whether members come or go at this moment, and all will agree again at once. */
+    private boolean isSettling() {
+        return context.quorate() && context.members().takesPart() && !context.agreed() && !context.ending();
+    }
+
+    /** A client asks what another configuration would do. */
+    void effectAsked(long client, ServiceConfiguration other) {
+        if (!context.agreed()) {
+            answer(client, notReady());
+            return;
+        }
+        var remarks = new ArrayList<>(other.problems());
+        if (context.holding()) {
+            remarks.addFirst("version " + context.configuration().version() + " of the configuration is being replaced"
+                    + " right now; this is what the other one would do to that version");
+        }
+        answer(client,
+                new RgReply.Effect(ChangePreview.of(context.configuration(), other, context::record, context.self()),
+                remarks));
+    }
+
+    private RgReply notReady() {
+        return context.ending() ? new RgReply.Ended(ServiceResult.TRY_AGAIN, 0, "the manager on this node is ending")
+                : new RgReply.Ended(ServiceResult.NO_QUORUM, 0, notAgreed());
+    }
+
+    private String notAgreed() {
+        if (!context.quorate()) {
+            return "the cluster is not quorate; see cman_tool status for the votes that it lacks";
+        }
+        if (context.members().takesPart()) {
+            return "the managers have not told each other what runs where yet; try again";
+        }
+        boolean unfenced = context.configuration().hasFenceDevice(context.self()) && !context.members().inFenceDomain();
+        return unfenced ? "this node is not in the fence domain; fence_tool join"
+                : "the manager on this node does not take part yet; try again";
+    }
+
+    private List<ServiceRecord> records() {
+        return new TreeSet<>(context.services()).stream().map(context::record).toList();
+    }
+
+    /** One decides for all. Another one does when that is gone. */
+    private void askMaster(long client, RgRequest.Act act, int timesLeft) {
+        int master = context.master();
+        if (master == 0) {
+            reply(client, act, new Answer(ServiceResult.TRY_AGAIN, 0, "there is no event master at this moment"));
+            return;
+        }
+        peerCalls.askMaster(master, act, asked(act.request()), answer -> {
+            if (context.master() != master && timesLeft > 1) {
+                askMaster(client, act, timesLeft - 1);
+            } else {
+                reply(client, act, answer);
+            }
+        });
+    }
+
+    private void act(long client, RgRequest.Act act) {
+        if (!isKnown(act.service(), act.request())) {
+            answer(client, new RgReply.Ended(ServiceResult.NO_SERVICE, 0, unknown(act.service())));
+        } else if (act.request() == ENABLE && act.target() != 0 && act.target() != context.self()) {
+            // Not by our worker: while that waited, the other member could not ask us to start it here after all.
+            forward(client, act.target(), act, 1);
+        } else if (act.request() == DISABLE && failedElsewhere(act.service())) {
+            // RHCS stops it here then. What could not be stopped there is there, and is tried again there.
+            forward(client, context.record(act.service()).lastOwner(), act, 1);
+        } else {
+            // Nobody has said where: not here, while this node is in maintenance.
+            boolean elsewhere = act.request() == ENABLE && act.target() == 0 && context.isMaintained(context.self());
+            workers.of(act.service()).accept(new Job(act.request(), act.target(), act.domain() || elsewhere,
+                    new Job.Origin.Client(client), asked(act.request())));
+        }
+    }
+
+    /** Nobody is served by an interruption where the service is to stay where it is. */
+    private boolean isThereAlready(RgRequest.Act act) {
+        var record = context.record(act.service());
+        return act.request() == RELOCATE && record.is(STARTED) && record.owner() == act.target()
+                && context.isOnline(act.target());
+    }
+
+    /** What runs though cluster.conf has it no more, and what somebody vouches for, is nothing to decide about. */
+    private boolean isForMaster(RgRequest.Act act) {
+        boolean vouched = act.request() == DISABLE && act.domain();
+        return context.central() && context.configuration().has(act.service()) && !vouched;
+    }
+
+    /** What cluster.conf has no more and still runs, frozen or since it could not be stopped, can be ended. */
+    private boolean isKnown(ServiceName service, ServiceRequest request) {
+        var record = context.record(service);
+        return context.configuration().has(service) || (request == DISABLE || request == UNFREEZE)
+                && (record.owner() != 0 || record.is(FAILED));
+    }
+
+    private String asked(ServiceRequest request) {
+        return request.words() + " asked for by clusvcadm on " + context.nameOf(context.self());
+    }
+
+    private String unknown(ServiceName service) {
+        var known = records().stream().map(r -> r.name().text()).toList();
+        return "cluster.conf version " + context.configuration().version() + " has no " + service + ", but "
+                + (known.isEmpty() ? "no services at all" : String.join(", ", known));
+    }
+
+    private boolean failedElsewhere(ServiceName service) {
+        var record = context.record(service);
+        return record.is(FAILED) && record.lastOwner() != context.self() && context.isOnline(record.lastOwner());
+    }
+
+    private void forward(long client, int member, RgRequest.Act act, int timesLeft) {
+        peerCalls.ask(member, act.request(), act.service(), act.target(), act.domain(),
+                asked(act.request()), answer -> {
+            int owner = context.record(act.service()).owner();
+            if (answer.result() == ServiceResult.NOT_HERE && timesLeft > 1 && context.isOnline(owner)) {
+                forward(client, owner, act, timesLeft - 1);
+            } else {
+                reply(client, act, answer);
+            }
+        });
+    }
+
+    /** Another member's manager asks, or this one asks itself. */
+    void peerAsks(int from, GroupMessage.Ask ask) {
+        var key = new PeerCalls.Key(from, ask.joining(), ask.id());
+        if (ask.to() != context.self() || !peerCalls.isNew(key)) {
+            return;
+        }
+        if (ask.decide()) {
+            events.asked(key, ask);
+            return;
+        }
+        if (!isKnown(ask.service(), ask.request())) {
+            peerCalls.answer(key, new Answer(ServiceResult.NO_SERVICE, 0, unknown(ask.service())));
+            return;
+        }
+        workers.of(ask.service()).accept(new Job(ask.request(), ask.target(), ask.domain(),
+                new Job.Origin.Peer(key), ask.why().isEmpty() ? context.nameOf(from) + " asks" : ask.why()));
+    }
+
+    /** A job is over: whoever awaits its answer gets it. */
+    void jobEnded(ServiceName service, Job job, Answer answer) {
+        switch (job.origin()) {
+            case Job.Origin.Self(), Job.Origin.Dependency(), Job.Origin.Change() -> sayUnlessWell(service, job, answer);
+            case Job.Origin.Client(long client) -> {
+                int owner = context.record(service).owner();
+                var act = new RgRequest.Act(job.request(), service, job.target(), job.domain());
+                if (answer.result() == ServiceResult.NOT_HERE && context.isOnline(owner)) {
+                    forward(client, owner, act, FORWARDS);
+                } else {
+                    reply(client, act, answer);
+                }
+            }
+            case Job.Origin.Peer(var question) -> {
+                peerCalls.answer(question, answer);
+                seeToWhatIsLeft(service, question);
+            }
+        }
+    }
+
+    /** Who asked for a recovery is gone and will not go on with it elsewhere: then whoever tried it last does. */
+    private void seeToWhatIsLeft(ServiceName service, PeerCalls.Key question) {
+        boolean recovers = context.agreed() && !context.central() && context.record(service).is(RECOVERING);
+        if (recovers && !peerCalls.isAwaited(question)) {
+            workers.of(service).accept(Job.own(RELOCATE, 0, context.nameOf(question.from())
+                    + ", which saw to its recovery, does not take part any more"));
+        }
+    }
+
+    private void sayUnlessWell(ServiceName service, Job job, Answer answer) {
+        boolean dropped = job.request() == STATUS && answer.result() == ServiceResult.TRY_AGAIN;
+        if (answer.result() != ServiceResult.SUCCESS && !dropped) {
+            context.say(Weight.DETAIL, job.request().words() + " of " + service + ": " + answer.result().text()
+                    + (answer.why().isEmpty() ? "" : ": " + answer.why()));
+        }
+    }
+
+    private void reply(long client, RgRequest.Act act, Answer answer) {
+        boolean toRun = act.request() == ENABLE || act.request() == RESTART || act.request() == RELOCATE;
+        if (toRun && context.record(act.service()).is(FAILED) && answer.result().code() < 0) {
+            context.report(Weight.HARM, "#43: Service " + act.service() + " has failed; can not start.", answer.why());
+        }
+        if (answer.result().code() < 0 && context.configuration().has(act.service())) {
+            new Decisions(context).tellOnce(act.service(), "refused: " + act.request().words(),
+                    answer.result().text() + ": " + answer.why());
+        }
+        answer(client, new RgReply.Ended(answer.result(), answer.owner(), answer.why()));
+    }
+
+    private void answer(long client, RgReply reply) {
+        context.put(new ServicesEffect.Answer(client, reply));
+    }
+}

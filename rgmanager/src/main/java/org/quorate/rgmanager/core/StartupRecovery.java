@@ -1,0 +1,150 @@
+package org.quorate.rgmanager.core;
+
+import static org.quorate.api.rgmanager.ServiceRequest.INIT;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.worker.Job;
+import org.quorate.rgmanager.core.worker.Worker;
+import org.quorate.rgmanager.core.worker.Workers;
+
+/** What the manager before this one left behind on this node: it is looked after again, or stopped. */
+final class StartupRecovery {
+    private final CoreContext context;
+    private final Workers workers;
+    private final RecordUpdates records;
+    private final EpochSync agreement;
+    private final Emergency emergency;
+    private final ManagerLifecycle part;
+    private final SortedSet<ServiceName> toClean = new TreeSet<>();
+    /** Services that may run here, and no configuration says how to stop them. */
+    private final SortedSet<ServiceName> unknown = new TreeSet<>();
+    private boolean known;
+
+    StartupRecovery(CoreContext context, Workers workers, RecordUpdates records, EpochSync agreement,
+            Emergency emergency, ManagerLifecycle part) {
+        this.context = context;
+        this.workers = workers;
+        this.records = records;
+        this.agreement = agreement;
+        this.emergency = emergency;
+        this.part = part;
+    }
+
+    /** Whether it is known what was left behind. */
+    boolean isKnown() {
+        return known;
+    }
+
+    /** It becomes known. */
+    void begin(ServicesEvent.Began left) {
+        known = true;
+        var orphans = left.orphans();
+        context.parts().found(left.parts());
+        new TreeMap<>(left.kept()).forEach((service, by) -> workers.of(service).keepConfiguration(by));
+        var adopted = new TreeSet<ServiceName>();
+        for (var written : left.remembered()) {
+            var record = written.record();
+            if (orphans.contains(record.name()) && record.is(STARTED) && canStop(record.name())) {
+                adopt(written);
+                adopted.add(record.name());
+            }
+        }
+        records.wasRemembered(left.remembered());
+        records.remember();
+        toClean.addAll(left.clean() ? context.services() : List.of());
+        var running = orphans.stream().filter(o -> adopted.contains(o) || left.kept().containsKey(o)).toList();
+        running.forEach(this::holdOrphan);
+        orphans.stream().filter(o -> !running.contains(o)).forEach(this::holdOrphan);
+        left.arrivals().forEach(guest -> expect(guest, orphans.contains(guest)));
+        toClean.removeAll(adopted);
+        toClean.removeIf(service -> context.parts().isTaken(service, context.configuration()));
+        if (toClean.isEmpty()) {
+            cleaned();
+        }
+        for (var service : List.copyOf(toClean)) {
+            workers.of(service).accept(Job.own(INIT, 0, "nothing is to run that is not looked after"));
+        }
+    }
+
+    /** By the configuration in use, or by the one that what runs was started by. */
+    private boolean canStop(ServiceName service) {
+        return context.configuration().has(service)
+                || workers.find(service).flatMap(Worker::keptConfiguration).isPresent();
+    }
+
+    private void adopt(VersionedRecord written) {
+        var service = written.record().name();
+        context.say(Weight.EVENT, "Service " + service + " still runs here; looking after it again");
+        context.picture().merge(written);
+        context.configuration().root(service).ifPresent(context.configuration().resources().tree()::adopt);
+        workers.of(service).sending().mayHaveBegun();
+        agreement.stillRuns(service);
+    }
+
+    private void holdOrphan(ServiceName service) {
+        if (canStop(service)) {
+            workers.of(service).lock().adopt();
+            workers.of(service).configuration().ifPresent(by -> context.parts().adopt(service, by));
+            toClean.add(service);
+        } else {
+            sayUnknown(service);
+        }
+    }
+
+    /** It may run here unattended. Then nobody else starts it, and it is found here and looked after. */
+    private void expect(ServiceName guest, boolean locked) {
+        if (!context.configuration().has(guest)) {
+            sayUnknown(guest);
+            return;
+        }
+        workers.of(guest).arrival().adopt();
+        if (!locked) {
+            toClean.remove(guest);
+        }
+    }
+
+    private void sayUnknown(ServiceName service) {
+        unknown.add(service);
+        context.say(Weight.HARM, "service " + service + " may still run here, and the configuration does not"
+                + " say how to stop it: its lock stays with this node until it is rebooted");
+    }
+
+    /** A service was stopped, should it have been left behind. */
+    void ended(ServiceName service, ServiceResult result) {
+        if (!toClean.remove(service)) {
+            return;
+        }
+        if (result != ServiceResult.SUCCESS && workers.of(service).lock().isHeld()) {
+            context.say(Weight.HARM, "what is left of service " + service
+                    + " could not be stopped; it stays here and is"
+                    + " looked after like what runs");
+            agreement.stillRuns(service);
+        }
+        if (toClean.isEmpty() && part.is(Phase.CLEANING)) {
+            cleaned();
+        }
+    }
+
+    private void cleaned() {
+        context.say(Weight.EVENT, "Services Initialized");
+        context.parts().settle(unknown);
+        // Before the first epoch nothing is known of quorum: it is there in a moment, and decides.
+        boolean unprotected = context.members().isKnown() && !context.quorate();
+        if (workers.holdsAny() && (part.endWhy().isPresent() || unprotected)) {
+            part.enter(Phase.WAITING);
+            emergency.declare(part.endWhy().orElse("what still ran here is not protected without quorum"));
+        } else {
+            part.waits();
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package org.quorate.rgmanager.core.request;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.walk.Operation;
+import org.quorate.rgmanager.core.walk.WalkResult;
+
+/** What is to be done next for a request. */
+public sealed interface RequestStep {
+    /**
+     * The request is over.
+     *
+     * @param result what came out
+     * @param owner  node id of who runs the service now, 0 for nobody or not known
+     * @param why    one line; may be empty
+     */
+    record Answer(ServiceResult result, int owner, String why) implements RequestStep {
+        /** A line longer than this is cut: it goes into messages and logs. */
+        private static final int LONGEST = 500;
+
+        public Answer {
+            why = why.length() <= LONGEST ? why : why.substring(0, LONGEST) + "...";
+        }
+
+        static Answer of(ServiceResult result) {
+            return new Answer(result, 0, "");
+        }
+
+        static Answer done() {
+            return of(ServiceResult.SUCCESS);
+        }
+
+        static Answer because(ServiceResult result, String why) {
+            return new Answer(result, 0, why);
+        }
+
+        boolean isDone() {
+            return result == ServiceResult.SUCCESS;
+        }
+    }
+
+    /**
+     * The service's lock is to be held: nobody else runs the service from then on.
+     *
+     * @param refused   looked at while it is waited for: why it need not be waited for any longer
+     * @param then      if it is held already
+     * @param waited    once it is held, if that took time
+     * @param otherwise if it is not to be had
+     */
+    record Own(Supplier<Optional<Answer>> refused, Supplier<RequestStep> then, Supplier<RequestStep> waited,
+            Function<Answer, RequestStep> otherwise) implements RequestStep {}
+
+    /**
+     * The record is to be changed, on all members at once.
+     *
+     * @param change    what becomes of the record as it is then; empty if it may not be changed any more
+     * @param event     whether services that depend on this one are to be looked at
+     * @param then      once it is written
+     * @param otherwise if it was not changed
+     */
+    record Write(Function<ServiceRecord, Optional<ServiceRecord>> change, boolean event, Supplier<RequestStep> then,
+            Supplier<RequestStep> otherwise) implements RequestStep {}
+
+    /** The service's tree is to be operated on, here. */
+    record Operate(Operation operation, Function<Outcome, RequestStep> then) implements RequestStep {}
+
+    /**
+     * What came out of an operation.
+     *
+     * @param result of the walk
+     * @param why    which agents failed in it and how; empty if none did
+     */
+    record Outcome(WalkResult result, String why) {
+        /** There was nothing to operate on. */
+        public static final Outcome NOTHING = new Outcome(WalkResult.SUCCESS, "");
+
+        /** Whether the operation failed. */
+        public boolean failure() {
+            return result.failure();
+        }
+
+        /** Whether it may run all the same: an inquiry got no answer. */
+        public boolean uncertain() {
+            return result.uncertain();
+        }
+    }
+
+    /** The agent is to move the running service to another member; {@code then} takes its exit code. */
+    record Migrate(int target, IntFunction<RequestStep> then) implements RequestStep {}
+
+    /**
+     * The guest is started only if it cannot have been sent to another member in a migration whose end nobody knows.
+     * Its lock is held.
+     *
+     * @param then      if it cannot
+     * @param otherwise if it may, and is not to be started
+     */
+    record Alone(Supplier<RequestStep> then, Function<Answer, RequestStep> otherwise) implements RequestStep {}
+
+    /** The guest is not here, and whoever could have sent it does so no more: it is not expected any more. */
+    record NotArrived(Supplier<RequestStep> then) implements RequestStep {}
+
+    /**
+     * Another member is to be asked. If it is not there any more the answer is {@link ServiceResult#NO_NODE}; to a
+     * start {@link ServiceResult#FAILURE}, since others may be asked then.
+     */
+    record Ask(int target, ServiceRequest request, Function<Answer, RequestStep> then) implements RequestStep {
+        /** Whether it is ordered to start the service. */
+        public boolean isStart() {
+            return request == ServiceRequest.START_REMOTE || request == ServiceRequest.START_RECOVER;
+        }
+    }
+
+    /** Nothing is to be done for a while. */
+    record Pause(Duration length, Supplier<RequestStep> then) implements RequestStep {}
+
+    /** What is written from here on is for this reason, and not any more for that of the request. */
+    record Because(String why, Supplier<RequestStep> then) implements RequestStep {}
+
+    /** Something is decided for which nothing is written. */
+    record Decide(String what, String why, Supplier<RequestStep> then) implements RequestStep {}
+
+    /**
+     * The administrator is to be told.
+     *
+     * @param line in RHCS's words, which scripts look for
+     * @param more what to add to them
+     */
+    record Alert(String line, String more, Supplier<RequestStep> then) implements RequestStep {}
+}

@@ -1,0 +1,28 @@
+package org.quorate.rgmanager.core.rule;
+
+import java.util.List;
+import org.quorate.agents.OcfName;
+
+/** What agents say by their exit code; 0 is success and everything else failure. */
+public final class AgentExit {
+    /** The program that the agent drives is not on this node. */
+    public static final int NOT_INSTALLED = 5;
+    /** What is configured cannot be done, here or elsewhere. */
+    public static final int NOT_CONFIGURED = 6;
+    /** It does not run, and nothing of it: said by those of the Open Cluster Framework and by those that migrate. */
+    public static final int NOT_RUNNING = 7;
+
+    private static final List<String> TEXTS = List.of("success", "generic error", "invalid argument(s)",
+            "function not implemented", "insufficient privileges", "program not installed",
+            "program not configured");
+
+    private AgentExit() {}
+
+    /** What a code of an agent for this type of resources means; of the suite's own as rgmanager always logged it. */
+    public static String text(String type, int code) {
+        if (type.equals(OcfName.ELEMENT) && code == NOT_RUNNING) {
+            return "not running";
+        }
+        return code >= 0 && code < TEXTS.size() ? TEXTS.get(code) : "unspecified";
+    }
+}

@@ -1,0 +1,75 @@
+package org.quorate.rgmanager.core.rule;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.quorate.config.Element;
+
+/**
+ * A place in cluster.conf named by an XPath with positions, and the elements found there.
+ *
+ * <p>Positions count within each parent, and where several elements match, the first one that has what is asked for
+ * answers. So of a second {@code resources} block only entries are seen whose position exceeds what the first has.
+ *
+ * @param path     as messages show it
+ * @param elements in document order; none if nothing is there
+ */
+public record ConfigPath(String path, List<Element> elements) {
+    public ConfigPath {
+        elements = List.copyOf(elements);
+    }
+
+    /** The root element of a document, if it has the expected name. */
+    public static ConfigPath root(Element root, String name) {
+        return new ConfigPath("/" + name, root.name().equals(name) ? List.of(root) : List.of());
+    }
+
+    /** All children of a name. */
+    public ConfigPath children(String name) {
+        return new ConfigPath(path + "/" + name, elements.stream().flatMap(e -> e.children(name)).toList());
+    }
+
+    /** The child of a name at a position, counted from 1. */
+    public ConfigPath child(String name, int position) {
+        return new ConfigPath(path + "/" + name + "[" + position + "]",
+                elements.stream().flatMap(e -> e.children(name).skip(position - 1L).limit(1)).toList());
+    }
+
+    /** The children of a name from the first position on, up to the one that lacks an attribute. */
+    public List<ConfigPath> childrenUpTo(String name, String attribute) {
+        return IntStream.iterate(1, n -> n + 1).mapToObj(n -> child(name, n))
+                .takeWhile(child -> child.attribute(attribute).isPresent()).toList();
+    }
+
+    /** Those of the elements that have an attribute of this value. */
+    ConfigPath with(String attribute, String value) {
+        return new ConfigPath(path + "[@" + attribute + "=\"" + value + "\"]",
+                elements.stream().filter(e -> e.attribute(attribute, "").equals(value)).toList());
+    }
+
+    /** The child at a position, counted from 1, whatever its name. */
+    public ConfigPath anyChild(int position) {
+        return new ConfigPath(path + "/child::*[" + position + "]",
+                elements.stream().flatMap(e -> e.children().stream().skip(position - 1L).limit(1)).toList());
+    }
+
+    /** Whether anything is there. */
+    public boolean exists() {
+        return !elements.isEmpty();
+    }
+
+    /** Name of the first element found. */
+    public Optional<String> name() {
+        return elements.stream().map(Element::name).findFirst();
+    }
+
+    /** The attribute of the first element that has it; an empty one counts. */
+    public Optional<String> attribute(String name) {
+        return elements.stream().flatMap(e -> e.attribute(name).stream()).findFirst();
+    }
+
+    /** The text of the first element that has some; else empty. */
+    public String text() {
+        return elements.stream().map(Element::text).filter(text -> !text.isEmpty()).findFirst().orElse("");
+    }
+}

@@ -1,0 +1,228 @@
+package org.quorate.rgmanager.core.state;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.rgmanager.core.agreement.DecisionHistory;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.ManagerMembers;
+import org.quorate.rgmanager.core.agreement.ReplicatedRecords;
+import org.quorate.rgmanager.core.central.MasterView;
+import org.quorate.rgmanager.core.part.Part;
+import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.time.Moment;
+
+/** What all parts of the core look at, and where they put the effects of the event in hand. */
+public final class CoreContext implements MasterView {
+    private final int self;
+    private final Moment began;
+    private final long beganWallSeconds;
+    private final ManagerMembers members;
+    /** By part the services that have had it; for explanations, and nothing else. */
+    private final SortedMap<Part, SortedSet<ServiceName>> formerUsers = new TreeMap<>();
+    private final PartLocks parts = new PartLocks(this);
+    private final ReplicatedRecords picture;
+    private final DecisionHistory history = new DecisionHistory();
+    private List<ServicesEffect> effects = new ArrayList<>();
+    private Function<ServiceName, Optional<ServiceRecord>> proposals = _ -> Optional.empty();
+    private ServiceConfiguration configuration;
+    private Moment now;
+    private boolean agreed;
+    private boolean ending;
+    private boolean holding;
+
+    public CoreContext(int self, ServiceConfiguration configuration, Moment began, long beganWallSeconds) {
+        this.self = self;
+        this.configuration = configuration;
+        this.began = began;
+        this.beganWallSeconds = beganWallSeconds;
+        members = new ManagerMembers(self);
+        picture = new ReplicatedRecords(members::startOf);
+        now = began;
+    }
+
+    /** An event is in hand since now. */
+    public void at(Moment moment) {
+        now = moment;
+    }
+
+    public void put(ServicesEffect effect) {
+        effects.add(effect);
+    }
+
+    public void say(Weight weight, String line) {
+        put(new ServicesEffect.Say(weight, line));
+    }
+
+    /** The same in RHCS's words, which scripts look for; what is added to them stands behind them. */
+    public void report(Weight weight, String known, String more) {
+        put(new ServicesEffect.Say(weight, known + (more.isEmpty() ? "" : ": " + more), known));
+    }
+
+    public void wake(Duration later, ServicesEvent event) {
+        put(new ServicesEffect.WakeAt(now.plus(later), event));
+    }
+
+    /** The managers of all members are to hear something, this one too. */
+    public void tell(GroupMessage message) {
+        put(new ServicesEffect.Tell(members.epoch(), message));
+    }
+
+    /** All effects since this was last asked. */
+    public List<ServicesEffect> takeEffects() {
+        var taken = effects;
+        effects = new ArrayList<>();
+        return taken;
+    }
+
+    @Override
+    public ServiceConfiguration configuration() {
+        return configuration;
+    }
+
+    public void configure(ServiceConfiguration next) {
+        for (var service : configuration.services()) {
+            configuration.parts(service).forEach(part ->
+                    formerUsers.computeIfAbsent(part, _ -> new TreeSet<>()).add(service));
+        }
+        configuration = next;
+        parts.configured();
+    }
+
+    /** Services that had a part by a configuration that was in use here before. */
+    public List<ServiceName> formerUsers(Part part) {
+        return List.copyOf(formerUsers.getOrDefault(part, new TreeSet<>()));
+    }
+
+    /** The locks of what services are made of. */
+    public PartLocks parts() {
+        return parts;
+    }
+
+    public ManagerMembers members() {
+        return members;
+    }
+
+    public ReplicatedRecords picture() {
+        return picture;
+    }
+
+    /** What was decided lately; for those who ask, and for nothing else. */
+    public DecisionHistory history() {
+        return history;
+    }
+
+    /** Whether all members hold the same picture, so that it may be written to. */
+    public boolean agreed() {
+        return agreed;
+    }
+
+    public void agreed(boolean is) {
+        agreed = is;
+    }
+
+    /** Whether no job may begin, since what services are made of is about to change. */
+    public boolean holding() {
+        return holding;
+    }
+
+    public void hold(boolean is) {
+        holding = is;
+    }
+
+    /** This member's manager is to end: it starts nothing any more. */
+    public void end() {
+        ending = true;
+    }
+
+    @Override
+    public boolean ending() {
+        return ending;
+    }
+
+    /** The member that decides about all services; 0 if there is none, or each decides itself. */
+    public int master() {
+        return central() && agreed ? online().stream().findFirst().orElse(0) : 0;
+    }
+
+    @Override
+    public boolean givesUp(boolean vouched) {
+        return vouched;
+    }
+
+    @Override
+    public int self() {
+        return self;
+    }
+
+    @Override
+    public List<Integer> online() {
+        return members.online();
+    }
+
+    @Override
+    public Presence presence(int node) {
+        if (members.managers().containsKey(node)) {
+            return Presence.ONLINE;
+        }
+        if (members.isMember(node)) {
+            return Presence.SILENT;
+        }
+        return members.isVictim(node) ? Presence.VICTIM : Presence.GONE;
+    }
+
+    @Override
+    public List<Integer> silent() {
+        return configuration.nodes().keySet().stream().filter(n -> presence(n) == Presence.SILENT).toList();
+    }
+
+    @Override
+    public boolean isMaintained(int node) {
+        return members.isMaintained(node);
+    }
+
+    @Override
+    public boolean quorate() {
+        return members.quorate();
+    }
+
+    @Override
+    public boolean locked() {
+        return picture.locked() || ending;
+    }
+
+    @Override
+    public ServiceRecord record(ServiceName service) {
+        return picture.record(service);
+    }
+
+    /** Where it is known what this member has asked to be written. */
+    public void proposals(Function<ServiceName, Optional<ServiceRecord>> known) {
+        proposals = known;
+    }
+
+    @Override
+    public ServiceRecord expected(ServiceName service) {
+        return proposals.apply(service).orElseGet(() -> record(service));
+    }
+
+    @Override
+    public Moment now() {
+        return now;
+    }
+
+    @Override
+    public long wallSeconds() {
+        return beganWallSeconds + began.until(now).toSeconds();
+    }
+}

@@ -1,0 +1,96 @@
+package org.quorate.rgmanager.core.state;
+
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.api.rgmanager.ServiceState.MIGRATING;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.api.rgmanager.ServiceState.STARTING;
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+import static org.quorate.api.rgmanager.ServiceState.STOPPING;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.rgmanager.Decision;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.request.RefusalReasons;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+
+/** What is decided about services, for those who ask afterwards. Nothing is decided by it. */
+public final class Decisions {
+    private final CoreContext context;
+
+    public Decisions(CoreContext context) {
+        this.context = context;
+    }
+
+    /** The same as {@link #tell}, unless it is what was decided last. */
+    public void tellOnce(ServiceName service, String what, String why) {
+        if (!context.history().isLast(service, what, why)) {
+            tell(service, what, why);
+        }
+    }
+
+    /** Something was decided for which nothing is written: all managers are told. */
+    public void tell(ServiceName service, String what, String why) {
+        context.say(Weight.EVENT, "Service " + service + ": " + what + ": " + why);
+        var decision = decision(service, context.self(), what, why, context.wallSeconds());
+        context.history().add(service, List.of(decision));
+        if (context.agreed()) {
+            context.tell(new GroupMessage.Decided(service, decision.number(), List.of(decision)));
+        }
+    }
+
+    /** All managers have concluded something alike, so that nobody need be told. */
+    public void conclude(ServiceName service, String what, String why, long wallSeconds) {
+        context.history().add(service, List.of(decision(service, 0, what, why, wallSeconds)));
+    }
+
+    /** What goes with a change of a record that this manager proposes. */
+    public List<Decision> of(ServiceRecord before, ServiceRecord after, ServiceRequest asked, String why) {
+        return what(before, after, asked).filter(what -> !isSaid(after, what, why)).map(what -> {
+            String because = after.is(STARTING) ? why + "; " + new RefusalReasons(after.name(), context).scores() : why;
+            return decision(after.name(), context.self(), what, because, context.wallSeconds());
+        }).map(List::of).orElse(List.of());
+    }
+
+    /** What is recovering is written as disabled before it is stopped once more, and again when that is done. */
+    private boolean isSaid(ServiceRecord after, String what, String why) {
+        return after.is(DISABLED) && context.history().isLast(after.name(), what, why);
+    }
+
+    private Decision decision(ServiceName service, int node, String what, String why, long wallSeconds) {
+        int restarts = context.restarts(service).map(r -> r.count(context.now())).orElse(0);
+        return new Decision(context.history().number(service) + 1, wallSeconds, node, what, why,
+                node == 0 ? 0 : restarts);
+    }
+
+    private Optional<String> what(ServiceRecord before, ServiceRecord after, ServiceRequest asked) {
+        String here = " on " + context.nameOf(context.self());
+        if (before.frozen() != after.frozen() && before.state() == after.state()) {
+            return Optional.of(after.frozen() ? "freeze" : "unfreeze");
+        }
+        return switch (after.state()) {
+            case STARTING -> Optional.of("start" + here);
+            case STARTED -> runs(before, after, asked);
+            // What is to be disabled is said once it is.
+            case STOPPING -> before.is(STARTED, STARTING, MIGRATING) && asked != ServiceRequest.DISABLE
+                    ? Optional.of("stop" + here) : Optional.empty();
+            case RECOVERABLE -> Optional.of("stop" + here + " to recover");
+            case STOPPED -> before.is(STOPPING, STOPPED) ? Optional.empty() : Optional.of("stopped");
+            case DISABLED -> before.is(DISABLED) ? Optional.empty() : Optional.of("disable");
+            case FAILED -> before.is(FAILED) ? Optional.empty() : Optional.of("failed");
+            case RECOVERING, MIGRATING, CHECKING, UNINITIALIZED -> Optional.empty();
+        };
+    }
+
+    private Optional<String> runs(ServiceRecord before, ServiceRecord after, ServiceRequest asked) {
+        if (before.owner() != after.owner()) {
+            return Optional.of((asked == ServiceRequest.MIGRATE ? "migrate to " : "found on ")
+                    + context.nameOf(after.owner()));
+        }
+        return !before.partial() && after.partial() ? Optional.of("go on without a part") : Optional.empty();
+    }
+}

@@ -1,0 +1,265 @@
+package org.quorate.rgmanager.core.state;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.part.Part;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+
+/**
+ * The locks of what services are made of: an address, a device or a guest runs only on the node that holds its lock,
+ * whatever service cluster.conf gives it to. A service of this node has its parts from before its start until it is
+ * stopped, whoever dies, and whatever becomes of it in cluster.conf.
+ *
+ * <p>What one configuration gives to several services is locked in a mode that several nodes can hold.
+ */
+public final class PartLocks {
+    private final CoreContext context;
+    /** The locks that this node holds or has asked for. Each has a user, or a service that waits for it. */
+    private final SortedMap<Part, Entry> entries = new TreeMap<>();
+    /** Number of the last asking: an answer to an earlier one of the same lock is not for the present one. */
+    private long numbers;
+    /** Whether a lock came or went since the last {@link #takeChanged}: somebody here may have waited for that. */
+    private boolean changed;
+
+    /** One lock. */
+    private static final class Entry {
+        /** Of its asking; the answer brings it back. */
+        private final long number;
+        /** Whether other nodes may hold it too. */
+        private boolean shared;
+        /** Whether it was granted. */
+        private boolean held;
+        /** Whether it was held before this manager was started, and nobody knows yet by whom. */
+        private boolean found;
+        /** Services of this node whose part it is, whether they run by now or not. Empty before it is granted. */
+        private final SortedSet<ServiceName> users = new TreeSet<>();
+        /** Services of this node that want to have it. */
+        private final SortedSet<ServiceName> waiting = new TreeSet<>();
+        /** Services that could not stop it and go on without it: it stays theirs until the node is off. */
+        private final SortedSet<ServiceName> stuck = new TreeSet<>();
+
+        Entry(long number, boolean shared) {
+            this.number = number;
+            this.shared = shared;
+        }
+    }
+
+    PartLocks(CoreContext context) {
+        this.context = context;
+    }
+
+    /**
+     * What this node held before this manager was started; whose it is says {@link #adopt}.
+     *
+     * @param parts and whether other nodes may hold them too
+     */
+    public void found(Map<Part, Boolean> parts) {
+        parts.forEach((part, shared) -> entries.put(part, heldSinceBefore(shared)));
+    }
+
+    private static Entry heldSinceBefore(boolean shared) {
+        var entry = new Entry(0, shared);
+        entry.held = true;
+        entry.found = true;
+        return entry;
+    }
+
+    /**
+     * A service that was found here has its parts by this configuration, as far as their locks were found. What runs
+     * comes first: of the others, some only waited for what that has.
+     */
+    public void adopt(ServiceName service, ServiceConfiguration by) {
+        by.parts(service).stream().map(entries::get).filter(entry -> entry != null && entry.held)
+                .filter(entry -> entry.shared || entry.users.isEmpty()).forEach(entry -> entry.users.add(service));
+    }
+
+    /**
+     * All services are known that may have run here.
+     *
+     * @param unknown those of which nobody knows what they are made of: they have what nobody else has
+     */
+    public void settle(Collection<ServiceName> unknown) {
+        entries.values().stream().filter(entry -> entry.found).forEach(entry -> {
+            entry.found = false;
+            if (entry.users.isEmpty()) {
+                entry.stuck.addAll(unknown);
+                entry.users.addAll(unknown);
+            }
+        });
+        tidy("nothing here has it");
+    }
+
+    /**
+     * Gets a service what it has by a configuration, one lock after the other in the order of their names, so that no
+     * two nodes wait for each other.
+     *
+     * @return whether it has all by now
+     */
+    public boolean take(ServiceName service, ServiceConfiguration by) {
+        for (var part : by.parts(service)) {
+            if (!take(service, part, by.isShared(part))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean take(ServiceName service, Part part, boolean shared) {
+        var entry = entries.get(part);
+        if (entry == null) {
+            var asked = new Entry(++numbers, shared);
+            asked.waiting.add(service);
+            entries.put(part, asked);
+            context.put(new ServicesEffect.TakePart(part, shared, asked.number));
+            return false;
+        }
+        if (entry.users.contains(service)) {
+            return true;
+        }
+        entry.waiting.add(service);
+        if (!entry.held || !entry.users.isEmpty() && !(shared && isSharedByAll(entry, part))) {
+            return false;
+        }
+        if (!shared && entry.shared) {
+            // Other nodes may have it. Once it is given up it is asked for again, alone.
+            drop(part, "it is to be had alone");
+            return take(service, part, false);
+        }
+        if (shared) {
+            share(part, entry);
+        }
+        entry.waiting.remove(service);
+        entry.users.add(service);
+        return true;
+    }
+
+    /** Whether the configuration in use gives it to all that have it here: not what runs by an older one. */
+    private boolean isSharedByAll(Entry entry, Part part) {
+        return context.configuration().isShared(part)
+                && entry.users.stream().allMatch(user -> context.configuration().parts(user).contains(part));
+    }
+
+    private void share(Part part, Entry entry) {
+        if (!entry.shared) {
+            entry.shared = true;
+            context.put(new ServicesEffect.SharePart(part));
+        }
+    }
+
+    /** Another configuration is in use: what it gives to several services is kept from nobody any more. */
+    void configured() {
+        entries.forEach((part, entry) -> {
+            if (entry.held && !entry.users.isEmpty() && isSharedByAll(entry, part)) {
+                share(part, entry);
+            }
+        });
+        changed = true;
+    }
+
+    /**
+     * A service runs on by the configuration in use, without what went away.
+     *
+     * @param inUse what ran when the configuration before it had been stopped where it changed
+     */
+    public void reduce(ServiceName service, Collection<Part> inUse) {
+        var parts = context.configuration().parts(service);
+        entries.forEach((part, entry) -> {
+            if (parts.contains(part)) {
+                return;
+            }
+            entry.waiting.remove(service);
+            if (entry.users.contains(service) && inUse.contains(part)) {
+                entry.stuck.add(service);
+            }
+            if (!entry.stuck.contains(service)) {
+                changed |= entry.users.remove(service);
+            }
+        });
+        tidy(service + " has it no more");
+    }
+
+    /** Nothing of a service runs here. */
+    public void release(ServiceName service) {
+        entries.values().forEach(entry -> {
+            entry.waiting.remove(service);
+            if (!entry.stuck.contains(service)) {
+                // Another service of this node may wait for it.
+                changed |= entry.users.remove(service);
+            }
+        });
+        tidy(service + " does not run here");
+    }
+
+    private void tidy(String why) {
+        for (var part : List.copyOf(entries.keySet())) {
+            var entry = entries.get(part);
+            if (entry.users.isEmpty() && entry.waiting.isEmpty() && !entry.found) {
+                drop(part, why);
+            }
+        }
+    }
+
+    private void drop(Part part, String why) {
+        entries.remove(part);
+        changed = true;
+        context.put(new ServicesEffect.DropPart(part, why));
+    }
+
+    /** The lock of a part is held by this node now. */
+    public void granted(Part part, long number) {
+        asked(part, number).ifPresent(entry -> {
+            entry.held = true;
+            changed = true;
+        });
+    }
+
+    /** The lock of a part is not to be had; it is asked for again when somebody looks the next time. */
+    public void refused(Part part, long number, String why) {
+        asked(part, number).ifPresent(_ -> {
+            entries.remove(part);
+            context.say(Weight.WARNING, "lock of " + part + " is not to be had: " + why);
+        });
+    }
+
+    private Optional<Entry> asked(Part part, long number) {
+        return Optional.ofNullable(entries.get(part)).filter(entry -> !entry.held && entry.number == number);
+    }
+
+    /** Whether a lock came or went since this was last asked. */
+    public boolean takeChanged() {
+        boolean was = changed;
+        changed = false;
+        return was;
+    }
+
+    /** Whether a service has all these. */
+    public boolean has(ServiceName service, Collection<Part> parts) {
+        return parts.stream().map(entries::get).allMatch(entry -> entry != null && entry.users.contains(service));
+    }
+
+    /** What a service waits for. */
+    public Optional<Part> awaited(ServiceName service) {
+        return entries.entrySet().stream().filter(one -> one.getValue().waiting.contains(service))
+                .map(SortedMap.Entry::getKey).findFirst();
+    }
+
+    /** Whether another service of this node has something that this one has by a configuration. */
+    public boolean isTaken(ServiceName service, ServiceConfiguration by) {
+        return by.parts(service).stream().anyMatch(part -> !othersWith(part, service).isEmpty());
+    }
+
+    /** Other services of this node that have a part: no agent is told to stop it for this one. */
+    public List<ServiceName> othersWith(Part part, ServiceName service) {
+        var entry = entries.get(part);
+        boolean mine = entry == null || entry.shared || entry.users.contains(service);
+        return mine ? List.of() : List.copyOf(entry.users);
+    }
+}

@@ -1,0 +1,176 @@
+package org.quorate.rgmanager.core.state;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.request.RefusalReasons;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.time.Moment;
+
+/**
+ * What managers ask each other. A question outlives epochs: it is asked again in the next one, and whoever has heard it
+ * before does not do it again. It ends when the one asked is gone.
+ */
+public final class PeerCalls {
+    /** Managers answer each other in milliseconds. One that is silent for this long hangs, and its node is fenced. */
+    public static final Duration SILENCE = Duration.ofSeconds(15);
+
+    /** Answers that are kept for those who ask again. */
+    private static final int REMEMBERED = 512;
+    /** No cluster.conf has it: every manager of every version says so at once. */
+    private static final ServiceName NOBODYS = new ServiceName("question:does-anybody-hear-this");
+
+    private final CoreContext context;
+    private final SortedMap<Long, Open> open = new TreeMap<>();
+    private final Map<Key, GroupMessage.Reply> answered = new LinkedHashMap<>();
+    private final List<Key> inHand = new ArrayList<>();
+    /** By member, the question whether it hears anything; it may be answered already. */
+    private final SortedMap<Integer, Probe> probes = new TreeMap<>();
+    private long last;
+
+    /** A question as the one asked knows it. */
+    public record Key(int from, long joining, long id) {}
+
+    private record Open(GroupMessage.Ask ask, Consumer<Answer> then) {}
+
+    private record Probe(long id, long epoch, Moment since) {}
+
+    public PeerCalls(CoreContext context) {
+        this.context = context;
+    }
+
+    /**
+     * Asks.
+     *
+     * @param why  what for
+     * @param then is given the answer, {@link ServiceResult#NO_NODE} if the member goes before it comes
+     */
+    public void ask(int to, ServiceRequest request, ServiceName service, int target, boolean domain, String why,
+            Consumer<Answer> then) {
+        put(new GroupMessage.Ask(to, context.members().joining(), ++last, request, service, target, domain, false, why),
+                then);
+    }
+
+    /** Asks the member that decides for all what is to be done, and to have it done. */
+    public void askMaster(int to, RgRequest.Act act, String why, Consumer<Answer> then) {
+        put(new GroupMessage.Ask(to, context.members().joining(), ++last, act.request(), act.service(), act.target(),
+                act.domain(), true, why), then);
+    }
+
+    private void put(GroupMessage.Ask ask, Consumer<Answer> then) {
+        long id = ask.id();
+        open.put(id, new Open(ask, then));
+        if (ask.to() != context.self() && !ask.service().equals(NOBODYS)) {
+            context.wake(SILENCE, new ServicesEvent.AnswerLate(id));
+        }
+        if (context.agreed()) {
+            askOrEnd(id);
+        }
+    }
+
+    /**
+     * A question has no answer yet. What it asks for may take as long as agents like, but its manager answers another
+     * one at once, unless it hangs: then its node is cut off, as when members come or go, and whoever waits goes on.
+     */
+    public void late(long id) {
+        var question = open.get(id);
+        if (question == null) {
+            return;
+        }
+        int to = question.ask().to();
+        var probe = probes.get(to);
+        boolean waits = probe != null && open.containsKey(probe.id()) && probe.epoch() == context.members().epoch();
+        if (!waits && context.agreed()) {
+            probes.put(to, new Probe(last + 1, context.members().epoch(), context.now()));
+            ask(to, ServiceRequest.STATUS_ELSEWHERE, NOBODYS, 0, false, "", _ -> { });
+        } else if (waits && probe.since().until(context.now()).compareTo(SILENCE) >= 0) {
+            context.put(new ServicesEffect.KillNode(context.nameOf(to), "rgmanager on " + context.nameOf(to)
+                    + " has answered nothing for " + probe.since().until(context.now()).toSeconds() + " s, and "
+                    + question.ask().request().words() + " of " + question.ask().service() + " waits for it"));
+        }
+        context.wake(SILENCE, new ServicesEvent.AnswerLate(id));
+    }
+
+    private void askOrEnd(long id) {
+        var question = open.get(id);
+        if (context.members().managers().containsKey(question.ask().to())) {
+            context.tell(question.ask());
+        } else {
+            open.remove(id);
+            question.then().accept(new Answer(ServiceResult.NO_NODE, 0,
+                    new RefusalReasons(question.ask().service(), context).away(question.ask().to())));
+        }
+    }
+
+    /** All members have agreed in a new epoch: what was asked in the last one may have been lost. */
+    public void onAgreed() {
+        for (long id : List.copyOf(open.keySet())) {
+            if (open.containsKey(id)) {
+                askOrEnd(id);
+            }
+        }
+    }
+
+    /** An answer came. */
+    public void onReply(GroupMessage.Reply reply) {
+        if (reply.to() != context.self() || reply.joining() != context.members().joining()) {
+            return;
+        }
+        var question = open.remove(reply.id());
+        if (question != null) {
+            question.then().accept(new Answer(reply.result(), reply.owner(), reply.why()));
+        }
+    }
+
+    /** A question came; whether it is to be carried out, since it is new. */
+    public boolean isNew(Key key) {
+        var before = answered.get(key);
+        if (before != null) {
+            context.tell(before);
+            return false;
+        }
+        if (inHand.contains(key)) {
+            return false;
+        }
+        inHand.add(key);
+        return true;
+    }
+
+    /** Whether the manager that asked still takes part. */
+    public boolean isAwaited(Key key) {
+        return context.members().managers().getOrDefault(key.from(), 0L) == key.joining();
+    }
+
+    /** A question is answered. */
+    public void answer(Key key, Answer answer) {
+        var reply = new GroupMessage.Reply(key.from(), key.joining(), key.id(), answer.result(), answer.owner(),
+                answer.why());
+        inHand.remove(key);
+        answered.put(key, reply);
+        if (answered.size() > REMEMBERED) {
+            answered.remove(answered.keySet().iterator().next());
+        }
+        // Not agreed: the one who asked will ask again.
+        if (context.agreed()) {
+            context.tell(reply);
+        }
+    }
+
+    /** Nobody awaits anything any more. */
+    public void forget() {
+        open.clear();
+        answered.clear();
+        inHand.clear();
+        probes.clear();
+    }
+}

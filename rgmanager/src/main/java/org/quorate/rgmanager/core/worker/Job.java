@@ -1,0 +1,72 @@
+package org.quorate.rgmanager.core.worker;
+
+import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.rgmanager.core.state.PeerCalls;
+
+/**
+ * A request that waits for a service's worker, or is being carried out.
+ *
+ * @param request what
+ * @param target  node id of the member that it is about, 0 for none
+ * @param domain  whether the failover domain chooses the member
+ * @param origin  who awaits the answer
+ * @param why     for the log
+ */
+public record Job(ServiceRequest request, int target, boolean domain, Origin origin, String why) {
+    /** Whether it is part of taking a new configuration into use, while all others have to wait. */
+    public boolean isForChange() {
+        return origin instanceof Origin.Change;
+    }
+
+    /** Whether somebody does not want the service to start any more, so that its start need not be waited for. */
+    boolean endsWaiting() {
+        return (request == ServiceRequest.DISABLE || request == ServiceRequest.STOP_USER) && !isOwn();
+    }
+
+    /** Whether it asks for a start that goes on without whoever asked for it. */
+    boolean isAskedStart() {
+        return request == ServiceRequest.ENABLE && !isOwn();
+    }
+
+    /** The same job, for which nobody waits any more. */
+    Job detached() {
+        return new Job(request, target, domain, new Origin.Self(), why);
+    }
+
+    /** Who wants it. */
+    public sealed interface Origin {
+        /** This manager itself: nobody awaits an answer. */
+        record Self() implements Origin {}
+
+        /** This manager, since what the service depends on does not run; if it does again by then, nothing is due. */
+        record Dependency() implements Origin {}
+
+        /** This manager, to take a new configuration into use. */
+        record Change() implements Origin {}
+
+        /** A client on this node. */
+        record Client(long number) implements Origin {}
+
+        /** Another manager. */
+        record Peer(PeerCalls.Key question) implements Origin {}
+    }
+
+    /** A job that this manager gives itself. */
+    public static Job own(ServiceRequest request, int target, String why) {
+        return new Job(request, target, false, new Origin.Self(), why);
+    }
+
+    /** A service is to stop since what it depends on does not run. */
+    public static Job ownForDependency(String why) {
+        return new Job(ServiceRequest.STOP, 0, false, new Origin.Dependency(), why);
+    }
+
+    /** Whether it is only due as long as what the service depends on does not run. */
+    boolean isForDependency() {
+        return origin instanceof Origin.Dependency;
+    }
+
+    boolean isOwn() {
+        return origin instanceof Origin.Self || isForDependency() || isForChange();
+    }
+}

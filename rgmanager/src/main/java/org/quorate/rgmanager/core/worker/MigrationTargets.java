@@ -1,0 +1,54 @@
+package org.quorate.rgmanager.core.worker;
+
+import static org.quorate.api.rgmanager.ServiceRequest.ARRIVED;
+
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.PeerCalls;
+
+/** Members that a guest was sent to, and that still expect it though it is not being sent any more. */
+public final class MigrationTargets {
+    private final ServiceName service;
+    private final CoreContext context;
+    private final PeerCalls peerCalls;
+    private final SortedSet<Integer> expecting = new TreeSet<>();
+
+    MigrationTargets(ServiceName service, CoreContext context, PeerCalls peerCalls) {
+        this.service = service;
+        this.context = context;
+        this.peerCalls = peerCalls;
+    }
+
+    /** A migration to a member is over; if the guest went there, its lock follows. */
+    void ended(int target) {
+        if (context.record(service).owner() != target) {
+            expecting.add(target);
+        }
+    }
+
+    /** The manager before this one, or whoever had it before, may have begun to send it, to whomever. */
+    public void mayHaveBegun() {
+        if (context.policy(service).migratable()) {
+            expecting.addAll(context.configuration().nodes().keySet());
+            expecting.remove(context.self());
+        }
+    }
+
+    /**
+     * It is not being sent, and its lock is held: whoever expects it is to look and expect it no more. Who cannot be
+     * asked now, or does not know, is asked later.
+     */
+    void noMore() {
+        expecting.stream().filter(context::isOnline).toList().forEach(target -> {
+            expecting.remove(target);
+            peerCalls.ask(target, ARRIVED, service, 0, false, "it is not being sent any more", answer -> {
+                if (answer.result() != ServiceResult.NO && answer.result() != ServiceResult.YES) {
+                    expecting.add(target);
+                }
+            });
+        });
+    }
+}

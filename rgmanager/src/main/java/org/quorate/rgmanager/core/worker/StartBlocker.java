@@ -1,0 +1,104 @@
+package org.quorate.rgmanager.core.worker;
+
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.part.Part;
+import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.request.RefusalReasons;
+import org.quorate.rgmanager.core.state.CoreContext;
+
+/** What the start of a service waits for, and what somebody can do about it. */
+public final class StartBlocker {
+    private final CoreContext context;
+    private final ServiceName service;
+
+    public StartBlocker(ServiceName service, CoreContext context) {
+        this.service = service;
+        this.context = context;
+    }
+
+    /** One line, for a start that waits here. */
+    String why() {
+        return obstacle().or(() -> context.parts().awaited(service)
+                .map(part -> whyNot(part, true).orElse("another member still has " + part)))
+                .orElseGet(() -> "another member holds the lock of " + service + " and does something with it");
+    }
+
+    /** What any member can see that keeps the service, or a part of it, from starting. */
+    public Optional<String> obstacle() {
+        var record = context.record(service);
+        if (context.presence(record.owner()) == Presence.VICTIM) {
+            return Optional.of(new RefusalReasons(service, context).notFenced(record.owner()));
+        }
+        if (record.is(STARTED)) {
+            return context.parts().awaited(service).flatMap(part -> whyNot(part, true));
+        }
+        return context.configuration().parts(service).stream().flatMap(part -> whyNot(part, false).stream()).findFirst()
+                .or(this::whyNotFenced);
+    }
+
+    /** Whether that can last until somebody does something. */
+    boolean lasts() {
+        return context.members().anyVictim() || !context.quorate() || context.parts().awaited(service).isPresent();
+    }
+
+    /**
+     * Who had a part by a configuration before this one and may still have it.
+     *
+     * @param held whether somebody has it for certain, so that who runs well may be the one
+     */
+    private Optional<String> whyNot(Part part, boolean held) {
+        return context.formerUsers(part).stream().filter(other -> !other.equals(service))
+                .filter(other -> !context.configuration().parts(other).contains(part))
+                .filter(other -> held || mayKeep(other)).flatMap(other -> whyNot(part, other).stream()).findFirst();
+    }
+
+    /** Whether a service may go on with what it has no more by the configuration in use. */
+    private boolean mayKeep(ServiceName other) {
+        var record = context.record(other);
+        return record.frozen() || record.is(FAILED) || !context.configuration().has(other)
+                || context.presence(record.owner()) != Presence.ONLINE;
+    }
+
+    private Optional<String> whyNot(Part part, ServiceName other) {
+        var record = context.record(other);
+        int node = record.is(FAILED) ? record.lastOwner() : record.owner();
+        if (node == 0) {
+            return Optional.empty();
+        }
+        String has = part + " is still with " + other + " on " + context.nameOf(node);
+        return Optional.of(switch (context.presence(node)) {
+            case VICTIM -> has + "; " + notFenced(List.of(node));
+            case SILENT -> has + ", whose rgmanager does not take part; start it there";
+            case ONLINE, GONE -> has + whatToDo(other);
+        });
+    }
+
+    private String whatToDo(ServiceName other) {
+        var record = context.record(other);
+        if (record.frozen()) {
+            return ", which is frozen; clusvcadm -U " + other;
+        }
+        if (record.is(FAILED)) {
+            return ", which could not be stopped; clusvcadm -d " + other;
+        }
+        return " by an older cluster.conf; if that lasts, clusvcadm "
+                + (context.configuration().has(other) ? "-R " : "-d ") + other;
+    }
+
+    private Optional<String> whyNotFenced() {
+        var victims = context.members().victims();
+        return victims.isEmpty() ? Optional.empty() : Optional.of(notFenced(victims));
+    }
+
+    private String notFenced(List<Integer> victims) {
+        String names = victims.stream().map(context::nameOf).collect(Collectors.joining(" and "));
+        return names + " failed and may still run it; see fence_tool ls, and if it is off for certain,"
+                + " fence_ack_manual " + context.nameOf(victims.getFirst());
+    }
+}

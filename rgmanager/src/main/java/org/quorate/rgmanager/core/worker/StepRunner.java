@@ -1,0 +1,366 @@
+package org.quorate.rgmanager.core.worker;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.request.RefusalReasons;
+import org.quorate.rgmanager.core.request.RequestPlans;
+import org.quorate.rgmanager.core.request.RequestStep;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.request.RequestStep.Outcome;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.Decisions;
+import org.quorate.rgmanager.core.state.PeerCalls;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.tree.TreeNode;
+import org.quorate.rgmanager.core.walk.Operation;
+import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+
+/** How far the request in hand for one service has come: which step is being taken, and what that waits for. */
+final class StepRunner {
+    private final ServiceName service;
+    private final CoreContext context;
+    private final PeerCalls peerCalls;
+    private final RunPermission permission;
+    private final Decisions decisions;
+    private final Consumer<Answer> answered;
+    private Optional<ServiceConfiguration> lastKnown = Optional.empty();
+    private boolean kept;
+    private WaitCondition waiting = new WaitCondition.Nothing();
+    private ServiceRequest request = ServiceRequest.STATUS;
+    private String cause = "";
+    private boolean forChange;
+    private long numbers;
+    private long expectations;
+    private int asking;
+    private boolean putOff;
+    /** Whether another member was asked to take over what failed here, since this job began. */
+    private boolean relocating;
+    private Optional<Integer> expecting = Optional.empty();
+
+    /**
+     * Nothing is in hand.
+     *
+     * @param answered told when a request is over, and may begin the next one at once
+     */
+    StepRunner(ServiceName service, CoreContext context, PeerCalls peerCalls, RunPermission permission,
+            Consumer<Answer> answered) {
+        this.service = service;
+        this.context = context;
+        this.peerCalls = peerCalls;
+        this.permission = permission;
+        this.answered = answered;
+        decisions = new Decisions(context);
+        configuration();
+    }
+
+    /** What has to happen before it goes on. */
+    WaitCondition waiting() {
+        return waiting;
+    }
+
+    void waitFor(WaitCondition next) {
+        waiting = next;
+    }
+
+    boolean isFree() {
+        return waiting instanceof WaitCondition.Nothing;
+    }
+
+    private ServiceRecord record() {
+        return context.record(service);
+    }
+
+    /** What the service is operated by: the last configuration that knew it, since it has to be stopped after all. */
+    Optional<ServiceConfiguration> configuration() {
+        if (!kept && context.configuration().has(service)) {
+            lastKnown = Optional.of(context.configuration());
+        }
+        return lastKnown;
+    }
+
+    /**
+     * What runs is not changed by the configuration that takes effect next: it is operated by the present one until it
+     * has been stopped.
+     */
+    void keepConfiguration() {
+        configuration().flatMap(c -> c.root(service)).ifPresent(TreeNode::unmark);
+        kept = true;
+    }
+
+    /** What runs was started by this configuration, before this manager. */
+    void keepConfiguration(ServiceConfiguration by) {
+        lastKnown = Optional.of(by);
+        by.root(service).ifPresent(by.resources().tree()::adopt);
+        kept = true;
+    }
+
+    /** What it is operated by, if that is another configuration than the one in use. */
+    Optional<ServiceConfiguration> keptConfiguration() {
+        return kept ? lastKnown : Optional.empty();
+    }
+
+    /** Nothing runs: what is started next is started by the configuration in use. */
+    void stopped() {
+        if (kept) {
+            kept = false;
+            context.configuration().root(service).ifPresent(context.configuration().resources().tree()::release);
+        }
+    }
+
+    /** Nothing of the service can be here: what it was operated by last, with all other services, is of no use. */
+    void forgetConfiguration() {
+        lastKnown = Optional.empty();
+    }
+
+    /** Begins a job. */
+    void begin(Job job) {
+        request = job.request();
+        cause = job.why();
+        forChange = job.isForChange() && request == ServiceRequest.DISABLE;
+        expectations = permission.arrival().expectations();
+        asking = job.origin() instanceof Job.Origin.Peer(var question) ? question.from() : 0;
+        putOff = false;
+        relocating = false;
+        expecting = Optional.empty();
+        go(new RequestPlans(context).begin(request, service, job.target(), job.domain()));
+    }
+
+    /** Takes step after step until one has to wait for something. */
+    void go(RequestStep first) {
+        var next = Optional.of(first);
+        while (next.isPresent()) {
+            next = take(next.get());
+        }
+    }
+
+    /** The step after this one; none if it has to be waited for, or if this was the last. */
+    private Optional<RequestStep> take(RequestStep step) {
+        return switch (step) {
+            case Answer answer -> {
+                waiting = new WaitCondition.Turnover();
+                answered.accept(answer);
+                yield Optional.empty();
+            }
+            case RequestStep.Because(var why, var then) -> {
+                cause = why;
+                yield Optional.of(then.get());
+            }
+            case RequestStep.Decide(var what, var why, var then) -> {
+                decisions.tell(service, what, why);
+                yield Optional.of(then.get());
+            }
+            case RequestStep.Alert(var line, var more, var then) -> {
+                context.report(Weight.HARM, line, more);
+                yield Optional.of(then.get());
+            }
+            case RequestStep.Own own -> {
+                permission.ask();
+                waiting = new WaitCondition.Lock(own);
+                yield permission.mayOwn() ? Optional.of(own.then().get()) : await();
+            }
+            case RequestStep.Write write -> write(write);
+            case RequestStep.Operate(var operation, var then) -> operate(operation, result -> {
+                if (operation == Operation.STOP && !result.failure()) {
+                    stopped();
+                }
+                return then.apply(result);
+            });
+            case RequestStep.Migrate(int target, var then) -> migrate(new RequestStep.Migrate(target, then));
+            case RequestStep.Alone alone -> alone(alone);
+            case RequestStep.NotArrived(var then) -> {
+                // Somebody may have begun to send it while it was looked for.
+                if (expectations == permission.arrival().expectations()) {
+                    permission.hasNotArrived(asking);
+                }
+                yield Optional.of(then.get());
+            }
+            case RequestStep.Ask ask -> {
+                ask(ask);
+                yield Optional.empty();
+            }
+            case RequestStep.Pause pause -> {
+                waiting = new WaitCondition.Pause(++numbers, pause);
+                context.wake(pause.length(), new ServicesEvent.PauseOver(service, numbers));
+                yield Optional.empty();
+            }
+        };
+    }
+
+    private Optional<RequestStep> await() {
+        int owner = record().owner();
+        if (context.presence(owner) == Presence.VICTIM) {
+            decisions.tellOnce(service, "wait with the start on " + context.nameOf(context.self()),
+                    new RefusalReasons(service, context).notFenced(owner));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<RequestStep> write(RequestStep.Write write) {
+        if (!context.agreed()) {
+            waiting = new WaitCondition.Synced(write);
+            return Optional.empty();
+        }
+        var changed = write.change().apply(record());
+        if (changed.isEmpty()) {
+            return Optional.of(write.otherwise().get());
+        }
+        long version = context.picture().version(service) + 1;
+        waiting = new WaitCondition.Written(write, changed.get(), version);
+        context.tell(new GroupMessage.Write(changed.get(), version, write.event(), forChange,
+                decisions.of(record(), changed.get(), request, cause)));
+        return Optional.empty();
+    }
+
+    private Optional<RequestStep> operate(Operation operation, Function<Outcome, RequestStep> then) {
+        if (operation == Operation.START) {
+            // What could not be stopped was seen to by the administrator.
+            stopped();
+        }
+        var configuration = configuration();
+        if (configuration.isEmpty()) {
+            return Optional.of(then.apply(Outcome.NOTHING));
+        }
+        var run = TreeRun.of(service, operation, configuration.get(), context);
+        waiting = new WaitCondition.Tree(run, then);
+        return run.goOn().map(then);
+    }
+
+    private Optional<RequestStep> migrate(RequestStep.Migrate migration) {
+        var agent = context.configuration().root(service)
+                .flatMap(r -> RunAgent.of(r, "migrate", 0, context.nameOf(migration.target())));
+        waiting = new WaitCondition.Agent(migration.then());
+        if (agent.isEmpty()) {
+            return Optional.of(migration.then().apply(1));
+        }
+        context.put(new ServicesEffect.RunTheAgent(service, agent.get()));
+        return Optional.empty();
+    }
+
+    /** What runs here already runs nowhere else; what was expected here and is not need not be. */
+    private Optional<RequestStep> alone(RequestStep.Alone alone) {
+        var arrival = permission.arrival();
+        if (arrival.isHeld()) {
+            return operate(Operation.INQUIRY, found -> {
+                if (!found.failure()) {
+                    return alone.then().get();
+                }
+                if (found.uncertain()) {
+                    return putOff(alone, new RefusalReasons(service, context).cannotTell(found.why()));
+                }
+                arrival.drop("it is not here");
+                return alone;
+            });
+        }
+        waiting = new WaitCondition.Alone(arrival.tryIt(), alone);
+        return Optional.empty();
+    }
+
+    private RequestStep putOff(RequestStep.Alone alone, String why) {
+        putOff = true;
+        decisions.tellOnce(service, "wait with the start on " + context.nameOf(context.self()), why);
+        return alone.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, why));
+    }
+
+    /** It is known whether another node holds the second lock. */
+    void arrivalAnswered(long number, boolean granted) {
+        if (!(waiting instanceof WaitCondition.Alone(long awaited, var alone)) || awaited != number) {
+            return;
+        }
+        go(granted ? alone.then().get() : putOff(alone, new RefusalReasons(service, context).mayHaveBeenSent()));
+    }
+
+    /** Whether the guest was not started since it may have been sent to a member that cannot be asked. */
+    boolean isPutOff() {
+        return putOff;
+    }
+
+    /** Node id of the member that was asked to expect the guest. */
+    Optional<Integer> expecting() {
+        return expecting;
+    }
+
+    private void ask(RequestStep.Ask ask) {
+        var request = ask.request();
+        if (request == ServiceRequest.START_RECOVER && !relocating) {
+            relocating = true;
+            context.report(Weight.WARNING, "#71: Relocating failed service " + service, cause);
+        }
+        boolean starts = request != ServiceRequest.STATUS_ELSEWHERE && request != ServiceRequest.ARRIVED
+                && request != ServiceRequest.EXPECT;
+        if (starts) {
+            // The other member cannot start it while we hold its lock.
+            permission.lock().dropIfNotMine();
+        }
+        if (request == ServiceRequest.EXPECT) {
+            expecting = Optional.of(ask.target());
+        }
+        long number = ++numbers;
+        waiting = new WaitCondition.Reply(number);
+        peerCalls.ask(ask.target(), request, service, 0, false, cause, answer -> {
+            if (waiting instanceof WaitCondition.Reply(long awaited) && awaited == number) {
+                go(ask.then().apply(ask.isStart() ? sure(answer) : answer));
+            }
+        });
+    }
+
+    /**
+     * A start that a member says it has not begun was refused, and others may be asked; so is one whose member is gone.
+     * RHCS takes the first for uncertain, where something else has just begun there or the member is ending, and leaves
+     * the service to nobody.
+     */
+    private static Answer sure(Answer answer) {
+        return switch (answer.result()) {
+            case NO_NODE, EXCLUSIVE, TRY_AGAIN -> new Answer(ServiceResult.FAILURE, 0,
+                    answer.why().isEmpty() ? answer.result().text() : answer.why());
+            default -> answer;
+        };
+    }
+
+    /** A write of this member was heard by all. */
+    void written(GroupMessage.Write write, boolean accepted) {
+        if (waiting instanceof WaitCondition.Written(var mine, var record, long version)
+                && version == write.version() && record.equals(write.record())) {
+            go(accepted ? mine.then().get() : mine);
+        }
+    }
+
+    /** All members agree in a new epoch: what was under way to them may be lost, or have been heard. */
+    void agreed() {
+        switch (waiting) {
+            case WaitCondition.Synced(var step) -> go(step);
+            case WaitCondition.Written(var write, var record, long version) -> {
+                boolean heard = context.picture().version(service) == version && record().equals(record);
+                go(heard ? write.then().get() : write);
+            }
+            case WaitCondition.Lock _, WaitCondition.Alone _, WaitCondition.Nothing _, WaitCondition.Tree _,
+                    WaitCondition.Agent _, WaitCondition.Reply _,
+                    WaitCondition.Pause _, WaitCondition.AgentToDiscard _, WaitCondition.AllStopped _,
+                    WaitCondition.Turnover _ -> {
+                // These go on as they were.
+            }
+        }
+    }
+
+    /** Another walk has made way. */
+    void resume() {
+        if (waiting instanceof WaitCondition.Tree(var run, var then) && run.isHeldUp()) {
+            run.goOn().ifPresent(r -> go(then.apply(r)));
+        }
+    }
+
+    void pauseOver(long number) {
+        if (waiting instanceof WaitCondition.Pause(long awaited, var pause) && awaited == number) {
+            go(pause.then().get());
+        }
+    }
+}

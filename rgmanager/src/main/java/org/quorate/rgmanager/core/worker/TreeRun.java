@@ -1,0 +1,125 @@
+package org.quorate.rgmanager.core.worker;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.request.RequestStep.Outcome;
+import org.quorate.rgmanager.core.rule.AgentExit;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.walk.Operation;
+import org.quorate.rgmanager.core.walk.TreeWalk;
+import org.quorate.rgmanager.core.walk.WalkStep;
+import org.quorate.rgmanager.core.walk.WalkStep.Announce;
+import org.quorate.rgmanager.core.walk.WalkStep.Complain;
+import org.quorate.rgmanager.core.walk.WalkStep.Finished;
+import org.quorate.rgmanager.core.walk.WalkStep.OperationEnded;
+import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.core.walk.WalkStep.Wait;
+
+/** One walk over a service's tree: its agents become effects, and what it says becomes log lines. */
+final class TreeRun {
+    private final ServiceName service;
+    private final CoreContext context;
+    private final Operation operation;
+    private final ServiceConfiguration configuration;
+    private final TreeWalk walk;
+    private final List<String> failures = new ArrayList<>();
+    private Optional<RunAgent> running = Optional.empty();
+    private boolean heldUp;
+
+    private TreeRun(ServiceName service, CoreContext context, Operation operation, ServiceConfiguration configuration) {
+        this.service = service;
+        this.operation = operation;
+        this.context = context;
+        this.configuration = configuration;
+        walk = TreeWalk.of(configuration.resources().tree(), operation,
+                configuration.root(service).orElseThrow().resource(), configuration.slots());
+    }
+
+    /** A walk over the tree that a configuration gives the service. */
+    static TreeRun of(ServiceName service, Operation operation, ServiceConfiguration configuration,
+            CoreContext context) {
+        return new TreeRun(service, context, operation, configuration);
+    }
+
+    /** Begins, or goes on after it was held up; the result if that was all. */
+    Optional<Outcome> goOn() {
+        return advance(walk.next(context.now()));
+    }
+
+    /** Goes on after an agent; the result if that was all. */
+    Optional<Outcome> agentEnded(String node, int exitCode) {
+        if (exitCode != 0) {
+            running.ifPresent(agent -> failures.add(agent.failure(exitCode)));
+        }
+        return advance(walk.on(new OperationEnded(node, exitCode), context.now()));
+    }
+
+    /** Whether another walk has to end something first. */
+    boolean isHeldUp() {
+        return heldUp;
+    }
+
+    /** Whether it stops the whole service. */
+    boolean isStop() {
+        return operation == Operation.STOP;
+    }
+
+    /** Goes on after an agent to its end without running anything: what it would still run counts as failed. */
+    void abandon(String node, int exitCode) {
+        var step = walk.on(new OperationEnded(node, exitCode), context.now());
+        while (step instanceof RunAgent || step instanceof Announce || step instanceof Complain) {
+            step = step instanceof RunAgent agent ? walk.on(new OperationEnded(agent.node(), 1), context.now())
+                    : walk.next(context.now());
+        }
+    }
+
+    /**
+     * Services on this node that have what an agent is about to operate. To this one it is as if it did not run: it is
+     * new here, and the other is frozen, or could not be stopped.
+     */
+    private List<ServiceName> othersHere(RunAgent agent) {
+        return configuration.partsOf(agent.node()).stream()
+                .flatMap(part -> context.parts().othersWith(part, service).stream()).toList();
+    }
+
+    private Optional<Outcome> advance(WalkStep first) {
+        var step = first;
+        while (true) {
+            heldUp = false;
+            switch (step) {
+                case RunAgent agent when !othersHere(agent).isEmpty() -> {
+                    context.say(Weight.DETAIL, agent.line() + " of " + service + " is left out: "
+                            + othersHere(agent).getFirst() + " has it here");
+                    int answer = agent.operation().equals("stop") ? 0 : AgentExit.NOT_RUNNING;
+                    step = walk.on(new OperationEnded(agent.node(), answer), context.now());
+                }
+                case RunAgent agent -> {
+                    running = Optional.of(agent);
+                    context.put(new ServicesEffect.RunTheAgent(service, agent));
+                    return Optional.empty();
+                }
+                case Announce(var line) -> {
+                    context.say(Weight.DETAIL, line);
+                    step = walk.next(context.now());
+                }
+                case Complain(var line) -> {
+                    context.say(Weight.WARNING, service + ": " + line);
+                    step = walk.next(context.now());
+                }
+                case Wait(var resource) -> {
+                    context.say(Weight.DETAIL, service + " waits for " + resource + ", which another service operates");
+                    heldUp = true;
+                    return Optional.empty();
+                }
+                case Finished(var result) -> {
+                    return Optional.of(new Outcome(result, String.join(", ", failures)));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package org.quorate.rgmanager.core.worker;
+
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.rgmanager.core.request.RequestStep;
+
+/** What has to happen before the worker goes on. */
+sealed interface WaitCondition {
+    /** Nothing: it is free. */
+    record Nothing() implements WaitCondition {}
+
+    /** A job has ended and the next one has not begun; what follows from its end may add to the queue. */
+    record Turnover() implements WaitCondition {}
+
+    /** That all members agree; then the step is taken. */
+    record Synced(RequestStep step) implements WaitCondition {}
+
+    /** The service's lock. */
+    record Lock(RequestStep.Own own) implements WaitCondition {}
+
+    /** That it is known whether its guest may have been sent elsewhere. */
+    record Alone(long number, RequestStep.Alone step) implements WaitCondition {}
+
+    /** That its write is heard by all. */
+    record Written(RequestStep.Write write, ServiceRecord record, long version) implements WaitCondition {}
+
+    /** The end of a walk. */
+    record Tree(TreeRun run, Function<RequestStep.Outcome, RequestStep> then) implements WaitCondition {}
+
+    /** The end of a single agent. */
+    record Agent(IntFunction<RequestStep> then) implements WaitCondition {}
+
+    /** An answer of another member. */
+    record Reply(long number) implements WaitCondition {}
+
+    /** That time passes. */
+    record Pause(long number, RequestStep.Pause pause) implements WaitCondition {}
+
+    /** The end of an agent; then everything is stopped. */
+    record AgentToDiscard(Optional<TreeRun> run) implements WaitCondition {}
+
+    /** That everything is stopped. */
+    record AllStopped(TreeRun run) implements WaitCondition {}
+}

@@ -1,0 +1,449 @@
+package org.quorate.rgmanager.core.worker;
+
+import static org.quorate.api.rgmanager.ServiceRequest.ARRIVED;
+import static org.quorate.api.rgmanager.ServiceRequest.CONDITIONAL_START;
+import static org.quorate.api.rgmanager.ServiceRequest.EXPECT;
+import static org.quorate.api.rgmanager.ServiceRequest.INIT;
+import static org.quorate.api.rgmanager.ServiceRequest.START;
+import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.MIGRATING;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.policy.MemberChoice;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.Decisions;
+import org.quorate.rgmanager.core.state.PeerCalls;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+
+/** Carries out the requests for one service on this member, one after the other. */
+public final class Worker {
+    /** A start that was put off is tried again so much later. */
+    private static final Duration PUT_OFF = Duration.ofSeconds(3);
+
+    private final ServiceName service;
+    private final CoreContext context;
+    private final Endings endings;
+    private final JobQueue queue = new JobQueue();
+    private final RunPermission permission;
+    private final ServiceLock lock;
+    private final StepRunner runner;
+    private final MigrationTargets sending;
+    private final EmergencyStop emergency;
+    private boolean checkSet;
+    private boolean swept;
+    /** Whether the service runs here without what the last configuration added to it. */
+    private boolean growing;
+    private Optional<ServiceRecord> putOff = Optional.empty();
+
+    /** Who hears of what a worker ends. */
+    public interface Endings {
+        /** A job is over. */
+        void ended(ServiceName service, Job job, Answer answer);
+
+        /** Everything of the service was stopped since nothing may run here any more. */
+        void stoppedInEmergency(ServiceName service, boolean success);
+    }
+
+    Worker(ServiceName service, CoreContext context, PeerCalls peerCalls, Endings endings) {
+        this.service = service;
+        this.context = context;
+        this.endings = endings;
+        permission = new RunPermission(service, context);
+        sending = new MigrationTargets(service, context, peerCalls);
+        lock = permission.lock();
+        runner = new StepRunner(service, context, peerCalls, permission, this::answered);
+        emergency = new EmergencyStop(service, context, runner, permission,
+                success -> endings.stoppedInEmergency(service, success));
+    }
+
+    public ServiceLock lock() {
+        return lock;
+    }
+
+    public MigrationLock arrival() {
+        return permission.arrival();
+    }
+
+    public MigrationTargets sending() {
+        return sending;
+    }
+
+    /** Whether anything of it may run here. */
+    boolean mayRunHere() {
+        return permission.mayRunHere();
+    }
+
+    /** What runs of the service is operated as now until it has been stopped, whatever configuration takes effect. */
+    public void keepConfiguration() {
+        runner.keepConfiguration();
+    }
+
+    /** What runs of the service was started by this configuration, and is operated by it until it has been stopped. */
+    public void keepConfiguration(ServiceConfiguration by) {
+        runner.keepConfiguration(by);
+    }
+
+    /** What is known of the service by whatever configuration it is operated by; none if none knew it. */
+    public Optional<ServiceConfiguration> configuration() {
+        return runner.configuration();
+    }
+
+    /** Something new in it is started here as soon as its locks are held: another node may still have it. */
+    public void growLater() {
+        growing = true;
+        lookAtLock();
+    }
+
+    /** The configuration that what runs of the service is operated by, if that is another one than the one in use. */
+    public Optional<ServiceConfiguration> keptConfiguration() {
+        return runner.keptConfiguration();
+    }
+
+    /** What it does, what waits, and whether the service's lock is held. */
+    public String description() {
+        return service + ": " + queue + (lock.isHeld() ? ", holds the lock" : "")
+                + (arrival().isHeld() ? ", may have come here" : "");
+    }
+
+    public boolean isIdle() {
+        boolean free = runner.isFree() || runner.waiting() instanceof WaitCondition.Turnover;
+        return free && queue.isEmpty();
+    }
+
+    /** Whether it does something that may change who runs the service. */
+    public boolean isBusy() {
+        boolean well = record().is(STARTED) && record().owner() == context.self();
+        return queue.current().filter(j -> j.request() != STATUS || !well).isPresent();
+    }
+
+    /** The record that it has asked to be written, and not heard of yet. */
+    Optional<ServiceRecord> proposed() {
+        return runner.waiting() instanceof WaitCondition.Written(_, var record, _) ? Optional.of(record)
+                : Optional.empty();
+    }
+
+    private ServiceRecord record() {
+        return context.record(service);
+    }
+
+    /** Whether a new configuration may take effect under it: nothing is being done to what it is made of. */
+    boolean isAtRest() {
+        return queue.isCurrentNone() && !inEmergency() || runner.waiting() instanceof WaitCondition.Lock;
+    }
+
+    /** Jobs may begin again. */
+    public void goOn() {
+        if (runner.isFree() && !queue.isEmpty()) {
+            next();
+        } else {
+            lookAtLock();
+        }
+    }
+
+    private Optional<ServiceResult> refusal(Job job) {
+        boolean fromPeer = job.origin() instanceof Job.Origin.Peer;
+        if (!context.holding() || !fromPeer) {
+            return queue.refusal(job);
+        }
+        // It must not wait for us: what we wait for may wait for it. It asks again, as if we did not know the service.
+        return switch (job.request()) {
+            case START_REMOTE, START_RECOVER -> Optional.of(ServiceResult.NO_SERVICE);
+            case STATUS_ELSEWHERE, ARRIVED -> Optional.of(ServiceResult.TRY_AGAIN);
+            default -> queue.refusal(job);
+        };
+    }
+
+    /** Accepts a job, or refuses it at once. */
+    public void accept(Job job) {
+        if (job.request() == EXPECT && job.origin() instanceof Job.Origin.Peer) {
+            expect(job);
+            return;
+        }
+        var refused = refusal(job);
+        if (refused.isPresent()) {
+            endings.ended(service, job, new Answer(refused.get(), 0, inTheWay()));
+            return;
+        }
+        queue.add(job).forEach(j -> endings.ended(service, j, new Answer(ServiceResult.ABORTED, 0,
+                job.request().words() + " of " + service + " goes first: " + job.why())));
+        if (runner.isFree()) {
+            next();
+        } else if (job.isForChange() && runner.waiting() instanceof WaitCondition.Lock(var own)) {
+            // The lock cannot be used before the change is over, and the change would wait for whoever waits for it.
+            lock.dropUnlessHeld("the configuration changes first");
+            runner.go(own.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, "the configuration is changing")));
+        } else if (job.endsWaiting() && runner.waiting() instanceof WaitCondition.Lock(var own)) {
+            lock.dropUnlessHeld("it is not to start");
+            runner.go(own.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, job.why())));
+        }
+    }
+
+    /** Its owner wants to send it here, and waits for the answer with everything else. */
+    private void expect(Job job) {
+        if (context.ending() || inEmergency()) {
+            endings.ended(service, job, new Answer(ServiceResult.TRY_AGAIN, 0, inTheWay()));
+        } else {
+            arrival().expect(answer -> endings.ended(service, job, answer));
+        }
+    }
+
+    private String inTheWay() {
+        String here = context.nameOf(context.self());
+        if (context.holding()) {
+            return here + " is taking a new configuration into use; try again when that is over";
+        }
+        return queue.current().map(j -> j.request().words() + " of " + service + " is being carried out on " + here
+                + " (" + j.why() + "); try again when that is over").orElse("the manager on " + here + " is ending");
+    }
+
+    private void next() {
+        runner.waitFor(new WaitCondition.Nothing());
+        var job = queue.next(context.holding());
+        if (job.isEmpty()) {
+            rest();
+            return;
+        }
+        var begun = job.get();
+        if (begun.isForDependency() && new MemberChoice(context).dependencyMet(service)) {
+            runner.go(new Answer(ServiceResult.ABORTED, 0, "what it depends on runs again"));
+            return;
+        }
+        if (begun.request() != STATUS) {
+            context.say(Weight.DETAIL, begun.request().words() + " of " + service + ": " + begun.why());
+        }
+        runner.begin(begun);
+    }
+
+    private void answered(Answer answer) {
+        var job = queue.finish(answer.result());
+        if (runner.isPutOff() && answer.result() != ServiceResult.SUCCESS) {
+            startLater(record());
+        }
+        runner.expecting().ifPresent(sending::ended);
+        endings.ended(service, job, answer);
+        // What follows from the end of a job may have begun something else already.
+        if (runner.waiting() instanceof WaitCondition.Turnover) {
+            next();
+        }
+    }
+
+    private void rest() {
+        if (permission.hasArrived()) {
+            arrival().drop("it is here, and its lock too");
+            // Nobody may know any more whom else it was sent to before.
+            sending.mayHaveBegun();
+        }
+        if (context.agreed() && lock.isHeld()) {
+            sending.noMore();
+        }
+        lock.dropIfNotMine();
+        if (context.agreed() && !lock.isHeld() && record().owner() != context.self()) {
+            runner.stopped();
+            if (!mayRunHere()) {
+                runner.forgetConfiguration();
+            }
+        }
+        boolean mine = context.agreed() && record().owner() == context.self() && record().is(STARTED, MIGRATING);
+        if (mine && !lock.isHeld()) {
+            // It came here by itself, or was sent: it runs, and its lock has to follow.
+            lock.takeUnlessAsked();
+            sending.mayHaveBegun();
+        }
+        if (mine && lock.isHeld()) {
+            takeParts();
+        }
+        if (mine && lock.isHeld() && !checkSet) {
+            checkSet = true;
+            context.wake(context.configuration().pollInterval(), new ServicesEvent.CheckDue(service));
+        }
+        sweep();
+    }
+
+    /** Of what runs here and was not started by this manager, or has grown since, not all need be locked yet. */
+    private void takeParts() {
+        boolean complete = runner.configuration().filter(by -> context.parts().take(service, by)).isPresent();
+        if (complete && growing && !context.holding() && !record().frozen()) {
+            growing = false;
+            accept(Job.own(CONDITIONAL_START, 0, "what is new in it is nowhere else any more"));
+        }
+    }
+
+    /** It may have come here, and was disabled before anybody could look. */
+    private void sweep() {
+        boolean due = arrival().isHeld() && context.agreed() && record().is(DISABLED) && !context.ending();
+        if (due && !swept) {
+            swept = true;
+            accept(Job.own(INIT, 0, "it is disabled, and may have come here"));
+        }
+        swept &= due;
+    }
+
+    private void startLater(ServiceRecord as) {
+        if (putOff.isEmpty()) {
+            context.wake(PUT_OFF, new ServicesEvent.StartDue(service));
+        }
+        putOff = Optional.of(as);
+    }
+
+    /**
+     * It was put off to start it; when something else became of it meanwhile, that is not wanted any more. While it is
+     * frozen or starts are locked it is put off further: nobody else thinks of it afterwards.
+     */
+    public void startDue() {
+        var as = putOff;
+        putOff = Optional.empty();
+        var thawed = record().flagged(false, record().partial());
+        if (as.filter(thawed::equals).isEmpty() || !context.configuration().has(service)) {
+            return;
+        }
+        boolean free = context.agreed() && isIdle() && !record().frozen() && !context.locked();
+        if (free && context.central()) {
+            // Who decides for all hears of it, and may try again.
+            context.tell(new GroupMessage.Write(record(), context.picture().version(service) + 1, false, true,
+                    List.of()));
+        } else if (free) {
+            accept(Job.own(START, 0, "it was put off"));
+        } else {
+            startLater(as.get());
+        }
+    }
+
+    public void arrivalAnswered(long number, boolean granted, String why) {
+        arrival().answered(number, granted, why);
+        runner.arrivalAnswered(number, granted);
+    }
+
+    /** It is time for a status check; while something else goes on, that will see to it. */
+    public void checkDue() {
+        checkSet = false;
+        if (isIdle()) {
+            accept(Job.own(STATUS, 0, "it is time"));
+        }
+    }
+
+    public void granted(long asking) {
+        if (lock.granted(asking)) {
+            if (runner.isFree()) {
+                context.configuration().root(service).ifPresent(context.configuration().resources().tree()::adopt);
+            }
+            lookAtLock();
+        }
+    }
+
+    /** A victim is fenced, or something was written: a lock that is waited for may be usable now, or not needed. */
+    public void lookAtLock() {
+        if (!(runner.waiting() instanceof WaitCondition.Lock(var own))) {
+            if (runner.isFree()) {
+                rest();
+            }
+            return;
+        }
+        if (!context.agreed()) {
+            // Its owner may have been started anew: that its service ended with it is settled by the agreement only.
+            return;
+        }
+        var refused = context.configuration().has(service) ? own.refused().get()
+                : Optional.of(new Answer(ServiceResult.NO_SERVICE, 0, "cluster.conf version "
+                        + context.configuration().version() + " does not have " + service + " any more"));
+        if (refused.isPresent()) {
+            lock.dropIfNotMine();
+            lock.dropUnlessHeld("it is not needed any more");
+            runner.go(own.otherwise().apply(refused.get()));
+        } else if (permission.mayOwn()) {
+            runner.go(own.waited().get());
+        }
+    }
+
+    public void refused(long asking, String why) {
+        if (lock.refused(asking) && runner.waiting() instanceof WaitCondition.Lock(var own)) {
+            String line = "lock of " + service + " is not to be had: " + why;
+            context.say(Weight.WARNING, line);
+            runner.go(own.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, line)));
+        }
+    }
+
+    /**
+     * The start has waited quite long. It goes on waiting where something else has to end first; people are told what,
+     * and need not wait with it.
+     */
+    public void lockLate(long asking) {
+        if (!(runner.waiting() instanceof WaitCondition.Lock(var own)) || asking != lock.number()) {
+            return;
+        }
+        var start = new StartBlocker(service, context);
+        if (start.lasts() || queue.current().map(Job::isOwn).orElse(false)) {
+            new Decisions(context).tellOnce(service, "wait with the start on " + context.nameOf(context.self()),
+                    start.why());
+            var answer = new Answer(context.members().anyVictim() ? ServiceResult.FENCING : ServiceResult.TRY_AGAIN, 0,
+                    start.why() + "; " + service + " starts as soon as that is over");
+            queue.detach().forEach(job -> endings.ended(service, job, answer));
+            permission.lookLater();
+            return;
+        }
+        lock.drop("somebody holds it for too long");
+        runner.go(own.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, start.why()
+                + "; try again when clustat shows that it is over")));
+    }
+
+    /** A write of this member was heard by all. */
+    public void written(GroupMessage.Write write, boolean accepted) {
+        runner.written(write, accepted);
+    }
+
+    /** All members agree in a new epoch. */
+    public void agreed() {
+        switch (runner.waiting()) {
+            case WaitCondition.Lock _, WaitCondition.Nothing _ -> lookAtLock();
+            case WaitCondition.Synced _, WaitCondition.Alone _, WaitCondition.Written _, WaitCondition.Tree _,
+                    WaitCondition.Agent _,
+                    WaitCondition.Reply _, WaitCondition.Pause _, WaitCondition.AgentToDiscard _,
+                    WaitCondition.AllStopped _, WaitCondition.Turnover _ -> runner.agreed();
+        }
+    }
+
+    public void agentEnded(String node, int exitCode) {
+        switch (runner.waiting()) {
+            case WaitCondition.Tree(var run, var then) ->
+                    run.agentEnded(node, exitCode).ifPresent(r -> runner.go(then.apply(r)));
+            case WaitCondition.Agent(var then) -> runner.go(then.apply(exitCode));
+            case WaitCondition.AgentToDiscard(var run) -> emergency.discarded(run, node, exitCode);
+            case WaitCondition.AllStopped(var run) -> run.agentEnded(node, exitCode).ifPresent(emergency::over);
+            case WaitCondition.Nothing _, WaitCondition.Synced _, WaitCondition.Lock _, WaitCondition.Alone _,
+                    WaitCondition.Written _, WaitCondition.Reply _, WaitCondition.Pause _, WaitCondition.Turnover _ ->
+                    throw new AssertionError(service + ": an agent ended that was not run");
+        }
+    }
+
+    /** Another walk has made way. */
+    public void resume() {
+        runner.resume();
+        emergency.resume();
+    }
+
+    public void pauseOver(long number) {
+        runner.pauseOver(number);
+    }
+
+    /** Nothing may run here any more: whatever goes on is given up, and what runs is stopped. */
+    public void emergency(String why) {
+        queue.clear().forEach(j -> endings.ended(service, j, new Answer(ServiceResult.NO_QUORUM, 0, why)));
+        arrival().refuse(why);
+        emergency.begin(why);
+    }
+
+    /** Whether {@link #emergency} is not over yet. */
+    boolean inEmergency() {
+        return emergency.isGoingOn();
+    }
+}

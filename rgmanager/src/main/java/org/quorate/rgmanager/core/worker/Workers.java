@@ -1,0 +1,92 @@
+package org.quorate.rgmanager.core.worker;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.PeerCalls;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+
+/** The workers of all services, and the jobs that they are given. */
+public final class Workers {
+    private final CoreContext context;
+    private final PeerCalls peerCalls;
+    private final Worker.Endings endings;
+    private final SortedMap<ServiceName, Worker> workers = new TreeMap<>();
+
+    public Workers(CoreContext context, PeerCalls peerCalls, Worker.Endings endings) {
+        this.context = context;
+        this.peerCalls = peerCalls;
+        this.endings = endings;
+        context.proposals(service -> find(service).flatMap(Worker::proposed));
+    }
+
+    /** The worker of a service. */
+    public Worker of(ServiceName service) {
+        return workers.computeIfAbsent(service, s -> new Worker(s, context, peerCalls, endings));
+    }
+
+    /** The worker of a service that something was done with already. */
+    public Optional<Worker> find(ServiceName service) {
+        return Optional.ofNullable(workers.get(service));
+    }
+
+    /** Services that something was done with. */
+    public List<ServiceName> services() {
+        return List.copyOf(workers.keySet());
+    }
+
+    /** Each of them, by name; a worker may be added meanwhile. */
+    public void each(Consumer<Worker> action) {
+        List.copyOf(workers.values()).forEach(action);
+    }
+
+    /** Services that something is being done with which may change who runs them. */
+    public List<ServiceName> busy() {
+        return workers.keySet().stream().filter(s -> workers.get(s).isBusy()).toList();
+    }
+
+    /** Whether a new configuration may take effect. */
+    public boolean isAtRest() {
+        return workers.values().stream().allMatch(Worker::isAtRest);
+    }
+
+    public boolean isIdle() {
+        return workers.values().stream().allMatch(Worker::isIdle);
+    }
+
+    public boolean inEmergency() {
+        return workers.values().stream().anyMatch(Worker::inEmergency);
+    }
+
+    /** Whether anything may run here. */
+    public boolean holdsAny() {
+        return workers.values().stream().anyMatch(Worker::mayRunHere);
+    }
+
+    /** Sees to it that this is done, here or by who is meant: nobody else need have thought of it. */
+    public void entrust(Collection<Assignments.Assignment> assignments) {
+        for (var a : assignments) {
+            if (a.member() == context.self()) {
+                of(a.service()).accept(a.job());
+            } else {
+                peerCalls.ask(a.member(), a.request(), a.service(), a.target(), false, a.why(), _ -> { });
+            }
+        }
+    }
+
+    /** Gives this member's share of what is to be done to its workers. */
+    public void assign(Collection<Assignments.Assignment> assignments) {
+        for (var a : assignments) {
+            if (a.member() == context.self()) {
+                of(a.service()).accept(a.job());
+            } else {
+                context.say(Weight.DETAIL, a.service() + " is left to " + context.nameOf(a.member()) + ": " + a.why());
+            }
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package org.quorate.tools.ccs;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import org.quorate.api.ccs.CcsClient;
+import org.quorate.api.ccs.CcsReply;
+import org.quorate.api.ccs.change.ClusterChange;
+import org.quorate.config.ClusterFile;
+import org.quorate.system.Paths;
+import org.quorate.tools.service.EffectText;
+import org.quorate.wire.RefusedException;
+
+/**
+ * What {@code --dry-run} says: who would take the configuration, what would change when, and what would become of the
+ * services. Nothing is changed.
+ */
+final class DryRun {
+    private final Paths paths;
+    private final PrintStream out;
+
+    DryRun(Paths paths, PrintStream out) {
+        this.paths = paths;
+        this.out = out;
+    }
+
+    /**
+     * Says it; the answer is the exit status.
+     *
+     * @throws RefusedException when the members cannot be asked
+     */
+    int run(CcsClient client, CcsReply.Document current, byte[] bytes) throws IOException, RefusedException {
+        var rehearsed = client.rehearse(bytes);
+        out.println("Version " + rehearsed.from() + " to " + rehearsed.to() + ":");
+        rehearsed.verdicts().forEach(one -> {
+            out.println("  " + one.node() + ": " + (one.refusal().isEmpty() ? "would take it" : one.refusal()));
+            one.lacks().forEach(what -> out.println("    it has no " + what));
+        });
+        out.println("Settings:");
+        var changes = ChangedSettings.between(ClusterFile.parse(current.document()).root().orElseThrow(),
+                ClusterFile.parse(bytes).root().orElseThrow());
+        if (changes.isEmpty()) {
+            out.println("  none changes");
+        }
+        changes.forEach(change -> out.println("  " + change.line()));
+        var change = RunningCluster.change(paths, current.document(), bytes);
+        change.ifPresent(known -> known.notices().forEach(out::println));
+        EffectText.of(paths, bytes).forEach(out::println);
+        var dangers = change.map(ClusterChange::dangers).orElse(List.of());
+        dangers.forEach(danger -> out.println("Refused without --force: " + danger));
+        out.println("Nothing was changed.");
+        return dangers.isEmpty() && rehearsed.verdicts().stream().allMatch(one -> one.refusal().isEmpty()) ? 0 : 1;
+    }
+}

@@ -1,0 +1,87 @@
+package org.quorate.tools.ccs.edit;
+
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.quorate.config.Element;
+
+/** The commands that change one attribute of what is there. */
+final class AttributeEdits {
+    private static final String MAINTENANCE = "maintenance";
+    private static final String PATH = """
+            The path is an XPath, as for ccs_test and query, in quotes for the shell:
+              '/cluster/clusternodes/clusternode[@name="node1"]/@votes'
+            """;
+
+    private AttributeEdits() {}
+
+    static void add(Map<String, Edits.Edit> edits) {
+        edits.put("set", Edits.Edit.changes("<xpath> <value>", 2, AttributeEdits::set)
+                .explained(PATH + """
+                        An attribute that its element does not have is added. A value may be empty; one that begins
+                        with a dash comes behind the word --.""")
+                .andUpdatesOrNot());
+        edits.put("unset", Edits.Edit.changes("<xpath>", 1, AttributeEdits::unset).explained(PATH).andUpdatesOrNot());
+        edits.put(MAINTENANCE, Edits.Edit.changes("<node> on|off", 2, AttributeEdits::maintain)
+                .explained("on: its services go to other nodes, and it gets none until this is off, over restarts too")
+                .andUpdatesOrNot());
+    }
+
+    private static void set(ConfFile file, EditOptions options) throws Refusal {
+        exactly(2, options, "a value with blanks needs quotes");
+        var attribute = attribute(file, options);
+        try {
+            file.edit().set(attribute.element(), attribute.name(), options.words().get(1));
+        } catch (IllegalArgumentException unwritable) {
+            throw Refusal.of(unwritable.getMessage());
+        }
+    }
+
+    private static void unset(ConfFile file, EditOptions options) throws Refusal {
+        exactly(1, options, "the path needs quotes");
+        var attribute = attribute(file, options);
+        if (attribute.element().attribute(attribute.name()).isEmpty()) {
+            throw Refusal.of(ElementPath.of(file.root(), attribute.element()) + " has no attribute " + attribute.name()
+                    + "; it has " + attribute.element().attributes().stream().map(Element.Attribute::name)
+                    .collect(Collectors.joining(", ")));
+        }
+        file.edit().remove(attribute.element(), attribute.name());
+    }
+
+    private static void exactly(int words, EditOptions options, String remedy) throws Refusal {
+        if (options.words().size() > words) {
+            throw Refusal.of("unexpected " + options.words().get(words) + "; " + remedy);
+        }
+    }
+
+    private static AttributePath attribute(ConfFile file, EditOptions options) throws Refusal {
+        var attribute = AttributePath.find(file.root(), options.words().getFirst());
+        if (attribute.element() == file.root() && attribute.name().equals("config_version")) {
+            throw Refusal.of("config_version goes up by itself with each change");
+        }
+        return attribute;
+    }
+
+    private static void maintain(ConfFile file, EditOptions options) throws Refusal {
+        exactly(2, options, "one node at a time");
+        String name = options.words().getFirst();
+        Element node = file.find("clusternodes", "clusternode", "name", name)
+                .orElseThrow(() -> Refusal.of("node " + name + " does not exist in " + file.name() + "; it has "
+                        + file.below("clusternodes", "clusternode").stream().map(one -> one.attribute("name", ""))
+                        .collect(Collectors.joining(", "))));
+        boolean wanted = switch (options.words().get(1)) {
+            case "on" -> true;
+            case "off" -> false;
+            default -> throw Refusal.of("maintenance is on or off, not " + options.words().get(1));
+        };
+        if (wanted && !isMaintained(node)) {
+            file.edit().set(node, MAINTENANCE, "1");
+        } else if (!wanted) {
+            file.edit().remove(node, MAINTENANCE);
+        }
+    }
+
+    /** Whether a node is to have no services. */
+    static boolean isMaintained(Element node) {
+        return node.attribute(MAINTENANCE, "0").equals("1");
+    }
+}
