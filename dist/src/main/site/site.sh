@@ -23,19 +23,14 @@ fail() { say "$@"; exit 1; }
 bridge_of() { case $1 in bond0) echo business ;; bond1) echo cluster ;; esac; }
 prefix_of() { case $1 in business) echo 192.168.100 ;; cluster) echo 192.168.110 ;; esac; }
 
-ground() {
-    read -r self _ < /proc/self/stat    # while /proc is still the machine's: the pid that others know us by
-    trap 'exit 0' TERM
-    mount -t proc proc /proc
-    # A tmpfs of our own over /run: the path is the same for every user, and nothing of it is on the machine's disk.
-    mount -t tmpfs -o mode=755 site /run
+# prepare_blades TREE CONF USERNS: what all blades share. Skipped when TREE is empty: such a site has only stations.
+prepare_blades() {
     mkdir -p $here/image/usr/lib/quorate $here/shared
     # The image of the installed system that blades share: all but the big files, which are mounted (see init).
     (cd "$1" && tar -cf - --exclude=./usr/lib/quorate .) | tar -xf - --no-same-owner -C $here/image
     printf '%s\n' "$1" > $here/tree
     printf '%s\n' "$2" > $here/conf
     printf '%s\n' "$3" > $here/userns
-    cp "$0" $here/site.sh
     # The package fence-agents does not bring the telnet that its agent speaks by; then the suite's own does the work.
     if [ ! -x /usr/bin/telnet ] || ! /usr/sbin/fence_bladecenter -o metadata >/dev/null 2>&1; then
         mkdir -p $here/image/usr/sbin
@@ -43,6 +38,17 @@ ground() {
     fi
     # One key for all blades, as an administrator would have copied it.
     (umask 277; head -c 128 /dev/urandom > $here/authkey)
+}
+
+ground() {
+    read -r self _ < /proc/self/stat    # while /proc is still the machine's: the pid that others know us by
+    trap 'exit 0' TERM
+    mount -t proc proc /proc
+    # A tmpfs of our own over /run: the path is the same for every user, and nothing of it is on the machine's disk.
+    mount -t tmpfs -o mode=755 site /run
+    mkdir -p $here
+    cp "$0" $here/site.sh
+    [ -z "$1" ] || prepare_blades "$@"
     ip link set lo up
     for b in business cluster; do
         # Snooping without a querier would end multicast after a few minutes; a cable does not wait for a tree either.
@@ -73,8 +79,8 @@ station() {
     setsid unshare --net sh -c 'ip link set lo up; read -r pid _ < /proc/self/stat; echo $pid > "$0"
         exec sleep infinity' $here/$name/pid.fifo </dev/null >/dev/null 2>&1 &
     read -r pid < $here/$name/pid.fifo
-    ip link add $name type veth peer name eth0 netns $pid
-    ip link set $name master $bridge up
+    ip link add name $name type veth peer name eth0 netns $pid
+    ip link set dev $name master $bridge up
     nsenter -t $pid -n sh -c "ip address add $address/24 dev eth0; ip link set eth0 up"
     echo $pid > $here/$name/pid
 }

@@ -1,7 +1,6 @@
 package org.quorate.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,10 +15,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.dist.kit.Build;
+import org.quorate.dist.kit.Needs;
 
 /** The launcher of an installed tree, with daemons that are a page of shell instead of Java. */
 class LauncherTest {
-    private static final Path SOURCE = Path.of(System.getProperty("quorate.source", "..")).toAbsolutePath().normalize();
+    private static final Path SOURCE = Build.HOME;
     private static final Path LAUNCHER = SOURCE.resolve("dist/src/main/tree/usr/lib/quorate/launch");
 
     @TempDir
@@ -181,7 +182,7 @@ class LauncherTest {
     /** Only the next daemon can stop what the one before left running. */
     @Test
     void anInitScriptStopsADaemonThatIsAboutToBeStartedAgain() throws Exception {
-        assumeTrue("root".equals(System.getProperty("user.name")), "the script is for root");
+        Needs.root();
         Path run = Files.createDirectories(folder.resolve("run/cluster"));
         Path scripts = Files.createDirectories(folder.resolve("etc/init.d"));
         for (String name : List.of("quorate-functions", "rgmanager")) {

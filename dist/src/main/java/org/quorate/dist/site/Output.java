@@ -35,7 +35,7 @@ public record Output(int status, String out, String err) {
     }
 
     /** Runs a command of this machine to its end, with no standard input. */
-    static Output of(Duration limit, List<String> command) {
+    public static Output of(Duration limit, List<String> command) {
         try {
             Process process = new ProcessBuilder(command).start();
             process.getOutputStream().close();

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * <p>That process reads its standard input; when this JVM ends, however it ends, the pipe does too, and the ground
  * gives way. Nothing of a site can outlive who made it, except by {@link #leave}.
  */
-final class SiteNamespaces implements AutoCloseable {
+public final class SiteNamespaces implements AutoCloseable {
     private static final String SCRIPT = "/run/quorate-site/ground/site.sh";
     private static final Duration USUAL = Duration.ofSeconds(30);
 
@@ -54,6 +54,11 @@ final class SiteNamespaces implements AutoCloseable {
         return new SiteNamespaces(holder, Long.parseLong(answer.substring(3)), userNamespace);
     }
 
+    /** Makes a ground for stations only. It has no image for blades, so it is ready at once. */
+    public static SiteNamespaces withoutBlades(Path script, boolean userNamespace) throws IOException {
+        return lay(script, Path.of(""), Path.of(""), userNamespace);
+    }
+
     /** How a command of this machine gets onto a ground. */
     static List<String> entry(long pid, boolean userNamespace) {
         List<String> entry = new ArrayList<>(List.of("nsenter", "-t", Long.toString(pid), "-m", "-n", "-p"));
@@ -74,12 +79,12 @@ final class SiteNamespaces implements AutoCloseable {
     }
 
     /** The command line by which {@code site.sh} is asked for something. */
-    List<String> asking(String... words) {
+    public List<String> asking(String... words) {
         return Stream.of(entry.stream(), Stream.of("sh", SCRIPT), Stream.of(words)).<String>flatMap(s -> s).toList();
     }
 
     /** Asks {@code site.sh} for something. */
-    Output ask(String... words) {
+    public Output ask(String... words) {
         return Output.of(USUAL, asking(words));
     }
 

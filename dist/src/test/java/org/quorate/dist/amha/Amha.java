@@ -1,7 +1,5 @@
 package org.quorate.dist.amha;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.quorate.dist.kit.Build;
+import org.quorate.dist.kit.Needs;
+import org.quorate.dist.kit.Sites;
 import org.quorate.dist.site.Blade;
 import org.quorate.dist.site.Client;
 import org.quorate.dist.site.Site;
@@ -23,7 +24,6 @@ final class Amha implements AutoCloseable {
 
     /** A boot of the slower blade, detection and fencing before it, on a machine that has other things to do. */
     private static final Duration SETTLING = Duration.ofSeconds(120);
-    private static final Path SOURCE = Path.of(System.getProperty("quorate.source", ".."));
 
     private final Site site;
     private final Client client;
@@ -42,26 +42,8 @@ final class Amha implements AutoCloseable {
 
     /** Builds it and gives it power; skips the test with the reason where this machine cannot. */
     static Amha boot(Path folder) throws IOException {
-        Site.Plan usual = Site.Plan.amha(SOURCE.toAbsolutePath().normalize());
-        assumeTrue(Files.exists(usual.tree().resolve("usr/lib/quorate/launch")),
-                "needs the tree, which the phase package makes");
-        Path agent = Path.of("/usr/sbin/fence_bladecenter");
-        assumeTrue(Files.exists(agent) && Files.readString(agent).contains("python"),
-                "needs the fence_bladecenter of fence-agents");
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/telnet")),
-                "needs telnet, by which that fence_bladecenter speaks");
-        assumeTrue(namespaces(usual.userNamespace()), "needs root, or user namespaces instead");
-        return new Amha(Site.build(new Site.Plan(usual.home(), usual.tree(), usual.disks(), usual.blades(),
-                folder.resolve("claim"), usual.userNamespace())));
-    }
-
-    private static boolean namespaces(boolean user) throws IOException {
-        List<String> command = new ArrayList<>(List.of("unshare", "--net", "--mount"));
-        if (user) {
-            command.addAll(List.of("--user", "--map-root-user"));
-        }
-        command.add("true");
-        return new ProcessBuilder(command).start().onExit().join().exitValue() == 0;
+        Needs.packagedFenceAgent();
+        return new Amha(Sites.installed(folder, Site.Plan.amha(Build.HOME).disks(), 2));
     }
 
     /** From here on it counts as the consequence of what is told. */
@@ -136,15 +118,8 @@ final class Amha implements AutoCloseable {
 
     /** Leaves the table and what the blades logged in a folder, for whom it may concern. */
     void report(Path folder) throws IOException {
-        Files.createDirectories(folder);
+        Sites.report(site, folder);
         Files.write(folder.resolve("table"), table);
-        for (Blade blade : site.blades()) {
-            if (blade.isOn()) {
-                Files.writeString(folder.resolve(blade + ".log"),
-                        blade.run("sh", "-c", "cat /var/log/boot.log; sort -m /var/log/cluster/*.log").out());
-            }
-            Files.writeString(folder.resolve(blade + ".console"), blade.console());
-        }
     }
 
     @Override

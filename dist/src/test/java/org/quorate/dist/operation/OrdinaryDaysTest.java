@@ -11,6 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.dist.kit.Build;
+import org.quorate.dist.kit.Machines;
 import org.quorate.dist.site.Blade;
 
 /** A node is emptied for repair and comes back, another one fails, and people and scripts are told of it. */
@@ -24,7 +26,7 @@ class OrdinaryDaysTest {
     private void begin(Path treeOfTheLast) throws Exception {
         machines = Machines.boot(folder, 3);
         for (Blade machine : machines.all()) {
-            machines.install(machine.number() == 3 ? treeOfTheLast : Machines.TREE, machine);
+            machines.install(machine.number() == 3 ? treeOfTheLast : Build.TREE, machine);
         }
         machines.configure();
         for (Blade machine : machines.all()) {
@@ -94,7 +96,7 @@ class OrdinaryDaysTest {
 
     @Test
     void aNodeInMaintenanceIsEmptyUntilItIsOverAndEachEventIsToldOnce() throws Exception {
-        begin(Machines.TREE);
+        begin(Build.TREE);
         Blade owner = machines.owner();
         String name = "amcluster" + owner.number();
         awaitTold("service:web is started on " + name);

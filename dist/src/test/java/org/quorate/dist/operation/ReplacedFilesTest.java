@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.dist.kit.Build;
+import org.quorate.dist.kit.Machines;
 import org.quorate.dist.site.Blade;
 
 /**
@@ -54,7 +56,7 @@ class ReplacedFilesTest {
         machines = Machines.boot(folder, 2);
         try {
             for (Blade machine : machines.all()) {
-                machines.install(Machines.TREE, machine);
+                machines.install(Build.TREE, machine);
             }
             machines.configure();
             machines.everywhere("for s in ccsd cman fenced rgmanager; do /etc/init.d/$s start || exit; done");
@@ -84,11 +86,11 @@ class ReplacedFilesTest {
     void aTreeCopiedOverTheOneThatRunsHarmsNobody() throws Exception {
         Blade owner = machines.owner();
         var before = daemons(owner);
-        machines.install(Machines.TREE, owner);
+        machines.install(Build.TREE, owner);
         machines.sh(owner, OVERWRITE);
         killTheService(owner);
         assertThat(daemons(owner)).isEqualTo(before);
-        machines.install(Machines.TREE, owner);
+        machines.install(Build.TREE, owner);
         assertThat(machines.switched()).as("nobody was fenced").isEmpty();
     }
 

@@ -11,6 +11,9 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.dist.kit.Build;
+import org.quorate.dist.kit.Machines;
+import org.quorate.dist.kit.Page;
 import org.quorate.dist.site.Blade;
 
 /** Three nodes of the version before are brought to this one, one after the other, by docs/upgrade.md. */
@@ -66,7 +69,7 @@ class UpgradeTest {
 
     private void upgrade(Blade machine) throws IOException, InterruptedException {
         machines.sh(machine, "mkdir -p /usr/src/quorate");
-        machines.install(Machines.TREE, machine, "/usr/src/quorate");
+        machines.install(Build.TREE, machine, "/usr/src/quorate");
         List<Page.Command> commands = Page.of("upgrade.md").section("Node by node");
         assertThat(commands).isNotEmpty();
         for (Page.Command command : commands) {
@@ -84,11 +87,11 @@ class UpgradeTest {
         if (given != null) {
             return Path.of(given);
         }
-        Path target = Machines.HOME.resolve("dist/target");
+        Path target = Build.HOME.resolve("dist/target");
         assumeTrue(Files.isDirectory(target.resolve("lib")), "needs the libraries, which the phase package gathers");
         Path folder = target.resolve("former-" + BEFORE);
-        int status = new ProcessBuilder("sh", Machines.HOME.resolve("dist/src/test/site/former.sh").toString(),
-                Machines.HOME.toString(), BEFORE, folder.toString()).redirectErrorStream(true)
+        int status = new ProcessBuilder("sh", Build.HOME.resolve("dist/src/test/site/former.sh").toString(),
+                Build.HOME.toString(), BEFORE, folder.toString()).redirectErrorStream(true)
                 .redirectOutput(target.resolve("former.log").toFile()).start().waitFor();
         assumeTrue(status != TOO_SHORT, "needs git's history back to " + BEFORE + ": git fetch --unshallow");
         assertThat(status).as("see %s/former.log", target).isZero();

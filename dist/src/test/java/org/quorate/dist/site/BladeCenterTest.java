@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.dist.kit.Sites;
 
 /** Drives the management module by the fence agent that the distribution brings, from blade 2. */
 class BladeCenterTest {
@@ -23,7 +24,7 @@ class BladeCenterTest {
     void theDistributionsAgentSwitchesABlade() throws IOException {
         assumeTrue(Files.isExecutable(AGENT) && Files.isExecutable(Path.of("/usr/bin/telnet")),
                 "needs the packages fence-agents and telnet");
-        try (Site site = Ashore.build(folder)) {
+        try (Site site = Sites.bare(folder)) {
             site.blades().forEach(Blade::powerOn);
             Blade am1 = site.blade("am1");
             long began = System.nanoTime();

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.dist.kit.Sites;
 
 class SiteTest {
     @TempDir
@@ -21,7 +22,7 @@ class SiteTest {
     @ParameterizedTest(name = "in a user namespace: {0}")
     @ValueSource(booleans = {false, true})
     void bladesAreMachinesOfTheirOwn(boolean userNamespace) throws IOException {
-        try (Site site = Ashore.build(folder, userNamespace)) {
+        try (Site site = Sites.build(Sites.barePlan(folder, 2, userNamespace))) {
             Blade am1 = site.blade("am1");
             assertThat(am1.isOn()).isFalse();
             site.blades().forEach(Blade::powerOn);
@@ -39,7 +40,7 @@ class SiteTest {
 
     @Test
     void aPowerCutLeavesTheDiskAndNothingElse() throws IOException {
-        try (Site site = Ashore.build(folder)) {
+        try (Site site = Sites.bare(folder)) {
             Blade am1 = site.blade("am1");
             am1.powerOn();
             am1.run("sh", "-c", "echo kept > /var/kept; echo lost > /run/lost; echo lost > /tmp/lost;"
@@ -58,7 +59,7 @@ class SiteTest {
 
     @Test
     void aBladeRebootsAndSwitchesItselfOff() throws IOException {
-        try (Site site = Ashore.build(folder)) {
+        try (Site site = Sites.bare(folder)) {
             Blade am1 = site.blade("am1");
             am1.powerOn();
             am1.run("sh", "-c", "touch /run/before; reboot");
@@ -70,7 +71,7 @@ class SiteTest {
 
     @Test
     void switchesPassWhatTheyAreTold() throws IOException {
-        try (Site site = Ashore.build(folder)) {
+        try (Site site = Sites.bare(folder)) {
             site.blades().forEach(Blade::powerOn);
             Blade am1 = site.blade("am1");
             assertHeard(site, true, true);
@@ -91,9 +92,9 @@ class SiteTest {
 
     @Test
     void aSecondSiteSaysInOneLineThatOneStands() throws IOException {
-        try (Site site = Ashore.build(folder)) {
+        try (Site site = Sites.bare(folder)) {
             assertThat(site.blades()).hasSize(2);
-            assertThatThrownBy(() -> Site.build(Ashore.plan(folder, false)))
+            assertThatThrownBy(() -> Site.build(Sites.barePlan(folder, 2, false)))
                     .hasMessageStartingWith("a site stands already").hasMessageContaining("quorate down");
         }
         assertThat(folder.resolve("claim")).doesNotExist();
@@ -103,7 +104,7 @@ class SiteTest {
     void nothingIsLeftWhenASiteIsClosed() throws IOException {
         String mounts = Files.readString(Path.of("/proc/self/mounts"));
         List<String> namespaces;
-        try (Site site = Ashore.build(folder)) {
+        try (Site site = Sites.bare(folder)) {
             site.blades().forEach(Blade::powerOn);
             namespaces = site.blades().stream().flatMap(b -> b.run("readlink", "/proc/1/ns/net", "/proc/1/ns/mnt",
                     "/proc/1/ns/pid").text().lines()).map(n -> n.replaceAll("\\D", "")).toList();

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.dist.kit.Machines;
 import org.quorate.dist.site.Blade;
 import org.quorate.dist.site.Output;
 
@@ -38,11 +39,11 @@ class SystemdTest {
 
     @TempDir
     private static Path folder;
-    private static Nodes nodes;
+    private static Machines nodes;
 
     @BeforeAll
     static void boot() throws IOException {
-        nodes = Nodes.boot(folder);
+        nodes = Machines.bootWithSystemd(folder);
         try {
             nodes.settle();
         } catch (RuntimeException | Error e) {
@@ -59,9 +60,8 @@ class SystemdTest {
     @AfterAll
     static void close() throws IOException {
         if (nodes != null) {
-            try (Nodes ending = nodes) {
+            try (Machines ending = nodes) {
                 ending.report(Path.of("target", "systemd"));
-                System.out.println("on both nodes: " + ending.twice().size() + " of " + ending.looks() + " looks");
             }
         }
     }
@@ -69,7 +69,7 @@ class SystemdTest {
     @Test
     @Order(1)
     void aDaemonStartsWhenTheOneBeforeItIsReady() {
-        for (Blade blade : nodes.blades()) {
+        for (Blade blade : nodes.all()) {
             assertThat(moments(blade, DAEMONS, "ExecMainStart", "ActiveEnter")).as(blade.name()).isSorted();
         }
     }

@@ -1,7 +1,6 @@
 package org.quorate.dist.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,11 +10,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.dist.kit.Build;
+import org.quorate.dist.kit.Needs;
 
 /** The init script cman, with programs that only write down that they were called. */
 class CmanScriptTest {
-    private static final Path SCRIPTS = Path.of(System.getProperty("quorate.source", "..")).toAbsolutePath().normalize()
-            .resolve("etc/init.d");
+    private static final Path SCRIPTS = Build.HOME.resolve("etc/init.d");
     private static final String UNFENCE = "<cluster><unfence><device name='san'/></unfence></cluster>";
 
     @TempDir
@@ -39,7 +39,7 @@ class CmanScriptTest {
     }
 
     private int start(String configuration, int unfenced) throws IOException, InterruptedException {
-        assumeTrue("root".equals(System.getProperty("user.name")), "the script is for root");
+        Needs.root();
         Files.writeString(Files.createDirectories(folder.resolve("etc/cluster")).resolve("cluster.conf"),
                 configuration);
         Files.copy(SCRIPTS.resolve("quorate-functions"),

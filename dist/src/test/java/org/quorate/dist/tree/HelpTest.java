@@ -1,7 +1,6 @@
 package org.quorate.dist.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,10 +15,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.dist.kit.Build;
+import org.quorate.dist.kit.Needs;
 
 /** What a program's short help and its manual page say of its options: the same. */
 class HelpTest {
-    private static final Path SOURCE = Path.of(System.getProperty("quorate.source", "..")).toAbsolutePath().normalize();
+    private static final Path SOURCE = Build.HOME;
     private static final Path PAGES = SOURCE.resolve("docs/man");
     private static final Path PROGRAMS = SOURCE.resolve("dist/target/root/usr/sbin");
     /** The 2 is cman_tool's two-node mode; -1 is a number wherever it occurs. */
@@ -36,14 +37,14 @@ class HelpTest {
     @ParameterizedTest
     @MethodSource("programs")
     void namesTheOptionsOfItsPage(String program) throws Exception {
-        assumeTrue(Files.exists(PROGRAMS), "needs the tree, which the phase package makes");
+        Needs.tree();
         assertThat(options(help(program))).as("options of %s -h and of its page", program)
                 .isEqualTo(optionsOfPage(program));
     }
 
     @Test
     void everyProgramHasAPage() throws IOException {
-        assumeTrue(Files.exists(PROGRAMS), "needs the tree, which the phase package makes");
+        Needs.tree();
         try (var all = Files.list(PROGRAMS)) {
             assertThat(all.map(p -> p.getFileName().toString()).sorted()).isEqualTo(programs());
         }

@@ -12,11 +12,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.daemon.Daemon;
+import org.quorate.dist.kit.Build;
+import org.quorate.dist.kit.Needs;
 
 /** The start-up cache serves wherever the tree has been put: it was made where the tree is installed. */
 class StartUpCacheTest {
-    private static final Path TREE = Path.of(System.getProperty("quorate.source", "..")).toAbsolutePath().normalize()
-            .resolve("dist/target/root");
+    private static final Path TREE = Build.TREE;
 
     @TempDir
     private Path folder;
@@ -61,7 +62,7 @@ class StartUpCacheTest {
     }
 
     private Path moved() throws IOException, InterruptedException {
-        assumeTrue(Files.exists(TREE), "needs the tree, which the phase package makes");
+        Needs.tree();
         var moved = folder.resolve("moved");
         assertThat(new ProcessBuilder("cp", "-a", TREE.toString(), moved.toString()).start().waitFor()).isZero();
         return moved;

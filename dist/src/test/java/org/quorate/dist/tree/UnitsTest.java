@@ -1,7 +1,6 @@
 package org.quorate.dist.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,16 +12,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.quorate.dist.kit.Build;
+import org.quorate.dist.kit.Needs;
 
 /** The units of systemd and the init scripts are two ways to the same. */
 class UnitsTest {
-    private static final Path TREE = Path.of(System.getProperty("quorate.source", "..")).toAbsolutePath().normalize()
-            .resolve("dist/target/root");
+    private static final Path TREE = Build.TREE;
     private static final Path UNITS = TREE.resolve("usr/lib/systemd/system");
 
     @BeforeAll
     static void theTreeStands() {
-        assumeTrue(Files.exists(UNITS), "needs the tree, which the phase package makes");
+        Needs.tree();
     }
 
     /** Of a script without one systemd makes a unit, which starts what a unit of ours has started already. */

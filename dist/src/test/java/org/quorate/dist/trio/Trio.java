@@ -1,7 +1,6 @@
 package org.quorate.dist.trio;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
@@ -19,14 +17,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.quorate.dist.kit.Build;
+import org.quorate.dist.kit.Needs;
+import org.quorate.dist.kit.Sites;
 import org.quorate.dist.site.Blade;
 import org.quorate.dist.site.Output;
 import org.quorate.dist.site.Site;
 
 /** Three blades with a cluster, and what an administrator says and sees there. */
 final class Trio implements AutoCloseable {
-    static final Path HOME = Path.of(System.getProperty("quorate.source", "..")).toAbsolutePath().normalize();
-    static final Path CONFIGURATIONS = HOME.resolve("dist/src/test/site/trio");
+    static final Path CONFIGURATIONS = Build.HOME.resolve("dist/src/test/site/trio");
     private static final String WORKERS =
             "web db app log mail cold alone again away off parts extra fresh a b placed";
     private static final Duration SETTLING = Duration.ofSeconds(90);
@@ -44,26 +44,8 @@ final class Trio implements AutoCloseable {
 
     /** Builds the site and gives it power; skips the test where that cannot be. */
     static Trio boot(Path folder) throws IOException {
-        Path tree = HOME.resolve("dist/target/root");
-        assumeTrue(Files.exists(tree.resolve("usr/lib/quorate/launch")),
-                "needs the tree, which the phase package makes");
-        Path agent = Path.of("/usr/sbin/fence_bladecenter");
-        assumeTrue(Files.exists(agent) && Files.readString(agent).contains("python"),
-                "needs the fence_bladecenter of fence-agents");
-        assumeTrue(Files.exists(Path.of("/usr/lib/ocf/resource.d/heartbeat/IPaddr2")), "needs resource-agents");
-        boolean user = !System.getProperty("user.name").equals("root");
-        assumeTrue(namespaces(user), "needs root, or user namespaces instead");
-        return new Trio(Site.build(new Site.Plan(HOME, tree, disks(folder), 3, folder.resolve("claim"),
-                user)));
-    }
-
-    private static boolean namespaces(boolean user) throws IOException {
-        List<String> command = new ArrayList<>(List.of("unshare", "--net", "--mount"));
-        if (user) {
-            command.addAll(List.of("--user", "--map-root-user"));
-        }
-        command.add("true");
-        return new ProcessBuilder(command).start().onExit().join().exitValue() == 0;
+        Needs.programs("/usr/lib/ocf/resource.d/heartbeat/IPaddr2");
+        return new Trio(Sites.installed(folder, disks(folder), 3));
     }
 
     // A link for each service's script: two resources may not share a file.
@@ -246,14 +228,7 @@ final class Trio implements AutoCloseable {
 
     /** Leaves what the blades logged in a folder, for whom it may concern. */
     void report(Path folder) throws IOException {
-        Files.createDirectories(folder);
-        for (Blade blade : site.blades()) {
-            if (blade.isOn()) {
-                Files.writeString(folder.resolve(blade + ".log"),
-                        blade.run("sh", "-c", "cat /var/log/boot.log; sort -m /var/log/cluster/*.log").out());
-            }
-            Files.writeString(folder.resolve(blade + ".console"), blade.console());
-        }
+        Sites.report(site, folder);
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.quorate.dist.kit.Build;
 import org.quorate.dist.site.Output;
 
 /** What an update of cluster.conf touches, what is told of the services, and a manager's end. */
@@ -53,7 +54,7 @@ interface UpdateCases extends Cases {
     @Order(14)
     default void whatClustatSaysInJsonKeepsToItsSchema() throws IOException {
         var schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                .getSchema(Files.readString(Trio.HOME.resolve("docs/clustat.schema.json")));
+                .getSchema(Files.readString(Build.HOME.resolve("docs/clustat.schema.json")));
         for (int node : List.of(1, 2, 3)) {
             for (String service : List.of("web", "db", "alone", "vm:guest")) {
                 String said = trio().at(node, "clustat", "--json", "--why", service).out();

@@ -12,6 +12,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.dist.kit.Build;
+import org.quorate.dist.kit.Host;
+import org.quorate.dist.kit.NamespaceHosts;
 
 /** Two nodes and a service that needs an agent of somebody's own, which only the second one has. */
 class AgentTroubleTest {
@@ -40,21 +43,21 @@ class AgentTroubleTest {
 
     @TempDir
     private Path folder;
-    private NamespaceHosts namespaces;
+    private NamespaceHosts network;
     private Host one;
     private Host two;
 
     @BeforeEach
     void twoNodes() throws Exception {
-        namespaces = NamespaceHosts.open(folder);
-        one = namespaces.a().withKey();
-        two = namespaces.b();
+        network = NamespaceHosts.open(folder);
+        one = network.a().withKey();
+        two = network.b();
         Files.copy(one.key(), two.key());
         for (var host : List.of(one, two)) {
             host.with(Host.good("grid", 1).replace("  <rm/>", SERVICE));
             Files.createDirectories(agents(host));
             for (var name : List.of("service.sh", "ocf-shellfuncs")) {
-                Files.copy(NamespaceHosts.TREE.resolve("usr/share/cluster").resolve(name), agents(host).resolve(name));
+                Files.copy(Build.TREE.resolve("usr/share/cluster").resolve(name), agents(host).resolve(name));
             }
         }
         assertThat(Files.writeString(agents(two).resolve("jobqueue.sh"), JOB_QUEUE).toFile().setExecutable(true))
@@ -63,8 +66,8 @@ class AgentTroubleTest {
 
     @AfterEach
     void close() throws IOException {
-        if (namespaces != null) {
-            namespaces.close();
+        if (network != null) {
+            network.close();
             one.logsArePlain();
             two.logsArePlain();
         }

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.dist.kit.Host;
+import org.quorate.dist.kit.NamespaceHosts;
 
 /** Three nodes, and changes of cluster.conf that would harm the cluster that runs. */
 class ChangeTroubleTest {
@@ -19,17 +21,17 @@ class ChangeTroubleTest {
 
     @TempDir
     private Path folder;
-    private NamespaceHosts namespaces;
+    private NamespaceHosts network;
     private List<Host> hosts;
     private Host one;
     private Host three;
 
     @BeforeEach
     void aCluster() throws Exception {
-        namespaces = NamespaceHosts.open(folder);
-        one = namespaces.a().withKey();
-        three = namespaces.c();
-        hosts = List.of(one, namespaces.b(), three);
+        network = NamespaceHosts.open(folder);
+        one = network.a().withKey();
+        three = network.c();
+        hosts = List.of(one, network.b(), three);
         for (var host : hosts) {
             if (host != one) {
                 Files.copy(one.key(), host.key());
@@ -55,8 +57,8 @@ class ChangeTroubleTest {
 
     @AfterEach
     void close() throws IOException {
-        if (namespaces != null) {
-            namespaces.close();
+        if (network != null) {
+            network.close();
         }
     }
 

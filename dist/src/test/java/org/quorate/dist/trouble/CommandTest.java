@@ -13,6 +13,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.dist.kit.Ended;
+import org.quorate.dist.kit.Host;
+import org.quorate.dist.kit.NamespaceHosts;
 
 /** Commands for a cluster that runs, given on two of its three nodes; the third is off. */
 class CommandTest {
@@ -61,15 +64,15 @@ class CommandTest {
 
     @TempDir
     private static Path folder;
-    private static NamespaceHosts namespaces;
+    private static NamespaceHosts network;
     private static Host one;
     private static Host two;
 
     @BeforeAll
     static void aCluster() throws Exception {
-        namespaces = NamespaceHosts.open(folder);
-        one = namespaces.a().withKey();
-        two = namespaces.b();
+        network = NamespaceHosts.open(folder);
+        one = network.a().withKey();
+        two = network.b();
         Files.copy(one.key(), two.key());
         var agent = Files.writeString(folder.resolve("fence_test"), AGENT);
         assertThat(agent.toFile().setExecutable(true)).isTrue();
@@ -91,8 +94,8 @@ class CommandTest {
 
     @AfterAll
     static void close() throws IOException {
-        if (namespaces != null) {
-            namespaces.close();
+        if (network != null) {
+            network.close();
             one.logsArePlain();
             two.logsArePlain();
         }

@@ -14,6 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.dist.kit.Host;
+import org.quorate.dist.kit.NamespaceHosts;
 
 /** A daemon that cannot start for what cluster.conf, the key or the command line say. */
 class ConfigurationTroubleTest {
@@ -21,7 +23,7 @@ class ConfigurationTroubleTest {
 
     @TempDir
     private Path folder;
-    private NamespaceHosts namespaces;
+    private NamespaceHosts network;
     private Host host;
 
     /** A file, and what is said about it: a line each, after the file's name. */
@@ -34,14 +36,14 @@ class ConfigurationTroubleTest {
 
     @BeforeEach
     void aHost() throws IOException {
-        namespaces = NamespaceHosts.open(folder);
-        host = namespaces.a();
+        network = NamespaceHosts.open(folder);
+        host = network.a();
     }
 
     @AfterEach
     void nothingIsLeft() throws IOException {
-        if (namespaces != null) {
-            namespaces.close();
+        if (network != null) {
+            network.close();
             assertThat(host.leftovers()).isEmpty();
             host.logsArePlain();
         }

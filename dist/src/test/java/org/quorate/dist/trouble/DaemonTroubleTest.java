@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.dist.kit.Host;
+import org.quorate.dist.kit.NamespaceHosts;
 
 /** Daemons that are started twice, told to end, killed, and started again. */
 class DaemonTroubleTest {
@@ -19,19 +21,19 @@ class DaemonTroubleTest {
 
     @TempDir
     private Path folder;
-    private NamespaceHosts namespaces;
+    private NamespaceHosts network;
     private Host host;
 
     @BeforeEach
     void aHost() throws Exception {
-        namespaces = NamespaceHosts.open(folder);
-        host = namespaces.a().with(Host.good("trouble", 3)).withKey();
+        network = NamespaceHosts.open(folder);
+        host = network.a().with(Host.good("trouble", 3)).withKey();
     }
 
     @AfterEach
     void close() throws IOException {
-        if (namespaces != null) {
-            namespaces.close();
+        if (network != null) {
+            network.close();
             host.logsArePlain();
         }
     }

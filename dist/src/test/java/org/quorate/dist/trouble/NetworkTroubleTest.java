@@ -16,11 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.dist.kit.Build;
+import org.quorate.dist.kit.Host;
+import org.quorate.dist.kit.NamespaceHosts;
 
 /** What the network between cmands does to them: firewalls, no multicast, a cable that is out, strangers. */
 class NetworkTroubleTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Path RULES = Path.of(System.getProperty("quorate.source", "..")).resolve("docs/network.md");
+    private static final Path RULES = Build.HOME.resolve("docs/network.md");
     private static final String NO_MULTICAST = """
             table inet cloud {
                 chain output {
@@ -32,13 +35,13 @@ class NetworkTroubleTest {
 
     @TempDir
     private Path folder;
-    private NamespaceHosts namespaces;
+    private NamespaceHosts network;
     private List<Host> hosts;
 
     @BeforeEach
     void threeHosts() throws Exception {
-        namespaces = NamespaceHosts.open(folder);
-        hosts = List.of(namespaces.a().withKey(), namespaces.b(), namespaces.c());
+        network = NamespaceHosts.open(folder);
+        hosts = List.of(network.a().withKey(), network.b(), network.c());
         assumeTrue(hosts.getFirst().run("sh", "-c", "command -v nft").status() == 0, "needs nftables");
         for (var host : hosts.subList(1, 3)) {
             Files.copy(hosts.getFirst().key(), host.key());
@@ -47,8 +50,8 @@ class NetworkTroubleTest {
 
     @AfterEach
     void close() throws IOException {
-        if (namespaces != null) {
-            namespaces.close();
+        if (network != null) {
+            network.close();
             for (var host : hosts) {
                 host.logsArePlain();
             }
@@ -122,7 +125,7 @@ class NetworkTroubleTest {
     private void start(String cman) throws Exception {
         for (var host : hosts) {
             host.with("""
-                    <cluster name="harbour" config_version="1">
+                    <cluster name="network" config_version="1">
                       <cman %s/>
                       <totem token="10000"/>
                       <fence_daemon clean_start="1"/>

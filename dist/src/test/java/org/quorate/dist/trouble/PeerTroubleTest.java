@@ -13,6 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.dist.kit.Host;
+import org.quorate.dist.kit.NamespaceHosts;
 
 /** What a starting ccsd takes over from the other host's, and what it must not. */
 class PeerTroubleTest {
@@ -20,22 +22,22 @@ class PeerTroubleTest {
 
     @TempDir
     private Path folder;
-    private NamespaceHosts namespaces;
+    private NamespaceHosts network;
     private Host ours;
     private Host theirs;
 
     @BeforeEach
     void twoHosts() throws Exception {
-        namespaces = NamespaceHosts.open(folder);
-        ours = namespaces.a().withKey();
-        theirs = namespaces.b();
+        network = NamespaceHosts.open(folder);
+        ours = network.a().withKey();
+        theirs = network.b();
         Files.copy(ours.key(), theirs.key());
     }
 
     @AfterEach
     void close() throws IOException {
-        if (namespaces != null) {
-            namespaces.close();
+        if (network != null) {
+            network.close();
             ours.logsArePlain();
             theirs.logsArePlain();
         }

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.dist.kit.Host;
+import org.quorate.dist.kit.NamespaceHosts;
 
 /** A node without power is not waited for once its fence device says so, however long the token timeout is. */
 class SwitchedOffTest {
@@ -40,20 +42,20 @@ class SwitchedOffTest {
 
     @TempDir
     private Path folder;
-    private NamespaceHosts namespaces;
+    private NamespaceHosts network;
     private List<Host> hosts;
 
     @BeforeEach
     void twoMembers() throws Exception {
-        namespaces = NamespaceHosts.open(folder);
-        hosts = List.of(namespaces.a().withKey(), namespaces.b());
+        network = NamespaceHosts.open(folder);
+        hosts = List.of(network.a().withKey(), network.b());
         Files.copy(hosts.getFirst().key(), hosts.getLast().key());
         Files.writeString(folder.resolve("switch"), AGENT);
         assertThat(folder.resolve("switch").toFile().setExecutable(true)).isTrue();
         power("on");
         for (var host : hosts) {
             host.with("""
-                    <cluster name="harbour" config_version="1">
+                    <cluster name="network" config_version="1">
                       <cman two_node="1" expected_votes="1"/>
                       <totem token="%d"/>
                       <fence_daemon clean_start="1"/>
@@ -78,8 +80,8 @@ class SwitchedOffTest {
 
     @AfterEach
     void close() throws IOException {
-        if (namespaces != null) {
-            namespaces.close();
+        if (network != null) {
+            network.close();
         }
     }
 

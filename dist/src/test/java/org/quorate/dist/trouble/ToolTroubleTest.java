@@ -14,24 +14,27 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.dist.kit.Build;
+import org.quorate.dist.kit.Host;
+import org.quorate.dist.kit.NamespaceHosts;
 
 /** A tool on a host where nothing of the cluster runs: it says so in the words of RHCS, with its status. */
 class ToolTroubleTest {
     @TempDir
     private static Path folder;
-    private static NamespaceHosts namespaces;
+    private static NamespaceHosts network;
     private static Host host;
 
     @BeforeAll
     static void aHostWithoutDaemons() throws IOException {
-        namespaces = NamespaceHosts.open(folder);
-        host = namespaces.a().with(Host.good("trouble", 1));
+        network = NamespaceHosts.open(folder);
+        host = network.a().with(Host.good("trouble", 1));
     }
 
     @AfterAll
     static void close() {
-        if (namespaces != null) {
-            namespaces.close();
+        if (network != null) {
+            network.close();
         }
     }
 
@@ -58,8 +61,7 @@ class ToolTroubleTest {
             """)
     void saysThatNothingRuns(String line, int status, String said) throws Exception {
         var words = line.split(" ");
-        assumeTrue(Files.exists(NamespaceHosts.TREE.resolve("usr/sbin").resolve(words[0])),
-                words[0] + " is not installed");
+        assumeTrue(Files.exists(Build.TREE.resolve("usr/sbin").resolve(words[0])), words[0] + " is not installed");
         var ended = host.run(words[0], Arrays.copyOfRange(words, 1, words.length)).plain();
         assertThat(ended.status()).as("%s", ended).isEqualTo(status);
         assertThat((ended.err() + ended.out()).lines().filter(text -> !text.isBlank())).as("%s", ended)
@@ -78,7 +80,7 @@ class ToolTroubleTest {
     void whoIsNotRootIsToldSo(String line, String said) throws Exception {
         var words = new ArrayList<>(List.of("--reuid=65534", "--clear-groups"));
         words.addAll(List.of(line.split(" ")));
-        words.set(2, NamespaceHosts.TREE.resolve("usr/sbin").resolve(words.get(2)).toString());
+        words.set(2, Build.TREE.resolve("usr/sbin").resolve(words.get(2)).toString());
         assumeTrue(host.run("setpriv", "--reuid=65534", "--clear-groups", "test", "-x", words.get(2)).status() == 0,
                 "needs root, and a tree that others can read");
         var ended = host.run("setpriv", words.toArray(String[]::new)).plain();

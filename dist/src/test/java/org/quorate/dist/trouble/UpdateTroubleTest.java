@@ -13,6 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.dist.kit.Host;
+import org.quorate.dist.kit.NamespaceHosts;
 
 /**
  * Three nodes, and updates that something befalls: who makes it is killed, who takes part is, a disk is full or can
@@ -23,7 +25,7 @@ class UpdateTroubleTest {
 
     @TempDir
     private Path folder;
-    private NamespaceHosts namespaces;
+    private NamespaceHosts network;
     private List<Host> hosts;
     private Host one;
     private Host two;
@@ -31,10 +33,10 @@ class UpdateTroubleTest {
 
     @BeforeEach
     void aCluster() throws Exception {
-        namespaces = NamespaceHosts.open(folder);
-        one = namespaces.a().withKey();
-        two = namespaces.b();
-        three = namespaces.c();
+        network = NamespaceHosts.open(folder);
+        one = network.a().withKey();
+        two = network.b();
+        three = network.c();
         hosts = List.of(one, two, three);
         for (var host : hosts) {
             if (host != one) {
@@ -46,8 +48,8 @@ class UpdateTroubleTest {
 
     @AfterEach
     void close() throws IOException {
-        if (namespaces != null) {
-            namespaces.close();
+        if (network != null) {
+            network.close();
             for (var host : hosts) {
                 host.logsArePlain();
             }

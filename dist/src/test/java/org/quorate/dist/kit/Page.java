@@ -1,4 +1,4 @@
-package org.quorate.dist.operation;
+package org.quorate.dist.kit;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * The commands of a page of the documentation: the lines of its code blocks that begin with a prompt, such as
  * {@code node1# clustat}, each with the document that it reads up to the word END. Other lines are what is printed.
  */
-record Page(List<Command> commands) {
+public record Page(List<Command> commands) {
     private static final Pattern PROMPT = Pattern.compile(" {4,6}([a-z0-9]+)# (.*)");
 
     /**
@@ -20,7 +20,7 @@ record Page(List<Command> commands) {
      * @param heading the section that it stands in
      * @param where   whose prompt it is
      */
-    record Command(String heading, String where, String line, List<String> printed) {
+    public record Command(String heading, String where, String line, List<String> printed) {
         @Override
         public String toString() {
             return where + "# " + line;
@@ -28,11 +28,11 @@ record Page(List<Command> commands) {
     }
 
     /** Reads a page of {@code docs/}. */
-    static Page of(String name) throws IOException {
+    public static Page of(String name) throws IOException {
         List<Command> commands = new ArrayList<>();
         String heading = "";
         boolean document = false;
-        for (String line : Files.readAllLines(Machines.HOME.resolve("docs").resolve(name))) {
+        for (String line : Files.readAllLines(Build.HOME.resolve("docs").resolve(name))) {
             Matcher prompt = PROMPT.matcher(line);
             if (document) {
                 Command last = commands.removeLast();
@@ -52,7 +52,7 @@ record Page(List<Command> commands) {
     }
 
     /** The commands of one section. */
-    List<Command> section(String heading) {
+    public List<Command> section(String heading) {
         return commands.stream().filter(command -> command.heading().equals(heading)).toList();
     }
 }

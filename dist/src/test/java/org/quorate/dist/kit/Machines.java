@@ -1,4 +1,4 @@
-package org.quorate.dist.operation;
+package org.quorate.dist.kit;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -22,60 +20,69 @@ import org.quorate.dist.site.Blade;
 import org.quorate.dist.site.Output;
 import org.quorate.dist.site.Site;
 
-/** Machines {@code am1}, {@code am2}, ... without Quorate, with a power switch that fence_bladecenter knows. */
-final class Machines implements AutoCloseable {
-    static final Path HOME = Path.of(System.getProperty("quorate.source", "..")).toAbsolutePath().normalize();
-    /** The installed tree of this build. */
-    static final Path TREE = HOME.resolve("dist/target/root");
-
+/**
+ * Whole machines {@code am1}, {@code am2}, ... behind a power switch that fence_bladecenter can operate. The kernel's
+ * view of the service {@code web} is watched all the time, to see that it never runs on two of them.
+ */
+public final class Machines implements AutoCloseable {
     private static final Duration SETTLING = Duration.ofSeconds(120);
     private static final Duration LOOK = Duration.ofMillis(200);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
-    private static final Path FILES = HOME.resolve("dist/src/test/site/trio/disk/etc");
 
     private final Site site;
-    private final Thread watch;
-    private final List<String> twice = new CopyOnWriteArrayList<>();
-    private volatile boolean closing;
+    private final boolean systemd;
+    private final OwnerWatch watch;
 
-    private Machines(Site site) {
+    private Machines(Site site, boolean systemd) {
         this.site = site;
-        watch = Thread.ofPlatform().name("watch").start(this::watch);
+        this.systemd = systemd;
+        watch = new OwnerWatch(this::running);
+        try {
+            site.blades().forEach(Blade::powerOn);
+        } catch (RuntimeException failed) {
+            close();
+            throw failed;
+        }
     }
 
-    /** Gives power to so many machines; skips the test with the reason where that cannot be. */
-    static Machines boot(Path folder, int count) throws IOException {
-        assumeTrue(Files.exists(TREE.resolve("usr/lib/quorate/launch")),
-                "needs the tree, which the phase package makes");
-        assumeTrue(System.getProperty("user.name").equals("root"), "needs root, for machines to install things on");
-        Path agent = Path.of("/usr/sbin/fence_bladecenter");
-        assumeTrue(Files.exists(agent) && Files.readString(agent).contains("python"),
-                "needs the fence_bladecenter of fence-agents");
-        Path etc = Files.createDirectories(folder.resolve("disks/disk/etc/init.d")).getParent();
-        Files.copy(FILES.resolve("hosts"), etc.resolve("hosts"));
-        Path worker = Files.copy(FILES.resolve("init.d/worker"), etc.resolve("init.d/worker-web"));
+    /** Boots machines without Quorate. The service is the script {@code /etc/init.d/worker-web}. */
+    public static Machines boot(Path folder, int count) throws IOException {
+        Needs.tree();
+        Needs.root();
+        var plan = Sites.barePlan(folder, count, false);
+        Path worker = Files.copy(Build.HOME.resolve("dist/src/test/site/trio/disk/etc/init.d/worker"),
+                Files.createDirectories(plan.disks().resolve("disk/etc/init.d")).resolve("worker-web"));
         assumeTrue(worker.toFile().setExecutable(true), "needs a folder for programs");
-        var machines = new Machines(Site.build(new Site.Plan(HOME, Files.createDirectory(folder.resolve("none")),
-                folder.resolve("disks"), count, folder.resolve("claim"), false)));
-        machines.all().forEach(Blade::powerOn);
-        return machines;
+        return new Machines(Sites.build(plan), false);
     }
 
-    List<Blade> all() {
+    /** Boots two machines on which systemd starts a configured cluster. The service is the unit {@code web}. */
+    public static Machines bootWithSystemd(Path folder) throws IOException {
+        Needs.programs("/usr/lib/systemd/systemd");
+        Needs.packagedFenceAgent();
+        ControlGroups.require();
+        return new Machines(Sites.installed(folder, Build.HOME.resolve("dist/src/test/site/systemd"), 2), true);
+    }
+
+    /** The first machine that is not this one. */
+    public Blade other(Blade machine) {
+        return all().stream().filter(one -> !one.equals(machine)).findFirst().orElseThrow();
+    }
+
+    public List<Blade> all() {
         return site.blades();
     }
 
-    Blade machine(int number) {
+    public Blade machine(int number) {
         return site.blade("am" + number);
     }
 
     /** Copies a tree over the machine's files, as {@code cp -a TREE/. /} does there. */
-    void install(Path tree, Blade machine) throws IOException, InterruptedException {
+    public void install(Path tree, Blade machine) throws IOException, InterruptedException {
         install(tree, machine, "/");
     }
 
     /** Copies a tree into a folder of the machine. */
-    void install(Path tree, Blade machine, String where) throws IOException, InterruptedException {
+    public void install(Path tree, Blade machine, String where) throws IOException, InterruptedException {
         var copy = new ProcessBuilder("cp", "-a", tree + "/.", machine.root().orElseThrow() + where).inheritIO()
                 .start();
         if (copy.waitFor() != 0) {
@@ -84,7 +91,7 @@ final class Machines implements AutoCloseable {
     }
 
     /** Writes a configuration of all machines with one service {@code web}, on each. */
-    void configure() throws IOException {
+    public void configure() throws IOException {
         var nodes = new StringBuilder();
         for (Blade machine : all()) {
             nodes.append("""
@@ -118,7 +125,7 @@ final class Machines implements AutoCloseable {
     }
 
     /** Runs a line of shell on a machine; it must succeed. */
-    String sh(Blade machine, String line) {
+    public String sh(Blade machine, String line) {
         Output output = machine.run(SETTLING, "sh", "-c", line);
         if (!output.success()) {
             throw new IllegalStateException(machine + ": " + line + ": " + output);
@@ -127,12 +134,12 @@ final class Machines implements AutoCloseable {
     }
 
     /** Runs a line of shell on all machines at the same time; it must succeed on each. */
-    void everywhere(String line) {
+    public void everywhere(String line) {
         everywhere(machine -> sh(machine, line));
     }
 
     /** Does something with all machines at the same time. */
-    void everywhere(Consumer<Blade> action) {
+    public void everywhere(Consumer<Blade> action) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var running = all().stream().map(machine -> CompletableFuture.runAsync(() -> action.accept(machine),
                     threads)).toList();
@@ -141,12 +148,15 @@ final class Machines implements AutoCloseable {
     }
 
     /** The machines on which the service's process runs, by the kernel's word. */
-    List<Blade> running() {
+    public List<Blade> running() {
         return all().stream().filter(machine -> process(machine).isPresent()).toList();
     }
 
-    /** The process of the service on a machine, as that numbers it. */
-    Optional<String> process(Blade machine) {
+    /** The process of the service on a machine: its pid there, or under systemd its pid on this host. */
+    public Optional<String> process(Blade machine) {
+        if (systemd) {
+            return ControlGroups.process(machine, "web.service");
+        }
         Optional<Path> root = machine.root();
         if (root.isEmpty()) {
             return Optional.empty();
@@ -172,60 +182,53 @@ final class Machines implements AutoCloseable {
         }
     }
 
-    private void watch() {
-        while (!closing) {
-            // Once more: what was there before and after the look at the others was there at the same time.
-            if (running().size() > 1 && running().size() > 1) {
-                twice.add(running().toString());
-            }
-            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
-        }
+    /** Each time the service was seen on two machines. */
+    public List<String> twice() {
+        return watch.twice();
     }
 
-    /** The looks that found the service on two machines. */
-    List<String> twice() {
-        return twice;
+    /** Waits until each machine sees rgmanager on all of them, and the service started. */
+    public void settle() {
+        await("all nodes and the service", () -> all().stream().allMatch(this::seesAll) && running().size() == 1);
+    }
+
+    private boolean seesAll(Blade machine) {
+        String seen = machine.run("clustat", "-x").out();
+        return seen.lines().filter(line -> line.contains(" rgmanager=\"1\"")).count() == all().size()
+                && seen.lines().anyMatch(line -> line.contains("service:web") && line.contains("\"started\""));
     }
 
     /** Waits until the service runs on one machine, and gives it. */
-    Blade owner() {
+    public Blade owner() {
         await("the service runs on one machine", () -> running().size() == 1);
         return running().getFirst();
     }
 
-    void await(String event, Callable<Boolean> come) {
+    public void await(String event, Callable<Boolean> come) {
         Awaitility.await(event).atMost(SETTLING).pollInterval(LOOK).until(come);
     }
 
     /** What the power switch has done so far. */
-    List<String> switched() {
+    public List<String> switched() {
         return site.switchedSince(Long.MIN_VALUE).stream().map(Site.Switched::what).toList();
     }
 
     /** Leaves the logs of all machines in a folder. */
-    void report(Path folder) throws IOException {
-        Files.createDirectories(folder);
-        for (Blade machine : all()) {
-            if (machine.isOn()) {
-                Files.writeString(folder.resolve(machine + ".log"),
-                        machine.run("sh", "-c", "sort -m /var/log/cluster/*.log").out());
-            }
-        }
+    public void report(Path folder) throws IOException {
+        Sites.report(site, folder);
     }
 
     @Override
     public void close() {
-        closing = true;
-        try {
-            watch.join();
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-        }
+        watch.close();
         site.close();
+        if (systemd) {
+            ControlGroups.remove();
+        }
     }
 
     /** The names of all daemons in the order in which they start. */
-    static Stream<String> daemons() {
+    public static Stream<String> daemons() {
         return Stream.of("ccsd", "cmand", "dlmd", "fenced", "rgmanager");
     }
 }

@@ -1,4 +1,4 @@
-package org.quorate.dist.trouble;
+package org.quorate.dist.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** A host in a {@link NamespaceHosts}: runs the programs of the tree as if installed below its root. */
-record Host(NamespaceHosts namespaces, String name, Path root) {
+public record Host(NamespaceHosts network, String name, Path root) {
     /** A configuration of both hosts that is good. */
-    static String good(String cluster, int version) {
+    public static String good(String cluster, int version) {
         return """
                 <?xml version="1.0"?>
                 <cluster name="%s" config_version="%d">
@@ -28,64 +28,64 @@ record Host(NamespaceHosts namespaces, String name, Path root) {
                 """.formatted(cluster, version);
     }
 
-    Path conf() {
+    public Path conf() {
         return root.resolve("etc/cluster/cluster.conf");
     }
 
-    Path key() {
+    public Path key() {
         return root.resolve("etc/cluster/authkey");
     }
 
-    Path inRun(String file) {
+    public Path inRun(String file) {
         return root.resolve("run/cluster").resolve(file);
     }
 
-    Host with(String text) throws IOException {
+    public Host with(String text) throws IOException {
         Files.writeString(conf(), text);
         return this;
     }
 
-    Host withKey() throws Exception {
+    public Host withKey() throws Exception {
         run("ccs_tool", "genkey").well();
         return this;
     }
 
     /** Runs a program of the tree, or a command of the system. */
-    Ended run(String program, String... words) throws IOException, InterruptedException {
-        return namespaces.run(this, command(program, words));
+    public Ended run(String program, String... words) throws IOException, InterruptedException {
+        return network.run(this, command(program, words));
     }
 
     /** Begins one of them, and goes on while it runs. */
-    NamespaceHosts.Running begin(String program, String... words) throws IOException {
-        return namespaces.start(this, command(program, words));
+    public NamespaceHosts.Running begin(String program, String... words) throws IOException {
+        return network.start(this, command(program, words));
     }
 
     private static List<String> command(String program, String... words) {
-        var sbin = NamespaceHosts.TREE.resolve("usr/sbin").resolve(program);
+        var sbin = Build.TREE.resolve("usr/sbin").resolve(program);
         var command = new ArrayList<>(List.of(Files.exists(sbin) ? sbin.toString() : program));
         command.addAll(List.of(words));
         return command;
     }
 
     /** Sends a signal to a daemon by its pid file. */
-    void signal(String daemon, String signal) throws Exception {
+    public void signal(String daemon, String signal) throws Exception {
         run("sh", "-c", "kill -" + signal + " " + pid(daemon).orElseThrow()).well();
     }
 
     /** The process that a daemon's pid file names, if there is a file. */
-    Optional<String> pid(String daemon) throws IOException {
+    public Optional<String> pid(String daemon) throws IOException {
         var file = inRun(daemon + ".pid");
         return Files.exists(file) ? Optional.of(Files.readString(file).strip()).filter(pid -> !pid.isEmpty())
                 : Optional.empty();
     }
 
-    boolean lives(String daemon) throws Exception {
+    public boolean lives(String daemon) throws Exception {
         var pid = pid(daemon);
         return pid.isPresent() && run("test", "-d", "/proc/" + pid.get()).status() == 0;
     }
 
     /** What lies in the folder of sockets and pid files. */
-    List<String> leftovers() throws IOException {
+    public List<String> leftovers() throws IOException {
         if (!Files.exists(inRun(""))) {
             return List.of();
         }
@@ -95,7 +95,7 @@ record Host(NamespaceHosts namespaces, String name, Path root) {
     }
 
     /** The logs of all daemons. */
-    String logs() throws IOException {
+    public String logs() throws IOException {
         var folder = root.resolve("var/log/cluster");
         if (!Files.exists(folder)) {
             return "";
@@ -110,7 +110,7 @@ record Host(NamespaceHosts namespaces, String name, Path root) {
     }
 
     /** No log of this host has a stack trace. */
-    void logsArePlain() throws IOException {
+    public void logsArePlain() throws IOException {
         assertThat(logs().lines().filter(line -> line.startsWith("\tat ") || line.contains("Exception")
                 || line.contains("AssertionError"))).isEmpty();
     }
