@@ -13,6 +13,7 @@ import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.config.host.LocalNode;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.Daemon;
+import org.quorate.daemon.DaemonOptions;
 import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.Logs;
 import org.quorate.daemon.StartFailure;
@@ -36,10 +37,7 @@ public final class Ccsd {
     }
 
     private static Closeable start(Context context) throws StartFailure {
-        if (!context.arguments().isEmpty()) {
-            throw new StartFailure(ExitStatus.USAGE, "unknown option " + context.arguments().getFirst()
-                    + "; try 'ccsd -h'");
-        }
+        DaemonOptions.parse(context.name(), "", context.arguments());
         var store = new ConfigStore(context.paths());
         var history = new VersionHistory(context.paths());
         var origin = InitialDocument.find(store, history, context.paths());

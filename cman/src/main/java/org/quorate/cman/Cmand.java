@@ -24,6 +24,7 @@ import org.quorate.config.host.LocalHost;
 import org.quorate.config.validation.UnusedSettings;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.Daemon;
+import org.quorate.daemon.DaemonOptions;
 import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.Logs;
 import org.quorate.daemon.StartFailure;
@@ -49,10 +50,7 @@ public final class Cmand {
     }
 
     private static Closeable start(Context context) throws StartFailure {
-        if (!context.arguments().isEmpty()) {
-            throw new StartFailure(ExitStatus.USAGE, "unknown option " + context.arguments().getFirst()
-                    + "; try 'cmand -h'");
-        }
+        DaemonOptions.parse(context.name(), "", context.arguments());
         try {
             return start(context, JoinOverrides.of(System.getenv()));
         } catch (IOException failed) {

@@ -6,10 +6,9 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.quorate.config.ClusterFile;
+import org.quorate.system.ChildProcess;
 
 /** Asks an agent for its meta-data. It is run with a search path and the folder of agents, and nothing else. */
 public final class MetaDataQuery {
@@ -30,29 +29,24 @@ public final class MetaDataQuery {
                 .redirectInput(new File("/dev/null")).redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().clear();
         builder.environment().putAll(Map.of("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", "OCF_ROOT", root.toString()));
+        // In our own session: an agent that cannot be executed must fail here, and Ctrl-C must reach it.
         Process process = builder.start();
         Thread limit = Thread.ofVirtual().name("meta-data-limit").start(() -> endLate(process));
         try (InputStream output = process.getInputStream()) {
             return new String(output.readNBytes(ClusterFile.LARGEST), StandardCharsets.ISO_8859_1);
         } finally {
             limit.interrupt();
-            kill(process);
+            if (process.isAlive()) {
+                new ChildProcess(process).kill();
+            }
         }
     }
 
     private static void endLate(Process process) {
         try {
-            if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-                kill(process);
-            }
+            new ChildProcess(process).await(PATIENCE);
         } catch (InterruptedException answered) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private static void kill(Process process) {
-        List<ProcessHandle> below = process.descendants().toList();
-        process.destroyForcibly();
-        below.forEach(ProcessHandle::destroyForcibly);
     }
 }

@@ -12,9 +12,9 @@ import java.util.Optional;
  *
  * @param options in their order; up to the mistake where there is one
  * @param words   what is no option, in its order; up to the mistake where there is one
- * @param mistake what getopt complains about, in its own words
+ * @param mistake the first option that is wrong
  */
-public record CommandLine(List<Option> options, List<String> words, Optional<String> mistake) {
+public record CommandLine(List<Option> options, List<String> words, Optional<Wrong> mistake) {
     public CommandLine {
         options = List.copyOf(options);
         words = List.copyOf(words);
@@ -36,8 +36,23 @@ public record CommandLine(List<Option> options, List<String> words, Optional<Str
     public static final class Wrong extends Exception {
         private static final long serialVersionUID = 1L;
 
-        private Wrong(String message) {
+        private final String option;
+        private final boolean lacksArgument;
+
+        private Wrong(String message, String option, boolean lacksArgument) {
             super(message);
+            this.option = option;
+            this.lacksArgument = lacksArgument;
+        }
+
+        /** The option with its dashes, for programs that word the complaint themselves. */
+        public String option() {
+            return option;
+        }
+
+        /** Whether the option is known and only its argument is missing. */
+        public boolean lacksArgument() {
+            return lacksArgument;
         }
     }
 
@@ -69,17 +84,23 @@ public record CommandLine(List<Option> options, List<String> words, Optional<Str
      * @param name     behind {@code --}
      * @param letter   that it is given as; not one that can be typed unless it is among the letters too
      * @param argument whether it has one, glued with {@code =} or as the next word
+     * @param lenient  whether a unique prefix of the name is enough, and a needless {@code =value} is ignored
      */
-    public record LongOption(String name, char letter, boolean argument) {}
+    public record LongOption(String name, char letter, boolean argument, boolean lenient) {
+        /** An option that must be written out. */
+        public LongOption(String name, char letter, boolean argument) {
+            this(name, letter, argument, false);
+        }
+    }
 
     /** The same with long options. */
     public static CommandLine read(String letters, List<LongOption> longs, List<String> arguments) {
         var reading = new Reading(letters, longs, arguments);
-        Optional<String> mistake = Optional.empty();
+        Optional<Wrong> mistake = Optional.empty();
         try {
             reading.all();
         } catch (Wrong wrong) {
-            mistake = Optional.of(wrong.getMessage());
+            mistake = Optional.of(wrong);
         }
         return new CommandLine(reading.options, reading.words, mistake);
     }
@@ -87,7 +108,7 @@ public record CommandLine(List<Option> options, List<String> words, Optional<Str
     /** Refuses a line with a mistake. */
     public void check() throws Wrong {
         if (mistake.isPresent()) {
-            throw new Wrong(mistake.get());
+            throw mistake.get();
         }
     }
 
@@ -148,17 +169,22 @@ public record CommandLine(List<Option> options, List<String> words, Optional<Str
 
         private void longOption(String word) throws Wrong {
             String name = word.split("=", 2)[0];
-            var option = longs.stream().filter(o -> o.name().equals(name)).findFirst()
-                    .orElseThrow(() -> new Wrong("unrecognized option '--" + name + "'"));
+            var option = longs.stream().filter(o -> o.name().equals(name)).findFirst().or(() -> abbreviated(name))
+                    .orElseThrow(() -> new Wrong("unrecognized option '--" + name + "'", "--" + name, false));
             boolean glued = word.length() > name.length();
-            if (glued && !option.argument()) {
-                throw new Wrong("option '--" + name + "' doesn't allow an argument");
+            if (glued && !option.argument() && !option.lenient()) {
+                throw new Wrong("option '--" + name + "' doesn't allow an argument", "--" + word, false);
             }
             if (!glued && option.argument() && left.isEmpty()) {
-                throw new Wrong("option '--" + name + "' requires an argument");
+                throw new Wrong("option '--" + name + "' requires an argument", "--" + name, true);
             }
             options.add(new Option(option.letter(), !option.argument() ? Optional.empty()
                     : Optional.of(glued ? word.substring(name.length() + 1) : left.poll())));
+        }
+
+        private Optional<LongOption> abbreviated(String prefix) {
+            var found = longs.stream().filter(o -> o.lenient() && o.name().startsWith(prefix)).toList();
+            return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
         }
 
         /** Takes one word apart; the argument of its last letter may be the next word. */
@@ -167,7 +193,8 @@ public record CommandLine(List<Option> options, List<String> words, Optional<Str
                 char letter = word.charAt(at);
                 int known = letter == ':' || letter == '#' ? -1 : letters.indexOf(letter);
                 if (known < 0) {
-                    throw new Wrong("invalid option -- '" + letter + "'");
+                    throw new Wrong("invalid option -- '" + letter + "'", word.startsWith("--")
+                            ? word : "-" + letter, false);
                 }
                 String glued = word.substring(at + 1);
                 boolean number = letters.startsWith("#", known + 1);
@@ -188,7 +215,7 @@ public record CommandLine(List<Option> options, List<String> words, Optional<Str
                 return Optional.empty();
             }
             if (left.isEmpty()) {
-                throw new Wrong("option requires an argument -- '" + letter + "'");
+                throw new Wrong("option requires an argument -- '" + letter + "'", "-" + letter, true);
             }
             return Optional.of(left.poll());
         }

@@ -4,13 +4,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import org.quorate.system.ChildProcess;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,12 +22,10 @@ public final class FenceAgentProcess {
     static final int KEPT_BYTES = 256 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(FenceAgentProcess.class);
-    private static final Path SETSID = Path.of("/usr/bin/setsid");
     /** What is left in the pipe after an agent has ended is there at once; children that keep it open do not count. */
     private static final Duration LAST_WORDS = Duration.ofSeconds(1);
 
-    private final Process process;
-    private final boolean ownSession;
+    private final ChildProcess child;
     private final Tail output = new Tail();
     private final Thread reader;
     private volatile boolean stopped;
@@ -47,9 +44,8 @@ public final class FenceAgentProcess {
         }
     }
 
-    private FenceAgentProcess(Process process, boolean ownSession, String name) {
-        this.process = process;
-        this.ownSession = ownSession;
+    private FenceAgentProcess(ChildProcess child, String name) {
+        this.child = child;
         this.reader = Thread.ofVirtual().name("agent-output-" + name).start(this::readOutput);
     }
 
@@ -62,33 +58,20 @@ public final class FenceAgentProcess {
      * @throws IOException when it cannot be started
      */
     public static FenceAgentProcess start(Path agent, List<String> arguments, String input) throws IOException {
-        boolean ownSession = Files.isExecutable(SETSID);
         var command = new ArrayList<String>();
-        if (ownSession) {
-            // A session of its own: all its children can be killed by one number.
-            command.add(SETSID.toString());
-        }
         command.add(agent.toString());
         command.addAll(arguments);
         var builder = new ProcessBuilder(command).redirectErrorStream(true).directory(Path.of("/").toFile());
         builder.environment().put("LC_ALL", "C");
-        var started = new FenceAgentProcess(builder.start(), ownSession, agent.getFileName().toString());
-        Thread.ofVirtual().name("agent-input-" + agent.getFileName()).start(() -> started.write(input));
-        return started;
-    }
-
-    private void write(String input) {
-        try (var in = process.getOutputStream()) {
-            in.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException unread) {
-            // It ended, or does not want to know: its exit status says whether that was a failure.
-            LOG.debug("an agent did not read its input: {}", unread.getMessage());
-        }
+        var child = ChildProcess.start(builder);
+        // Its exit status says whether that was a failure.
+        child.feed(input, unread -> LOG.debug("an agent did not read its input: {}", unread.getMessage()));
+        return new FenceAgentProcess(child, agent.getFileName().toString());
     }
 
     private void readOutput() {
         var buffer = new byte[8192];
-        try (InputStream out = process.getInputStream()) {
+        try (InputStream out = child.process().getInputStream()) {
             for (int read = out.read(buffer); read >= 0; read = out.read(buffer)) {
                 output.add(buffer, read);
             }
@@ -99,17 +82,9 @@ public final class FenceAgentProcess {
 
     /** Waits for its end; kills it when it takes longer than the limit. */
     public End await(Duration limit) throws InterruptedException {
-        boolean ended;
-        try {
-            ended = process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException interrupted) {
-            kill();
-            throw interrupted;
-        }
-        if (!ended) {
-            kill();
-            process.waitFor();
-        }
+        boolean ended = child.await(limit).isPresent();
+        // Without a limit: the next attempt must not begin while this agent can still switch the device.
+        int status = child.process().waitFor();
         reader.join(LAST_WORDS);
         if (stopped) {
             return new End(-1, output.bytes(), "stopped");
@@ -117,7 +92,6 @@ public final class FenceAgentProcess {
         if (!ended) {
             return new End(-1, output.bytes(), "no end within " + limit.toSeconds() + " s, killed");
         }
-        int status = process.exitValue();
         var said = output.lastLine().map(line -> ": " + line).orElse("");
         return new End(status, output.bytes(), "exit status " + status + said);
     }
@@ -125,26 +99,8 @@ public final class FenceAgentProcess {
     /** Ends it and its children at once, from any thread. */
     public void stop() {
         stopped = true;
-        kill();
-    }
-
-    private void kill() {
-        var children = process.descendants().toList();
-        if (ownSession && process.isAlive()) {
-            killGroup(process.pid());
-        }
-        children.forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
-    }
-
-    private static void killGroup(long pid) {
-        try {
-            new ProcessBuilder("kill", "-KILL", "--", "-" + pid)
-                    .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
-        } catch (IOException impossible) {
-            LOG.warn("cannot kill the children of an agent: {}", impossible.getMessage());
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
+        if (child.process().isAlive()) {
+            child.kill();
         }
     }
 

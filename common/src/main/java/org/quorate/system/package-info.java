@@ -1,6 +1,6 @@
 /**
- * The system that the daemons and commands live in: where their files lie, and how a file is replaced as a whole.
+ * The system that the daemons and commands live in: file locations, atomic writes and child processes.
  *
- * <p><b>Knows:</b> paths and files. <b>Must not know:</b> what stands in them.
+ * <p><b>Knows:</b> paths, files and processes. <b>Must not know:</b> what files contain, what processes are for.
  */
 package org.quorate.system;

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.cli.CommandLine.LongOption;
 import org.quorate.cli.CommandLine.Option;
 
 class CommandLineTest {
@@ -64,7 +65,29 @@ class CommandLineTest {
         var line = CommandLine.read(LETTERS, List.of("-w", "join", "-q", "-z", "-t", "5"));
         assertThat(line.options()).extracting(Option::letter).containsExactly('w', 'q');
         assertThat(line.words()).containsExactly("join");
-        assertThat(line.mistake()).contains("invalid option -- 'z'");
+        assertThat(line.mistake().orElseThrow()).hasMessage("invalid option -- 'z'");
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+          --votes 2   | v2
+          --vo=2      | v2
+          --verbose=x | V
+          --v         | unknown --v
+          --votes     | incomplete --votes
+          --json      | J
+          --js        | unknown --js
+          --json=x    | unknown --json=x
+          -wz         | unknown -z
+          -wt         | incomplete -t
+        """)
+    void resolvesLongOptionsAndNamesTheWrongOne(String words, String expected) {
+        var longs = List.of(new LongOption("votes", 'v', true, true), new LongOption("verbose", 'V', false, true),
+                new LongOption("json", 'J', false));
+        var line = CommandLine.read(LETTERS, longs, List.of(words.split(" ")));
+        assertThat(line.mistake().map(wrong -> (wrong.lacksArgument() ? "incomplete " : "unknown ") + wrong.option())
+                .or(() -> line.options().stream().findFirst().map(o -> o.letter() + o.argument().orElse(""))))
+                .contains(expected);
     }
 
     @Test

@@ -8,18 +8,20 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.quorate.api.ccs.CcsClient;
+import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmProtocol;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.ClusterFile;
 import org.quorate.config.validation.UnusedSettings;
+import org.quorate.daemon.ConfigInForce;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.Daemon;
+import org.quorate.daemon.DaemonOptions;
 import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.Logs;
 import org.quorate.daemon.StartFailure;
 import org.quorate.daemon.ThisNode;
+import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.peer.Peers;
 import org.quorate.system.Paths;
 import org.quorate.wire.Hello;
@@ -42,10 +44,7 @@ public final class Dlmd {
     }
 
     private static Closeable start(Context context) throws StartFailure {
-        if (!context.arguments().isEmpty()) {
-            throw new StartFailure(ExitStatus.USAGE, "unknown option " + context.arguments().getFirst()
-                    + "; try 'dlmd -h'");
-        }
+        DaemonOptions.parse(context.name(), "", context.arguments());
         var config = configuration(context.paths());
         Logs.use(config.logging().of("dlm_controld"));
         UnusedSettings.line(config.root(), "dlmd").ifPresent(LOG::info);
@@ -57,18 +56,10 @@ public final class Dlmd {
 
     private static ClusterConfig configuration(Paths paths) throws StartFailure {
         try {
-            return ClusterConfig.read(document(paths)).toStart().orRefuse(paths.clusterConf().toString());
+            byte[] document = new ConfigInForce(paths, "dlmd", LOG::info).document();
+            return ClusterConfig.read(document).toStart().orRefuse(paths.clusterConf().toString());
         } catch (IOException useless) {
             throw new StartFailure(ExitStatus.BAD_CONFIGURATION, useless.getMessage());
-        }
-    }
-
-    private static byte[] document(Paths paths) throws IOException {
-        try (var ccsd = CcsClient.connect(paths, "dlmd")) {
-            return ccsd.document().document();
-        } catch (IOException silent) {
-            LOG.info("ccsd does not answer ({}), reading {}", silent.getMessage(), paths.clusterConf());
-            return ClusterFile.bytes(paths.clusterConf());
         }
     }
 
@@ -83,9 +74,9 @@ public final class Dlmd {
             Consumer<String> orphan) throws StartFailure {
         var loop = new AtomicReference<DlmdLoop>();
         var ending = new AtomicBoolean();
-        CmanLink cman;
+        CmanClient cman;
         try {
-            cman = CmanLink.open(paths, event -> loop.get().told(event), why -> {
+            cman = CmanClient.connect(paths, "dlmd", event -> loop.get().told(event), why -> {
                 if (!ending.get()) {
                     orphan.accept(why);
                 }
@@ -101,7 +92,8 @@ public final class Dlmd {
             var local = new InetSocketAddress(InetAddress.ofLiteral(status.addresses().getFirst()), port);
             var peers = new Peers(sockets, local, self, loop.get()::heard);
             loop.get().start(cman, peers);
-            cman.join();
+            cman.subscribe(true);
+            cman.joinGroup(EpochMembers.GROUP, false);
             var server = FrameServer.open(LocalAcceptor.at(paths.socket("dlmd")), DlmProtocol.LOCAL, self,
                     loop.get().programs());
             return () -> {
@@ -118,13 +110,13 @@ public final class Dlmd {
         }
     }
 
-    private static void leave(DlmdLoop loop, CmanLink cman) {
+    private static void leave(DlmdLoop loop, CmanClient cman) {
         if (loop.holdsState()) {
             LOG.error("dlmd ends with locks open: this node leaves the cluster uncleanly, and is fenced");
             return;
         }
         try {
-            cman.leave();
+            cman.leaveGroup(EpochMembers.GROUP);
         } catch (IOException | RefusedException gone) {
             LOG.info("cannot leave the group: {}", gone.getMessage());
         }

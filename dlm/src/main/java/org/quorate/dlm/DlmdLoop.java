@@ -2,14 +2,19 @@ package org.quorate.dlm;
 
 import java.io.Closeable;
 import java.time.Duration;
+import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanEvent;
+import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmEvent;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.DlmRequest;
 import org.quorate.daemon.CoreLoop;
+import org.quorate.daemon.GroupClient;
 import org.quorate.dlm.core.LockDaemon;
 import org.quorate.dlm.core.Tuning;
+import org.quorate.dlm.core.message.GroupMessage;
+import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.peer.Peers;
@@ -24,7 +29,7 @@ final class DlmdLoop implements Closeable {
 
     private final CoreLoop<LockEvent, LockEffect> loop;
     private final LocalRequests programs;
-    private CmanLink cman;
+    private GroupClient<GroupMessage> cman;
     private Peers peers;
     private volatile boolean holdsState;
 
@@ -41,8 +46,8 @@ final class DlmdLoop implements Closeable {
     }
 
     /** Begins, with the links that effects go out by. */
-    void start(CmanLink toCman, Peers toPeers) {
-        cman = toCman;
+    void start(CmanClient toCman, Peers toPeers) {
+        cman = new GroupClient<>(toCman, EpochMembers.GROUP, GroupWire.ALL);
         peers = toPeers;
         loop.start();
     }
@@ -59,10 +64,11 @@ final class DlmdLoop implements Closeable {
         switch (event) {
             case CmanEvent.EpochInstalled(var epoch) -> loop.tell(new LockEvent.EpochInstalled(epoch));
             case CmanEvent.NodeFenced fenced -> loop.tell(new LockEvent.NodeFenced(fenced.node(), fenced.through()));
-            case CmanEvent.ShutdownAsked(var attempt, _) -> cman.answerShutdown(attempt, !holdsState);
-            case CmanEvent.Delivered(var group, var epoch, var from, var payload) when group.equals(CmanLink.GROUP) ->
-                GroupWire.read(payload).ifPresent(said -> loop.tell(new LockEvent.Told(epoch, from, said)));
-            case CmanEvent.Delivered _, CmanEvent.ConfigurationActive _ -> { /* no concern of locks */ }
+            case CmanEvent.ShutdownAsked(var attempt, _) ->
+                    cman.tell(new CmanRequest.AnswerShutdown(attempt, !holdsState));
+            case CmanEvent.Delivered delivered -> cman.unpack(delivered).ifPresent(
+                    message -> loop.tell(new LockEvent.Told(delivered.epoch(), delivered.from(), message)));
+            case CmanEvent.ConfigurationActive _ -> { /* no concern of locks */ }
         }
     }
 
@@ -81,12 +87,15 @@ final class DlmdLoop implements Closeable {
             case LockEffect.HoldState hold -> {
                 LOG.debug("{}", hold.line());
                 holdsState = hold.held();
-                cman.holdState(hold.held(), () -> loop.tell(new LockEvent.StateHeld(hold.number())));
+                cman.client().ask(new CmanRequest.HoldState(cman.group(), hold.held()),
+                        _ -> loop.tell(new LockEvent.StateHeld(hold.number())),
+                        refused -> LOG.error("cmand did not record that locks are open: {}", refused.getMessage()));
             }
-            case LockEffect.Say(var epoch, var message) -> cman.say(epoch, GroupWire.write(message));
+            case LockEffect.Say(var epoch, var message) -> cman.broadcast(epoch, message);
             case LockEffect.Kill kill -> {
                 LOG.error("{}", kill.line());
-                cman.kill(kill.node(), kill.why());
+                cman.client().ask(new CmanRequest.Kill(kill.node().name(), kill.why()), _ -> { },
+                        refused -> LOG.error("cmand does not kill {}: {}", kill.node(), refused.getMessage()));
             }
             case LockEffect.HeldUp heldUp -> LOG.error("{}", heldUp.line());
             case LockEffect.Opened opened -> LOG.info("{}", opened.line());

@@ -4,9 +4,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.quorate.api.cman.CmanClient;
+import org.quorate.api.cman.NodeId;
 import org.quorate.api.fence.FenceProtocol;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.validation.UnusedSettings;
+import org.quorate.daemon.ConfigInForce;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.Daemon;
 import org.quorate.daemon.ExitStatus;
@@ -33,7 +36,7 @@ public final class Fenced {
 
     static Closeable start(Context context) throws StartFailure {
         var options = FencedOptions.of(context.arguments());
-        var source = new CcsdOrFile(context.paths());
+        ConfigurationSource source = new ConfigInForce(context.paths(), "fenced", LOG::info)::read;
         var config = read(source);
         Logs.use(config.logging().of("fenced"));
         UnusedSettings.line(config.root(), "fenced").ifPresent(LOG::info);
@@ -42,9 +45,10 @@ public final class Fenced {
         var ending = new AtomicBoolean();
         var cman = connect(context, loop, ending);
         try {
-            loop.set(new FencedLoop(cman.self(), options, source, config, AgentCatalogue.of(context.paths()),
+            loop.set(new FencedLoop(new NodeId(cman.status().nodeId()), options, source, config,
+                    AgentCatalogue.of(context.paths()),
                     new DomainMark(context.paths()), new FenceMemory(context.paths())).start(cman));
-            cman.subscribe();
+            cman.subscribe(true);
             // What came into force after the first reading and before we listened was told to nobody here.
             loop.get().readConfiguration();
             loop.get().rejoin();
@@ -76,10 +80,10 @@ public final class Fenced {
         }
     }
 
-    private static CmanLink connect(Context context, AtomicReference<FencedLoop> loop, AtomicBoolean ending)
+    private static CmanClient connect(Context context, AtomicReference<FencedLoop> loop, AtomicBoolean ending)
             throws StartFailure {
         try {
-            return CmanLink.open(context.paths(), event -> loop.get().told(event), why -> {
+            return CmanClient.connect(context.paths(), "fenced", event -> loop.get().told(event), why -> {
                 if (!ending.get()) {
                     context.stop(ExitStatus.DAEMON_MISSING, "cmand is gone: " + why);
                 }

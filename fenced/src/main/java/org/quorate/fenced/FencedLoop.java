@@ -4,12 +4,14 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
 import org.quorate.daemon.CoreLoop;
+import org.quorate.daemon.GroupClient;
 import org.quorate.daemon.Logs;
 import org.quorate.fenced.agent.DeviceChecks;
 import org.quorate.fenced.agent.KnownNodes;
@@ -32,10 +34,10 @@ import org.quorate.fenced.core.state.FenceEffect.StopMethod;
 import org.quorate.fenced.core.state.FenceEffect.SwitchOn;
 import org.quorate.fenced.core.state.FenceEffect.WakeAt;
 import org.quorate.fenced.core.state.FenceEvent;
+import org.quorate.fenced.core.state.FenceMessage;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
-import org.quorate.wire.MalformedFrameException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +60,7 @@ final class FencedLoop implements Closeable {
     private final DeviceChecks checks;
     private final DomainMark mark;
     private final FenceMemory memory;
-    private CmanLink cman;
+    private GroupClient<FenceMessage> cman;
     /** Whether this node is in the fence domain, or about to be; set by the loop's thread alone. */
     private volatile boolean inDomain;
     /** The epoch that the core is in; touched by the loop's thread alone. */
@@ -81,8 +83,8 @@ final class FencedLoop implements Closeable {
     }
 
     /** Begins to decide; what is decided goes to this cmand. */
-    FencedLoop start(CmanLink link) {
-        cman = link;
+    FencedLoop start(CmanClient link) {
+        cman = new GroupClient<>(link, DomainView.GROUP, GroupWire.ALL);
         loop.start();
         loop.tell(new FenceEvent.Recalled(memory.recall()));
         return this;
@@ -120,15 +122,8 @@ final class FencedLoop implements Closeable {
     }
 
     private void heard(CmanEvent.Delivered delivered) {
-        if (!delivered.group().equals(DomainView.GROUP)) {
-            return;
-        }
-        try {
-            loop.tell(new FenceEvent.Heard(
-                    delivered.epoch(), delivered.from(), GroupWire.ALL.unpack(delivered.payload())));
-        } catch (MalformedFrameException unknown) {
-            LOG.warn("node {} says what this version does not understand: {}", delivered.from(), unknown.getMessage());
-        }
+        cman.unpack(delivered)
+                .ifPresent(message -> loop.tell(new FenceEvent.Heard(delivered.epoch(), delivered.from(), message)));
     }
 
     /** Takes the configuration in force into use; one at a time, so that an older one cannot come last. */
@@ -172,20 +167,19 @@ final class FencedLoop implements Closeable {
             case StopMethod stop -> agents.stop(stop.attempt());
             case ReportOff(var node) -> cman.tell(new CmanRequest.ReportOff(node.name()));
             case ReportFenced done -> cman.ask(new CmanRequest.ReportFenced(done.node(), done.through(), done.how()));
-            case Say(var word) -> cman.tell(
-                    new CmanRequest.Send(DomainView.GROUP, epoch, 0, GroupWire.ALL.pack(word)));
+            case Say(var message) -> cman.broadcast(epoch, message);
             case WakeAt(var when) -> loop.wakeAt(when, new FenceEvent.TimePassed());
             case JoinGroup() -> {
                 mark.set();
                 inDomain = true;
                 checks.begin();
-                cman.ask(new CmanRequest.JoinGroup(DomainView.GROUP, false));
+                cman.join();
             }
             case LeaveGroup() -> {
                 mark.remove();
                 inDomain = false;
                 checks.close();
-                cman.ask(new CmanRequest.LeaveGroup(DomainView.GROUP));
+                cman.leave();
             }
             case AnswerShutdown(var attempt, var yes) -> cman.tell(new CmanRequest.AnswerShutdown(attempt, yes));
             case Answer answer -> localRequests.answer(answer);

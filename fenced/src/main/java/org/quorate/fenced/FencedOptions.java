@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cli.CommandLine;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
-import org.quorate.daemon.ExitStatus;
+import org.quorate.daemon.DaemonOptions;
 import org.quorate.daemon.StartFailure;
 import org.quorate.fenced.core.state.FencePolicy;
 
@@ -35,49 +36,21 @@ record FencedOptions(Optional<Duration> postJoinDelay, Optional<Duration> postFa
     private static final int NOTICING_PERCENT = 15;
 
     static FencedOptions of(List<String> arguments) throws StartFailure {
-        var options = new FencedOptions(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-        for (int i = 0; i < arguments.size(); i++) {
-            var option = arguments.get(i);
-            var letter = option.length() > 1 && option.charAt(0) == '-' ? option.substring(0, 2) : option;
-            if (List.of("-L", "-q").contains(option)) {
-                continue;
-            }
-            if (List.of("-c", "-s").contains(option)) {
-                throw usage(option + " is said in cluster.conf now: <fence_daemon "
-                        + (option.equals("-c") ? "clean_start" : "skip_undefined") + "=\"1\"/>");
-            }
-            if (!List.of("-j", "-F", "-R", "-g", "-r", "-O").contains(letter)) {
-                throw usage("unknown option " + option);
-            }
-            boolean glued = option.length() > 2;
-            if (!glued && i + 1 == arguments.size()) {
-                throw usage("option " + option + " requires an argument");
-            }
-            var value = glued ? option.substring(2) : arguments.get(++i);
-            options = options.with(letter, value);
+        var line = DaemonOptions.parse("fenced", "j:F:R:O:g:r:Lqcs", arguments);
+        if (line.has('c') || line.has('s')) {
+            throw DaemonOptions.usage("fenced", line.has('c')
+                    ? "-c is said in cluster.conf now: <fence_daemon clean_start=\"1\"/>"
+                    : "-s is said in cluster.conf now: <fence_daemon skip_undefined=\"1\"/>");
         }
-        return options;
+        return new FencedOptions(seconds(line, 'j'), seconds(line, 'F'), seconds(line, 'R'), line.value('O'));
     }
 
-    private FencedOptions with(String letter, String value) throws StartFailure {
-        return switch (letter) {
-            case "-j" -> new FencedOptions(Optional.of(seconds(value)), postFailDelay, overrideTime, overridePath);
-            case "-F" -> new FencedOptions(postJoinDelay, Optional.of(seconds(value)), overrideTime, overridePath);
-            case "-R" -> new FencedOptions(postJoinDelay, postFailDelay, Optional.of(seconds(value)), overridePath);
-            case "-O" -> new FencedOptions(postJoinDelay, postFailDelay, overrideTime, Optional.of(value));
-            default -> this;
-        };
-    }
-
-    private static Duration seconds(String value) throws StartFailure {
-        if (!value.matches("-1|[0-9]{1,6}")) {
-            throw usage(value + " is no number of seconds");
+    private static Optional<Duration> seconds(CommandLine line, char letter) throws StartFailure {
+        var value = line.value(letter);
+        if (value.isPresent() && !value.get().matches("-1|[0-9]{1,6}")) {
+            throw DaemonOptions.usage("fenced", value.get() + " is no number of seconds");
         }
-        return Duration.ofSeconds(Long.parseLong(value));
-    }
-
-    private static StartFailure usage(String what) {
-        return new StartFailure(ExitStatus.USAGE, what + "; try 'fenced -h'");
+        return value.map(Long::parseLong).map(Duration::ofSeconds);
     }
 
     /** The part of the configuration that the fence domain decides by. */

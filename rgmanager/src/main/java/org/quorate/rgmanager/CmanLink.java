@@ -8,20 +8,16 @@ import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
+import org.quorate.daemon.GroupClient;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ManagerMembers;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.system.Paths;
-import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.RefusedException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The connection to cmand: epochs and the managers' messages. It lasts as long as this process. */
 final class CmanLink implements Closeable {
-    private static final Logger LOG = LoggerFactory.getLogger(CmanLink.class);
-
-    private final CmanClient cman;
+    private final GroupClient<GroupMessage> cman;
     private final AtomicBoolean closing;
 
     /** What cmand tells that is not the core's business. */
@@ -34,7 +30,7 @@ final class CmanLink implements Closeable {
     }
 
     private CmanLink(CmanClient cman, AtomicBoolean closing) {
-        this.cman = cman;
+        this.cman = new GroupClient<>(cman, ManagerMembers.GROUP, GroupWire.ALL);
         this.closing = closing;
     }
 
@@ -46,7 +42,7 @@ final class CmanLink implements Closeable {
     static CmanLink open(Paths paths, Consumer<ServicesEvent> eventQueue, Others others) throws IOException {
         var closing = new AtomicBoolean();
         var link = new CmanLink[1];
-        var cman = CmanClient.connect(paths, "rgmanager", event -> translate(event, eventQueue, others, link[0]),
+        var cman = CmanClient.connect(paths, "rgmanager", event -> link[0].translate(event, eventQueue, others),
                 why -> {
             if (!closing.get()) {
                 eventQueue.accept(new ServicesEvent.ClusterLost("cmand is gone (" + why + ")"));
@@ -56,63 +52,32 @@ final class CmanLink implements Closeable {
         return link[0];
     }
 
-    private static void translate(CmanEvent event, Consumer<ServicesEvent> eventQueue, Others others, CmanLink link) {
+    private void translate(CmanEvent event, Consumer<ServicesEvent> eventQueue, Others others) {
         switch (event) {
             case CmanEvent.EpochInstalled(var epoch) -> eventQueue.accept(new ServicesEvent.EpochInstalled(epoch));
             case CmanEvent.NodeFenced fenced ->
                     eventQueue.accept(new ServicesEvent.NodeFenced(fenced.node().number(), fenced.through()));
-            case CmanEvent.Delivered delivered when delivered.group().equals(ManagerMembers.GROUP) ->
-                    delivered(delivered, eventQueue);
-            case CmanEvent.Delivered _ -> LOG.trace("a message for another group");
+            case CmanEvent.Delivered delivered -> cman.unpack(delivered).ifPresent(message ->
+                    eventQueue.accept(new ServicesEvent.Told(delivered.epoch(), delivered.from().number(), message)));
             case CmanEvent.ShutdownAsked(long attempt, _) ->
-                    link.ask(new CmanRequest.AnswerShutdown(attempt, others.mayLeave()));
+                    cman.ask(new CmanRequest.AnswerShutdown(attempt, others.mayLeave()));
             case CmanEvent.ConfigurationActive(int version) -> others.configurationActive(version);
-        }
-    }
-
-    private static void delivered(CmanEvent.Delivered delivered, Consumer<ServicesEvent> eventQueue) {
-        try {
-            eventQueue.accept(new ServicesEvent.Told(delivered.epoch(), delivered.from().number(),
-                    GroupWire.ALL.unpack(delivered.payload())));
-        } catch (MalformedFrameException unknown) {
-            LOG.warn("node {} sent what this version does not understand: {}", delivered.from(),
-                    unknown.getMessage());
         }
     }
 
     /** Which node this is, and of which cluster. */
     CmanReply.Status status() throws IOException, RefusedException {
-        return cman.status();
+        return cman.client().status();
     }
 
     /** Asks for all events; this node does not leave the cluster without our yes. */
     void subscribe() throws IOException, RefusedException {
-        cman.subscribe(true);
+        cman.client().subscribe(true);
     }
 
-    /** This manager takes part from now on, or does not. */
-    void takePart(boolean member) {
-        ask(member ? new CmanRequest.JoinGroup(ManagerMembers.GROUP, false)
-                : new CmanRequest.LeaveGroup(ManagerMembers.GROUP));
-    }
-
-    /** Tells all managers. */
-    void tell(long epoch, GroupMessage message) {
-        try {
-            cman.broadcast(ManagerMembers.GROUP, epoch, GroupWire.ALL.pack(message));
-        } catch (IOException gone) {
-            LOG.debug("cmand is gone: {}", gone.getMessage());
-        }
-    }
-
-    /** A node is to end its cmand, and is fenced then. */
-    void kill(String node) {
-        ask(new CmanRequest.Kill(node));
-    }
-
-    private void ask(CmanRequest request) {
-        cman.ask(request, done -> LOG.debug("cmand: {}: {}", request, done),
-                refused -> LOG.warn("cmand: {}: {}", request, refused.getMessage()));
+    /** The link to the other managers. */
+    GroupClient<GroupMessage> group() {
+        return cman;
     }
 
     @Override

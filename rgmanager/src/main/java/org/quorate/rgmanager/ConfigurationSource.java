@@ -7,10 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.quorate.agents.OcfFolder;
-import org.quorate.api.ccs.CcsClient;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.ClusterFile;
 import org.quorate.config.Element;
+import org.quorate.daemon.ConfigInForce;
 import org.quorate.rgmanager.agent.AgentFolder;
 import org.quorate.rgmanager.agent.MetaDataCache;
 import org.quorate.rgmanager.agent.OcfAgents;
@@ -45,12 +44,7 @@ final class ConfigurationSource {
      * @throws IOException when it is not there or of no use, with one line that says what is the matter
      */
     ClusterConfig cluster() throws IOException {
-        try (var ccsd = CcsClient.connect(paths, "rgmanager")) {
-            return parsed(ccsd.document().document());
-        } catch (IOException silent) {
-            LOG.info("ccsd does not answer ({}), reading {}", silent.getMessage(), paths.clusterConf());
-        }
-        return parsed(ClusterFile.bytes(paths.clusterConf()), paths.clusterConf().toString());
+        return new ConfigInForce(paths, "rgmanager", LOG::info).read(this::parsed);
     }
 
     /** Reads the bytes of a cluster.conf. */

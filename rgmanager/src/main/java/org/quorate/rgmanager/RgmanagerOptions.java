@@ -1,7 +1,7 @@
 package org.quorate.rgmanager;
 
 import java.util.List;
-import org.quorate.daemon.ExitStatus;
+import org.quorate.daemon.DaemonOptions;
 import org.quorate.daemon.StartFailure;
 
 /**
@@ -19,19 +19,8 @@ record RgmanagerOptions(boolean debug, boolean noWatchdog, boolean noInit) {
             """;
 
     static RgmanagerOptions of(List<String> arguments) throws StartFailure {
-        boolean debug = System.getenv("RGMANAGER_DEBUG") != null;
-        boolean noWatchdog = false;
-        boolean noInit = false;
-        for (String argument : arguments) {
-            switch (argument) {
-                case "-d" -> debug = true;
-                case "-w" -> noWatchdog = true;
-                case "-N" -> noInit = true;
-                case "-q" -> { /* there is no bus to be quiet on */ }
-                default -> throw new StartFailure(ExitStatus.USAGE, "unknown option " + argument
-                        + "; try 'rgmanager -h'");
-            }
-        }
-        return new RgmanagerOptions(debug, noWatchdog || debug, noInit);
+        var line = DaemonOptions.parse("rgmanager", "dwNq", arguments);
+        boolean debug = line.has('d') || System.getenv("RGMANAGER_DEBUG") != null;
+        return new RgmanagerOptions(debug, debug || line.has('w'), line.has('N'));
     }
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import org.quorate.api.cman.CmanRequest;
 import org.quorate.daemon.ClassicLines;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.rgmanager.agent.AgentRuns;
@@ -88,10 +89,10 @@ final class ServicesLoop implements Closeable {
     private void carryOut(ServicesEffect effect) {
         log(effect);
         switch (effect) {
-            case ServicesEffect.JoinGroup _ -> links.cman().takePart(true);
-            case ServicesEffect.LeaveGroup _ -> links.cman().takePart(false);
-            case ServicesEffect.Tell(long epoch, var message) -> links.cman().tell(epoch, message);
-            case ServicesEffect.KillNode(var node, _) -> links.cman().kill(node);
+            case ServicesEffect.JoinGroup _ -> links.cman().group().join();
+            case ServicesEffect.LeaveGroup _ -> links.cman().group().leave();
+            case ServicesEffect.Tell(long epoch, var message) -> links.cman().group().broadcast(epoch, message);
+            case ServicesEffect.KillNode(var node, _) -> links.cman().group().ask(new CmanRequest.Kill(node));
             case ServicesEffect.TakeLock(var service, long number) -> links.locks().take(service, number);
             case ServicesEffect.DropLock(var service, _) -> links.locks().drop(service);
             case ServicesEffect.TakePart(var part, boolean shared, long number) ->

@@ -7,6 +7,8 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.ccs.CcsClient;
+import org.quorate.cli.CommandLine;
+import org.quorate.cli.CommandLine.LongOption;
 import org.quorate.config.ClusterFile;
 import org.quorate.config.Element;
 import org.quorate.daemon.Daemon;
@@ -41,26 +43,18 @@ public final class CcsConfigDump {
     }
 
     int run(List<String> words) {
-        boolean running = false;
-        for (String word : words) {
-            switch (word) {
-                case "-r" -> running = true;
-                case "-h", "--help" -> {
-                    out.print(HELP);
-                    return 0;
-                }
-                case "-V" -> {
-                    out.println("ccs_config_dump " + Daemon.VERSION);
-                    return 0;
-                }
-                default -> {
-                    err.println("unknown option: " + word.replaceFirst("^-", ""));
-                    err.print(HELP);
-                    return 1;
-                }
-            }
+        var line = CommandLine.read("rhV", List.of(new LongOption("help", 'h', false)), words);
+        if (line.has('h') || line.has('V')) {
+            out.print(line.has('h') ? HELP : "ccs_config_dump " + Daemon.VERSION + "\n");
+            return 0;
         }
-        Optional<Element> root = configuration(running);
+        var unknown = line.words().stream().findFirst().or(() -> line.mistake().map(CommandLine.Wrong::option));
+        if (unknown.isPresent()) {
+            err.println("unknown option: " + unknown.get().replaceFirst("^-", ""));
+            err.print(HELP);
+            return 1;
+        }
+        Optional<Element> root = configuration(line.has('r'));
         if (root.isEmpty()) {
             return FAILED;
         }

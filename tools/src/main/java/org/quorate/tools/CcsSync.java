@@ -3,13 +3,12 @@ package org.quorate.tools;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.ccs.CcsClient;
+import org.quorate.cli.CommandLine;
+import org.quorate.cli.CommandLine.LongOption;
 import org.quorate.config.ClusterFile;
 import org.quorate.config.edit.ClusterEdit;
 import org.quorate.daemon.Daemon;
@@ -56,38 +55,16 @@ public final class CcsSync {
     }
 
     int run(List<String> words) {
-        String file = paths.clusterConf().toString();
-        boolean raise = false;
-        boolean strict = false;
-        List<String> hosts = new ArrayList<>();
-        Deque<String> rest = new ArrayDeque<>(words);
-        while (!rest.isEmpty()) {
-            String word = rest.pop();
-            if (List.of("-f", "-c", "-p").contains(word) && rest.isEmpty()) {
-                return fail("option requires an argument -- '" + word.charAt(1) + "'");
-            }
-            switch (word) {
-                case "-h", "--help" -> {
-                    out.print(HELP);
-                    return 0;
-                }
-                case "-V" -> {
-                    out.println("ccs_sync " + Daemon.VERSION);
-                    return 0;
-                }
-                case "-f" -> file = rest.pop();
-                case "-c", "-p" -> rest.pop();
-                case "-i" -> raise = true;
-                case "-w" -> strict = true;
-                default -> {
-                    if (word.startsWith("-")) {
-                        return fail("invalid option -- '" + word.replaceFirst("^-", "") + "'\nTry -h");
-                    }
-                    hosts.add(word);
-                }
-            }
+        var line = CommandLine.read("f:c:p:iwhV", List.of(new LongOption("help", 'h', false)), words);
+        if (line.has('h') || line.has('V')) {
+            out.print(line.has('h') ? HELP : "ccs_sync " + Daemon.VERSION + "\n");
+            return 0;
         }
-        return sync(file, raise, hosts, strict);
+        if (line.mistake().isPresent()) {
+            var wrong = line.mistake().get();
+            return fail(wrong.getMessage() + (wrong.lacksArgument() ? "" : "\nTry -h"));
+        }
+        return sync(line.value('f').orElse(paths.clusterConf().toString()), line.has('i'), line.words(), line.has('w'));
     }
 
     private int sync(String file, boolean raise, List<String> hosts, boolean strict) {

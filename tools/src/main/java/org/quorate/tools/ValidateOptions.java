@@ -1,10 +1,10 @@
 package org.quorate.tools;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.quorate.cli.CommandLine;
+import org.quorate.cli.CommandLine.LongOption;
 
 /**
  * What {@code ccs_config_validate} is asked for.
@@ -41,6 +41,10 @@ record ValidateOptions(Action action, Optional<String> file, boolean running, Op
             nothing to validate.
             """;
 
+    private static final List<LongOption> LONG_OPTIONS = List.of(new LongOption("file", 'f', true),
+            new LongOption("json", 'J', false), new LongOption("help", 'h', false),
+            new LongOption("version", 'V', false));
+
     /** What to do. */
     enum Action {
         /** Print the help. */
@@ -57,56 +61,27 @@ record ValidateOptions(Action action, Optional<String> file, boolean running, Op
      * @throws IllegalArgumentException with what is wrong with them
      */
     static ValidateOptions parse(List<String> words) {
-        Action action = Action.VALIDATE;
-        Optional<String> file = Optional.empty();
-        Optional<String> loaded = Optional.empty();
-        Optional<String> loader = Optional.empty();
-        OptionalInt newerThan = OptionalInt.empty();
-        boolean running = false;
-        boolean verbose = false;
-        boolean quiet = false;
-        boolean json = false;
-        Deque<String> rest = new ArrayDeque<>(words);
-        while (!rest.isEmpty()) {
-            String word = rest.pop();
-            String option = word.startsWith("--") || word.length() < 3 ? word : split(word, rest);
-            switch (option) {
-                case "-f", "--file" -> file = Optional.of(argument(option, rest));
-                case "-l" -> loaded = Optional.of(argument(option, rest));
-                case "-C" -> loader = Optional.of(argument(option, rest));
-                case "-R" -> newerThan = OptionalInt.of(number(argument(option, rest)));
-                case "-t" -> argument(option, rest);
-                case "-r" -> running = true;
-                case "-v" -> verbose = true;
-                case "-q" -> quiet = true;
-                case "--json" -> json = true;
-                case "-o", "-n", "-u" -> { }
-                case "-h", "--help" -> action = Action.HELP;
-                case "-V", "--version" -> action = Action.VERSION;
-                default -> throw new IllegalArgumentException("invalid option " + option + ". Try -h");
-            }
+        var line = CommandLine.read("f:l:C:R:t:rvqonuhV", LONG_OPTIONS, words);
+        if (!line.words().isEmpty()) {
+            throw invalid(line.words().getFirst());
         }
-        exclude("-f", file.isPresent(), "-r or -C or -l", running || loader.isPresent() || loaded.isPresent());
-        exclude("-l", loaded.isPresent(), "-r or -f or -C", running || loader.isPresent());
-        exclude("-r", running, "-f or -l or -C", loader.isPresent());
-        Optional<String> named = file.isPresent() ? file : loaded;
-        return new ValidateOptions(action, named, running, newerThan, verbose, quiet, json);
+        if (line.mistake().isPresent()) {
+            var wrong = line.mistake().get();
+            throw wrong.lacksArgument()
+                    ? new IllegalArgumentException("option " + wrong.option() + " requires an argument")
+                    : invalid(wrong.option());
+        }
+        var newerThan = line.value('R').stream().mapToInt(ValidateOptions::number).findFirst();
+        exclude("-f", line.has('f'), "-r or -C or -l", line.has('r') || line.has('C') || line.has('l'));
+        exclude("-l", line.has('l'), "-r or -f or -C", line.has('r') || line.has('C'));
+        exclude("-r", line.has('r'), "-f or -l or -C", line.has('C'));
+        var action = line.has('h') ? Action.HELP : line.has('V') ? Action.VERSION : Action.VALIDATE;
+        return new ValidateOptions(action, line.value('f').or(() -> line.value('l')), line.has('r'), newerThan,
+                line.has('v'), line.has('q'), line.has('J'));
     }
 
-    private static String split(String word, Deque<String> rest) {
-        String option = word.substring(0, 2);
-        if (!option.startsWith("-")) {
-            return word;
-        }
-        rest.push("flCRt".indexOf(option.charAt(1)) >= 0 ? word.substring(2) : "-" + word.substring(2));
-        return option;
-    }
-
-    private static String argument(String option, Deque<String> rest) {
-        if (rest.isEmpty()) {
-            throw new IllegalArgumentException("option " + option + " requires an argument");
-        }
-        return rest.pop();
+    private static IllegalArgumentException invalid(String option) {
+        return new IllegalArgumentException("invalid option " + option + ". Try -h");
     }
 
     private static int number(String text) {

@@ -3,6 +3,7 @@ package org.quorate.ccsd.cluster;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import org.quorate.api.cman.CmanClient;
@@ -10,8 +11,8 @@ import org.quorate.api.cman.CmanEvent;
 import org.quorate.ccsd.core.CcsdEvent;
 import org.quorate.ccsd.core.Distribution;
 import org.quorate.ccsd.core.GroupMessage;
+import org.quorate.daemon.GroupClient;
 import org.quorate.system.Paths;
-import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Messages;
 import org.quorate.wire.RefusedException;
 import org.slf4j.Logger;
@@ -34,7 +35,7 @@ public final class CmanLink implements Closeable {
     private final Paths paths;
     private final Consumer<CcsdEvent> eventQueue;
     private final Thread thread;
-    private volatile CmanClient client;
+    private volatile GroupClient<GroupMessage> client;
 
     public CmanLink(Paths paths, Consumer<CcsdEvent> eventQueue) {
         this.paths = paths;
@@ -51,14 +52,8 @@ public final class CmanLink implements Closeable {
     /** Sends to all members of the group, in the epoch given. */
     public void broadcast(long epoch, GroupMessage message) {
         var now = client;
-        if (now == null) {
-            return;
-        }
-        try {
-            now.broadcast(Distribution.GROUP, epoch, MESSAGES.pack(message));
-        } catch (IOException gone) {
-            // The connection's end is an event of its own.
-            LOG.debug("cmand is gone: {}", gone.getMessage());
+        if (now != null) {
+            now.broadcast(epoch, message);
         }
     }
 
@@ -82,7 +77,7 @@ public final class CmanLink implements Closeable {
         var ended = new LinkedBlockingQueue<String>();
         var connected = CmanClient.connect(paths, "ccsd", this::hear, ended::add);
         // Known before the first epoch is told, which is answered with a message at once.
-        client = connected;
+        client = new GroupClient<>(connected, Distribution.GROUP, MESSAGES);
         try {
             connected.subscribe(false);
             connected.joinGroup(Distribution.GROUP, false);
@@ -100,13 +95,8 @@ public final class CmanLink implements Closeable {
     private void hear(CmanEvent event) {
         switch (event) {
             case CmanEvent.EpochInstalled(var epoch) -> eventQueue.accept(new CcsdEvent.EpochInstalled(epoch));
-            case CmanEvent.Delivered(_, _, var from, var payload) -> {
-                try {
-                    eventQueue.accept(new CcsdEvent.Told(from, MESSAGES.unpack(payload)));
-                } catch (MalformedFrameException unknown) {
-                    LOG.warn("node {} said what this version does not understand: {}", from, unknown.getMessage());
-                }
-            }
+            case CmanEvent.Delivered delivered -> Optional.ofNullable(client).flatMap(link -> link.unpack(delivered))
+                    .ifPresent(message -> eventQueue.accept(new CcsdEvent.Told(delivered.from(), message)));
             case CmanEvent.NodeFenced fenced ->
                 eventQueue.accept(new CcsdEvent.NodeFenced(fenced.node(), fenced.through()));
             case CmanEvent.ShutdownAsked _, CmanEvent.ConfigurationActive _ -> { }

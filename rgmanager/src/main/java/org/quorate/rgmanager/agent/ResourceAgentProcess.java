@@ -8,11 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.concurrent.TimeUnit;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.system.ChildProcess;
 
 /**
  * One call of an agent as a process of its own, leader of a session of its own, with the environment that the call
@@ -26,14 +27,10 @@ public final class ResourceAgentProcess {
     /** As a shell says it: found, but not to be run. */
     public static final int CANNOT_RUN = 126;
 
-    private static final Path SETSID = Path.of("/usr/bin/setsid");
-    /** RHCS waits so long for an agent that it killed; what hangs in the kernel does not die. */
-    private static final Duration AFTER_KILL = Duration.ofSeconds(1);
+    private final ChildProcess child;
 
-    private final Process process;
-
-    private ResourceAgentProcess(Process process) {
-        this.process = process;
+    private ResourceAgentProcess(ChildProcess child) {
+        this.child = child;
     }
 
     /**
@@ -52,9 +49,6 @@ public final class ResourceAgentProcess {
                     : new NoSuchFileException(agent.toString());
         }
         List<String> command = new ArrayList<>();
-        if (Files.isExecutable(SETSID)) {
-            command.add(SETSID.toString());
-        }
         command.add(agent.toString());
         command.add(call.operation());
         command.addAll(call.arguments());
@@ -71,12 +65,12 @@ public final class ResourceAgentProcess {
         }
         builder.environment().clear();
         builder.environment().putAll(call.environment());
-        return new ResourceAgentProcess(builder.start());
+        return new ResourceAgentProcess(ChildProcess.start(builder));
     }
 
     /** What it writes, if that goes to a pipe. */
     BufferedReader output() {
-        return process.inputReader(StandardCharsets.UTF_8);
+        return child.process().inputReader(StandardCharsets.UTF_8);
     }
 
     /**
@@ -87,23 +81,6 @@ public final class ResourceAgentProcess {
      * @throws InterruptedException if the caller is; the agent is killed then
      */
     public OptionalInt await(Duration limit) throws InterruptedException {
-        boolean ended = false;
-        AgentSession session = AgentSession.of(process);
-        try {
-            if (limit.isZero()) {
-                process.waitFor();
-                ended = true;
-            } else {
-                ended = process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
-            }
-        } finally {
-            if (!ended) {
-                session.kill();
-            }
-        }
-        if (!ended) {
-            session.awaitEnd(AFTER_KILL);
-        }
-        return ended ? OptionalInt.of(process.exitValue()) : OptionalInt.empty();
+        return child.await(limit.isZero() ? ChronoUnit.FOREVER.getDuration() : limit);
     }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.quorate.system.ProcessSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +50,7 @@ public final class StrayAgents {
         for (ProcessHandle agent : find()) {
             LOG.warn("killing what the manager before this one ran: {} (process {})", commandOf(agent.pid()),
                     agent.pid());
-            AgentSession.of(agent).kill();
+            ProcessSession.of(agent).kill();
             awaitEnd(agent);
         }
     }
@@ -73,7 +74,7 @@ public final class StrayAgents {
         }
         return ProcessHandle.allProcesses()
                 .filter(one -> one.parent().map(ProcessHandle::pid).filter(reapers::contains).isPresent())
-                .filter(one -> AgentSession.isLedBy(one.pid()) && isAgent(commandOf(one.pid()))).toList();
+                .filter(one -> ProcessSession.isLedBy(one.pid()) && isAgent(commandOf(one.pid()))).toList();
     }
 
     private boolean isAgent(List<String> command) {

@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,10 +14,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.quorate.rgmanager.agent.AgentSession;
 import org.quorate.rgmanager.agent.OutputExcerpt;
 import org.quorate.rgmanager.core.state.ServicesEffect.Notify;
 import org.quorate.rgmanager.core.trigger.Recipient;
+import org.quorate.system.ChildProcess;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,9 +29,7 @@ public final class Notifier implements Closeable {
     /** What one recipient may be behind. Who is slower than the cluster for so long hears of the rest in the log. */
     private static final int MOST = 100;
     private static final Duration IDLE = Duration.ofSeconds(10);
-    private static final Duration AFTER_KILL = Duration.ofSeconds(1);
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-    private static final Path SETSID = Path.of("/usr/bin/setsid");
     private static final List<String> SENDMAIL = List.of("/usr/sbin/sendmail", "/usr/lib/sendmail");
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
 
@@ -92,22 +89,17 @@ public final class Notifier implements Closeable {
     }
 
     private static void run(List<String> words, Map<String, String> variables, String input, Duration limit) {
-        var command = new ArrayList<String>();
-        if (Files.isExecutable(SETSID)) {
-            command.add(SETSID.toString());
-        }
-        command.addAll(words);
         String name = words.getFirst();
         try {
             if (!Files.isExecutable(Path.of(name))) {
                 throw new IOException(Files.exists(Path.of(name)) ? "it is not executable; chmod +x it"
                         : "it is not there");
             }
-            var builder = new ProcessBuilder(command).redirectErrorStream(true);
+            var builder = new ProcessBuilder(words).redirectErrorStream(true);
             builder.environment().clear();
             builder.environment().put("PATH", PATH);
             builder.environment().putAll(variables);
-            await(name, builder.start(), input, limit);
+            await(name, ChildProcess.start(builder), input, limit);
         } catch (IOException failed) {
             LOG.warn("notification by {}: {}", name, failed.getMessage());
         } catch (InterruptedException interrupted) {
@@ -115,34 +107,23 @@ public final class Notifier implements Closeable {
         }
     }
 
-    private static void await(String name, Process process, String input, Duration limit)
+    private static void await(String name, ChildProcess child, String input, Duration limit)
             throws IOException, InterruptedException {
-        var session = AgentSession.of(process);
-        boolean ended = false;
-        try {
-            Thread.ofVirtual().name("notify-log").start(() -> log(name, process));
-            Thread.ofVirtual().name("notify-input").start(() -> write(name, process, input));
-            ended = process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
-            if (!ended) {
+        try (var _ = child.process().getInputStream()) {
+            Thread.ofVirtual().name("notify-log").start(() -> log(name, child.process()));
+            child.feed(input, gone -> LOG.debug("notification by {}: it does not read: {}", name, gone.getMessage()));
+            var status = child.await(limit);
+            if (status.isEmpty()) {
                 LOG.warn("notification by {}: killed, since it took longer than {} s", name, limit.toSeconds());
-            } else if (process.exitValue() != 0) {
-                LOG.warn("notification by {}: exit status {}", name, process.exitValue());
+                return;
             }
-        } finally {
-            // Who sends mail may go on delivering it in the background.
-            if (!ended || input.isEmpty()) {
-                session.kill();
-                session.awaitEnd(AFTER_KILL);
+            if (status.getAsInt() != 0) {
+                LOG.warn("notification by {}: exit status {}", name, status.getAsInt());
             }
-            process.getInputStream().close();
-        }
-    }
-
-    private static void write(String name, Process process, String input) {
-        try (var out = process.getOutputStream()) {
-            out.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException gone) {
-            LOG.debug("notification by {}: it does not read: {}", name, gone.getMessage());
+            // Only sendmail, which gets input, may go on in the background.
+            if (input.isEmpty()) {
+                child.killAndWait();
+            }
         }
     }
 

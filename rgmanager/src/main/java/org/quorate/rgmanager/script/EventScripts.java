@@ -7,15 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.quorate.rgmanager.agent.AgentSession;
 import org.quorate.rgmanager.agent.OutputExcerpt;
 import org.quorate.rgmanager.core.state.ServicesEffect.RunScript;
+import org.quorate.system.ChildProcess;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,9 +26,6 @@ public final class EventScripts implements Closeable {
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
     /** How long its words are waited for once a script has ended: a child that it left may keep the pipe open. */
     private static final Duration LAST_WORDS = Duration.ofMillis(200);
-    /** What hangs in the kernel does not die, and is not waited for longer. */
-    private static final Duration AFTER_KILL = Duration.ofSeconds(1);
-    private static final Path SETSID = Path.of("/usr/bin/setsid");
     private static final Logger LOG = LoggerFactory.getLogger(EventScripts.class);
 
     private final Path folder;
@@ -48,18 +44,18 @@ public final class EventScripts implements Closeable {
     /** A script that is to run or runs, and the answer that it waits for. */
     private static final class Talk {
         private final BlockingQueue<Optional<String>> answers = new LinkedBlockingQueue<>();
-        private Optional<Process> process = Optional.empty();
+        private Optional<ChildProcess> process = Optional.empty();
         private boolean over;
 
         /** Whether it may go on. */
-        synchronized boolean isWanted(Process begun) {
+        synchronized boolean isWanted(ChildProcess begun) {
             process = Optional.of(begun);
             return !over;
         }
 
         synchronized void end() {
             over = true;
-            process.ifPresent(begun -> AgentSession.of(begun).kill());
+            process.ifPresent(ChildProcess::kill);
             answers.add(Optional.empty());
         }
     }
@@ -107,19 +103,15 @@ public final class EventScripts implements Closeable {
 
     private int converse(RunScript run, Talk talk, ScriptCommand command, Listener listener)
             throws IOException, InterruptedException {
-        var words = new ArrayList<String>();
-        if (Files.isExecutable(SETSID)) {
-            words.add(SETSID.toString());
-        }
-        words.addAll(command.words());
-        var builder = new ProcessBuilder(words);
+        var builder = new ProcessBuilder(command.words());
         builder.environment().clear();
         builder.environment().put("PATH", PATH);
         builder.environment().put("OCF_ROOT", folder.toString());
         builder.environment().putAll(run.variables());
-        var process = builder.start();
+        var child = ChildProcess.start(builder);
+        var process = child.process();
         try {
-            if (!talk.isWanted(process)) {
+            if (!talk.isWanted(child)) {
                 return CANNOT_RUN;
             }
             var reader = Thread.ofVirtual().name("event-script-" + run.name() + "-log")
@@ -129,10 +121,9 @@ public final class EventScripts implements Closeable {
             reader.join(LAST_WORDS);
             return code;
         } finally {
-            var session = AgentSession.of(process);
-            session.kill();
-            process.getErrorStream().close();
-            session.awaitEnd(AFTER_KILL);
+            try (var _ = process.getErrorStream()) {
+                child.killAndWait();
+            }
         }
     }
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.system.ProcessSession;
 
 class StrayAgentsTest {
     @TempDir
@@ -28,7 +29,7 @@ class StrayAgentsTest {
 
     @AfterEach
     void nothingIsLeft() {
-        ProcessHandle.of(started).ifPresent(agent -> AgentSession.of(agent).kill());
+        ProcessHandle.of(started).ifPresent(agent -> ProcessSession.of(agent).kill());
     }
 
     /** Runs it as a manager does that is gone at once, or lives. */

@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import org.quorate.cli.CommandLine;
+import org.quorate.cli.CommandLine.LongOption;
 import org.quorate.config.edit.NewElement;
 
 /**
@@ -26,75 +27,24 @@ record EditOptions(Map<Character, String> values, List<String> words) {
      * @param names   the long names, {@code name=letter}
      */
     record Known(String letters, List<String> names) {
-        private boolean has(char letter) {
-            return letter != ':' && letters.indexOf(letter) >= 0;
-        }
-
-        private boolean takesArgument(char letter) {
-            int at = letters.indexOf(letter);
-            return at + 1 < letters.length() && letters.charAt(at + 1) == ':';
-        }
-
-        private Optional<Character> letter(String name) {
-            // As getopt_long does: the beginning of a name is enough if no other begins so.
-            List<String> begin = names.stream().filter(pair -> pair.startsWith(name)).toList();
-            return begin.stream().filter(pair -> pair.startsWith(name + "=")).findFirst()
-                    .or(() -> begin.size() == 1 ? Optional.of(begin.getFirst()) : Optional.empty())
-                    .map(pair -> pair.charAt(pair.length() - 1));
+        private List<LongOption> longOptions() {
+            return names.stream().map(pair -> pair.split("="))
+                    .map(pair -> new LongOption(pair[0], pair[1].charAt(0), letters.contains(pair[1] + ":"), true))
+                    .toList();
         }
     }
 
     /** Reads the arguments of a command. */
     static EditOptions parse(Known known, List<String> arguments) throws Refusal {
+        var line = CommandLine.read(known.letters(), known.longOptions(), arguments);
+        if (line.mistake().isPresent()) {
+            var wrong = line.mistake().get();
+            throw Refusal.of(wrong.lacksArgument() ? "option requires an argument -- '" + wrong.option() + "'"
+                    : wrong.getMessage());
+        }
         Map<Character, String> values = new HashMap<>();
-        List<String> words = new ArrayList<>();
-        int at = 0;
-        while (at < arguments.size()) {
-            String word = arguments.get(at++);
-            if (word.equals("--")) {
-                words.addAll(arguments.subList(at, arguments.size()));
-                break;
-            } else if (word.startsWith("--")) {
-                int equals = word.indexOf('=');
-                String name = word.substring(2, equals < 0 ? word.length() : equals);
-                char letter = known.letter(name).orElseThrow(() -> Refusal.of("unrecognized option '--" + name + "'"));
-                if (known.takesArgument(letter) && equals < 0) {
-                    values.put(letter, argument(arguments, at++, "--" + name));
-                } else {
-                    values.put(letter, equals < 0 ? "" : word.substring(equals + 1));
-                }
-            } else if (word.length() > 1 && word.startsWith("-")) {
-                at = letters(known, word, arguments, at, values);
-            } else {
-                words.add(word);
-            }
-        }
-        return new EditOptions(values, words);
-    }
-
-    private static int letters(Known known, String word, List<String> arguments, int next,
-            Map<Character, String> values) throws Refusal {
-        int at = next;
-        for (int i = 1; i < word.length(); i++) {
-            char letter = word.charAt(i);
-            if (!known.has(letter)) {
-                throw Refusal.of("invalid option -- '" + letter + "'");
-            }
-            if (known.takesArgument(letter)) {
-                String glued = word.substring(i + 1);
-                values.put(letter, glued.isEmpty() ? argument(arguments, at++, "-" + letter) : glued);
-                break;
-            }
-            values.put(letter, "");
-        }
-        return at;
-    }
-
-    private static String argument(List<String> arguments, int at, String option) throws Refusal {
-        if (at >= arguments.size()) {
-            throw Refusal.of("option requires an argument -- '" + option + "'");
-        }
-        return arguments.get(at);
+        line.options().forEach(option -> values.put(option.letter(), option.argument().orElse("")));
+        return new EditOptions(values, line.words());
     }
 
     boolean has(char letter) {

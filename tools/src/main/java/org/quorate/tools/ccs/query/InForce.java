@@ -1,9 +1,8 @@
 package org.quorate.tools.ccs.query;
 
 import java.io.IOException;
-import org.quorate.api.ccs.CcsClient;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.ClusterFile;
+import org.quorate.daemon.ConfigInForce;
 import org.quorate.system.Paths;
 
 /** The configuration that a command goes by. */
@@ -17,16 +16,8 @@ public final class InForce {
      * @throws IOException with what is wrong, when neither is of use
      */
     public static ClusterConfig read(Paths paths, String program) throws IOException {
-        var reading = ClusterConfig.read(document(paths, program));
+        var reading = ClusterConfig.read(new ConfigInForce(paths, program, _ -> { }).document());
         return reading.config().orElseThrow(
                 () -> new IOException(reading.errors().getFirst().line(paths.clusterConf().toString())));
-    }
-
-    private static byte[] document(Paths paths, String program) throws IOException {
-        try (var ccsd = CcsClient.connect(paths, program)) {
-            return ccsd.document().document();
-        } catch (IOException silent) {
-            return ClusterFile.bytes(paths.clusterConf());
-        }
     }
 }

@@ -1,4 +1,4 @@
-package org.quorate.rgmanager.agent;
+package org.quorate.system;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,14 +12,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * An agent with everything that it started: what descends from it, and what is left of its session after the process in
- * between has gone. A {@code mount} that goes on after its agent was given up could succeed after the service has gone
- * to another node.
+ * A process with everything that it started: what descends from it, and what is left of its session after the process
+ * in between has gone. A {@code mount} that goes on after its agent was given up could succeed after the service has
+ * gone to another node.
  *
  * <p>Only what has both left the session and lost its parents is not found: that is how a daemon begins, and daemons
  * are the stop operation's to end.
  */
-public final class AgentSession {
+public final class ProcessSession {
     private static final Path PROCESSES = Path.of("/proc");
     /** What is found may start others before it is killed. */
     private static final int ROUNDS = 5;
@@ -32,22 +32,17 @@ public final class AgentSession {
     private final ProcessHandle leader;
     private final SortedSet<Long> killed = new TreeSet<>();
 
-    private AgentSession(ProcessHandle leader) {
+    private ProcessSession(ProcessHandle leader) {
         this.leader = leader;
     }
 
-    /** The session that a process leads; one that leads none has just its descendants. */
-    public static AgentSession of(Process leader) {
-        return of(leader.toHandle());
-    }
-
-    /** The session of a process that was started by somebody else. */
-    static AgentSession of(ProcessHandle leader) {
-        return new AgentSession(leader);
+    /** The session that a process leads; if it leads none, the process and its descendants. */
+    public static ProcessSession of(ProcessHandle leader) {
+        return new ProcessSession(leader);
     }
 
     /** Whether a process leads a session; not if it is gone. */
-    static boolean isLedBy(long process) {
+    public static boolean isLedBy(long process) {
         return sessionOf(PROCESSES.resolve(Long.toString(process))) == process;
     }
 
@@ -74,7 +69,7 @@ public final class AgentSession {
      * @throws InterruptedException if the caller is
      */
     public boolean awaitEnd(Duration limit) throws InterruptedException {
-        for (long tries = limit.dividedBy(LOOK_AGAIN); killed.stream().anyMatch(AgentSession::lives); tries--) {
+        for (long tries = limit.dividedBy(LOOK_AGAIN); killed.stream().anyMatch(ProcessSession::lives); tries--) {
             if (tries <= 0) {
                 return false;
             }
@@ -87,7 +82,7 @@ public final class AgentSession {
      * Whether it still does something. Who has ended and whom nobody has asked how stays in the table of processes,
      * with one thread; with more it looks dead by its first one, and the others are in the kernel still.
      */
-    static boolean lives(long pid) {
+    public static boolean lives(long pid) {
         Path process = PROCESSES.resolve(Long.toString(pid));
         return switch (word(process, STATE)) {
             case "", "X" -> false;

@@ -1,4 +1,4 @@
-package org.quorate.rgmanager.agent;
+package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-class AgentSessionTest {
+class ProcessSessionTest {
     private static final Path PYTHON = Path.of("/usr/bin/python3");
     private static final String FIRST_THREAD_ENDS = """
             import ctypes, sys, threading
@@ -23,9 +23,9 @@ class AgentSessionTest {
         var process = new ProcessBuilder(PYTHON.toString(), "-c", FIRST_THREAD_ENDS).start();
         try {
             await().until(() -> Files.readString(stat(process)).contains(") Z "));
-            assertThat(AgentSession.lives(process.pid())).isTrue();
+            assertThat(ProcessSession.lives(process.pid())).isTrue();
             process.getOutputStream().close();
-            await().until(() -> !AgentSession.lives(process.pid()));
+            await().until(() -> !ProcessSession.lives(process.pid()));
         } finally {
             process.destroyForcibly();
         }

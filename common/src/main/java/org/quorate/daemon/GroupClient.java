@@ -1,0 +1,74 @@
+package org.quorate.daemon;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Optional;
+import org.quorate.api.cman.CmanClient;
+import org.quorate.api.cman.CmanEvent;
+import org.quorate.api.cman.CmanRequest;
+import org.quorate.wire.MalformedFrameException;
+import org.quorate.wire.Messages;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A daemon's link to cmand and, through it, to its group on all nodes. Made for event loops: it waits for no answer and
+ * only logs failures, because the end of the connection reaches the daemon as an event of its own.
+ *
+ * @param client   the connection; for the calls at start and shutdown that do wait
+ * @param group    the name of the group
+ * @param messages the encoding of the group's messages
+ * @param <M>      the group's messages
+ */
+public record GroupClient<M>(CmanClient client, String group, Messages<M> messages) implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupClient.class);
+
+    /** Joins the group, holding no state. */
+    public void join() {
+        ask(new CmanRequest.JoinGroup(group, false));
+    }
+
+    /** Leaves the group. */
+    public void leave() {
+        ask(new CmanRequest.LeaveGroup(group));
+    }
+
+    /** Sends to all members of the group, this one included; cmand drops it if the epoch is over. */
+    public void broadcast(long epoch, M message) {
+        tell(new CmanRequest.Send(group, epoch, 0, messages.pack(message)));
+    }
+
+    /** The delivered message; empty if it is for another group or unknown to this version. */
+    public Optional<M> unpack(CmanEvent.Delivered delivered) {
+        if (!delivered.group().equals(group)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(messages.unpack(delivered.payload()));
+        } catch (MalformedFrameException unknown) {
+            LOG.warn("ignoring a message from node {} that this version does not understand: {}", delivered.from(),
+                    unknown.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** Sends a request; a refusal is logged as a warning. */
+    public void ask(CmanRequest request) {
+        client.ask(request, done -> LOG.debug("cmand: {}: {}", request, done),
+                refused -> LOG.warn("cmand: {}: {}", request, refused.getMessage()));
+    }
+
+    /** Sends a request that has no answer. */
+    public void tell(CmanRequest request) {
+        try {
+            client.tell(request);
+        } catch (IOException gone) {
+            LOG.debug("cmand is gone: {}", gone.getMessage());
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        client.close();
+    }
+}
