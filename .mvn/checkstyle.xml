@@ -27,7 +27,20 @@
     <property name="checks" value="JavadocPackage"/>
     <property name="files" value="[\\/]src[\\/]test[\\/]"/>
   </module>
+  <module name="SuppressionSingleFilter">
+    <property name="id" value="coreState"/>
+    <property name="files" value="^(?!.*/src/main/java/org/quorate/\w+/core/)"/>
+  </module>
   <module name="TreeWalker">
+    <module name="MatchXpath">
+      <property name="id" value="coreState"/>
+      <property name="query" value="//OBJBLOCK/VARIABLE_DEF[not(MODIFIERS/LITERAL_STATIC or ../parent::INTERFACE_DEF)]
+          [not(MODIFIERS/FINAL) or TYPE/ARRAY_DECLARATOR
+              or TYPE/IDENT[matches(@text, '^(Array|Linked|Hash|Tree|Sorted|Navigable|Sequenced|Enum|Bit|Priority)*(List|Set|Map|Deque|Queue|Collection)$')]]
+          [not((MODIFIERS | TYPE)//BLOCK_COMMENT_BEGIN)]"/>
+      <message key="matchxpath.match"
+               value="State of a core needs a Javadoc line: what the field holds, and what is always true of it."/>
+    </module>
     <module name="AvoidStarImport"/>
     <module name="UnusedImports"/>
     <module name="RedundantImport"/>

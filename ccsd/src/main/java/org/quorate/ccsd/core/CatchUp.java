@@ -32,7 +32,9 @@ final class CatchUp {
     private static final Duration RETRY = Duration.ofSeconds(2);
 
     private final LocalState here;
+    /** The latest announcement of each member in this epoch; cleared when the epoch ends. */
     private final SortedMap<NodeId, Announce> announced = new TreeMap<>();
+    /** Whether a fetch begun in this epoch is unanswered; no second one starts meanwhile. */
     private boolean fetching;
     /** The conflict that was logged last in this epoch. */
     private String reported = "";

@@ -51,6 +51,7 @@ public final class Distribution {
     private final UpdateStaging preparation;
     private final UpdateInitiator proposals;
     private final CatchUp following;
+    /** The configuration that subscribers know of; lags behind the active one until its write has ended. */
     private Candidate told;
 
     /**

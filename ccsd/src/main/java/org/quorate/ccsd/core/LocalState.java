@@ -23,6 +23,7 @@ final class LocalState {
     private boolean settled;
     /** An update that may be in force on a node that is away; its version is higher than that of {@link #active}. */
     private Optional<Candidate> interrupted;
+    /** The current epoch; NONE while there is no link to cmand. */
     private Epoch epoch = Epoch.NONE;
     /** Nodes that failed and are not fenced yet; those of {@link #epoch} to begin with. */
     private List<Victim> victims = List.of();

@@ -38,9 +38,13 @@ final class UpdateInitiator {
 
     private final LocalState here;
     private final UpdateStaging preparation;
+    /** Unanswered dry runs by name; all are of the current epoch. */
     private final SortedMap<String, UpdateProgress> trials = new TreeMap<>();
+    /** The one update this node is making; present exactly until its client is answered. */
     private Optional<UpdateProgress> update = Optional.empty();
+    /** Abandoned updates, oldest first; their Drop is repeated in new epochs until their version is reached. */
     private final List<UpdateProgress> givenUp = new ArrayList<>();
+    /** Updates and dry runs named so far; only grows, so names are unique. */
     private long names;
 
     UpdateInitiator(LocalState here, UpdateStaging preparation) {

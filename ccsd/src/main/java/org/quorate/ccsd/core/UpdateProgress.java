@@ -16,9 +16,13 @@ final class UpdateProgress {
     private final long ticket;
     private final Candidate candidate;
     private final int from;
+    /** The members when this attempt began; never changes. */
     private final List<NodeId> members;
+    /** Members that have not answered the request to stage; only shrinks. */
     private final SortedSet<NodeId> awaited;
+    /** Why members refused to stage; none of them is still awaited. */
     private final SortedMap<NodeId, Refused> refusals = new TreeMap<>();
+    /** Becomes COMMITTING only when nobody is awaited and nobody refused. */
     private Stage stage = Stage.ASKED;
 
     /** How far an update is. */
@@ -90,6 +94,7 @@ final class UpdateProgress {
     }
 
     void goOn(Stage next) {
+        assert next != Stage.COMMITTING || awaited.isEmpty() && refusals.isEmpty() : "commit before all have staged";
         stage = next;
     }
 }

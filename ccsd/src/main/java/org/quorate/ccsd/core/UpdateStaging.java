@@ -34,8 +34,11 @@ final class UpdateStaging {
     static final String STALE = "ESTALE";
 
     private final LocalState here;
+    /** The update whose Begin was delivered first; ends with its Commit, its Drop or the epoch. */
     private Optional<Claim> claim = Optional.empty();
+    /** A request to stage that overtook its Begin or its epoch; a later one displaces it. */
     private Optional<StageAsked> early = Optional.empty();
+    /** The update written or being written to disk here; always the one that holds {@link #claim}. */
     private Optional<Staged> staged = Optional.empty();
     /** Updates that were interrupted and that nobody has given up; one of before this start has no name. */
     private final SortedSet<String> interrupted = new TreeSet<>();
@@ -137,6 +140,8 @@ final class UpdateStaging {
     }
 
     List<CcsdEffect> commit(NodeId from, Commit said) {
+        assert staged.isEmpty() || staged.map(Staged::update).equals(claim.map(Claim::update))
+                : "an update is staged without holding the claim";
         var there = staged.filter(one -> one.update().equals(said.update()) && one.stored()
                 && one.initiator().equals(from) && one.candidate().digest().equals(said.digest()));
         if (there.isPresent() || claim.filter(one -> one.update().equals(said.update())).isPresent()) {

@@ -42,6 +42,7 @@ final class ClientRequests {
 
     private final LocalMember me;
     private final Ordering ordering;
+    /** Connected clients that get events, and whether each may veto this node's leaving. */
     private final TreeMap<Long, Boolean> subscribers = new TreeMap<>();
     /** Changes of votes that somebody waits for, with who waits. */
     private final LinkedHashMap<VoteChange, ClientAsked> awaited = new LinkedHashMap<>();

@@ -30,10 +30,15 @@ final class Exchange {
     private final TreeMap<Peer, Moment> silentSince = new TreeMap<>();
     /** Peers that ask for what they have been told in this round, since when without a pause, and when last. */
     private final TreeMap<Peer, Asking> asking = new TreeMap<>();
+    /** The transport's current view; NONE before the first. */
     private ViewId view = NONE;
+    /** The peers of {@link #view}, sorted; changes only with it. */
     private List<Peer> members = List.of();
+    /** The round within {@link #view}; reset to 0 with each view. */
     private int round;
+    /** This node's report for this round; null between entering a view and beginning a round. */
     private Info mine;
+    /** Whether this round is complete, which happens at most once; false while {@link #mine} is null. */
     private boolean completed;
 
     private record Asking(Moment since, Moment last) {}

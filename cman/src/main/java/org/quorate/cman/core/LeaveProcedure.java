@@ -27,8 +27,11 @@ final class LeaveProcedure {
     private final ClientRequests requests;
     private final Ordering ordering;
     private final ShutdownPoll shutdown = new ShutdownPoll();
+    /** Peers that have not acknowledged the leave; empty unless {@link #going}. */
     private final TreeSet<Peer> unaware = new TreeSet<>();
+    /** Whether the local programs agreed to a clean leave; never reset. */
     private boolean going;
+    /** Whether LeaveNow was issued; never reset. */
     private boolean gone;
 
     LeaveProcedure(LocalMember me, ClientRequests requests, Ordering ordering) {

@@ -57,6 +57,7 @@ public final class Membership {
     private final LeaveProcedure departing;
     private final DeviceRequests device;
     private final NeighbourWatch neighbour = new NeighbourWatch();
+    /** Whether Die was issued; all later events are ignored. */
     private boolean dead;
 
     /** A node that has not heard of anybody yet. */

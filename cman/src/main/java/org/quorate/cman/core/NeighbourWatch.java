@@ -18,6 +18,7 @@ import org.quorate.time.Moment;
  * heartbeats go on, would be missed by nobody.
  */
 final class NeighbourWatch {
+    /** The epoch for which {@link #peer} was chosen; timers of other epochs are ignored. */
     private EpochId epoch = EpochId.NONE;
     /** Empty for a member that is alone. */
     private Optional<Peer> peer = Optional.empty();

@@ -22,10 +22,15 @@ import org.quorate.cman.core.state.MembershipEvent;
  * they reach it. What belongs to an epoch that is not installed here yet waits; what belongs to another is void.
  */
 final class Ordering {
+    /** Messages of epochs not installed here yet, in arrival order; replayed after the next installation. */
     private final List<Arrived> early = new ArrayList<>();
+    /** The node id of each peer in {@link #epoch}; changes only with it. */
     private final TreeMap<Peer, NodeId> members = new TreeMap<>();
+    /** The only epoch whose group messages are delivered; NONE before the first. */
     private EpochId epoch = EpochId.NONE;
+    /** Whether this node is the {@link #orderer}. */
     private boolean orderHere;
+    /** The member with the lowest node id; null before the first epoch. */
     private Peer orderer;
 
     private record Arrived(Peer from, CmanMessage message) {}

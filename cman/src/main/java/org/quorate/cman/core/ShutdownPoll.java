@@ -7,8 +7,11 @@ import org.quorate.cman.core.state.MembershipEvent.ClientAsked;
 
 /** The question to all programs that have a say whether this node may leave, and their answers. */
 final class ShutdownPoll {
+    /** Clients whose consent to {@link #attempt} is missing; cleared when it ends. */
     private final TreeSet<Long> awaited = new TreeSet<>();
+    /** The poll in progress; there is at most one. */
     private Optional<Attempt> attempt = Optional.empty();
+    /** The number of the latest poll; only grows, so late answers are recognised. */
     private long attempts;
 
     /**

@@ -26,15 +26,23 @@ import org.quorate.wire.Refused;
 final class Clients {
     private final Outbox outbox;
     private final LocalLocks localLocks;
+    /** Connected clients that have opened a lockspace, by connection number. */
     private final Map<Long, Client> clients = new LinkedHashMap<>();
+    /** Requests to open a lockspace; each is answered only once cmand knows that this node holds state. */
     private final List<Opening> openings = new ArrayList<>();
+    /** The number of the latest HoldState; only grows. */
     private long holdAsked;
+    /** The highest HoldState that cmand confirmed; at most {@link #holdAsked}. */
     private long holdConfirmed;
+    /** The value of the latest HoldState; true whenever a lock exists or a lockspace is open. */
     private boolean held;
+    /** Whether the lockspaces in use may have changed since {@link #changedSpaces}. */
     private boolean changed;
 
     private static final class Client {
+        /** The lockspaces it has open. */
         final TreeSet<String> spaces = new TreeSet<>();
+        /** Its locks by its own numbers; each is in one of {@link #spaces}. */
         final Map<Integer, LocalLock> locks = new LinkedHashMap<>();
     }
 
@@ -161,6 +169,7 @@ final class Clients {
         } else if (asked.flags().has(LockFlag.ORPHAN)) {
             adopt(id, client, request, asked);
         } else {
+            assert held : "a lock is requested, but cmand was not told that this node holds state";
             var lock = localLocks.create(asked.resource(), id, asked.lock());
             client.locks.put(asked.lock(), lock);
             localLocks.begin(lock, Kind.REQUEST, asked.mode(), asked.flags(), asked.value(), request);

@@ -17,10 +17,15 @@ import org.quorate.dlm.core.state.UnfencedNodes;
 /** This node's part of the directory: who masters the resources whose names fall to it. */
 final class Directory {
     private final UnfencedNodes victims;
+    /** The master of each resource whose directory entry is here. */
     private final Map<LockResource, NodeId> masters = new LinkedHashMap<>();
+    /** Resources whose master was lost, with the victims to fence first; none is in {@link #masters}. */
     private final Map<LockResource, SortedSet<NodeId>> lost = new LinkedHashMap<>();
+    /** Nodes whose look-up waits for quorum or fencing; cleared with each epoch. */
     private final Map<LockResource, List<NodeId>> deferred = new LinkedHashMap<>();
+    /** Names whose directory node was lost; they get no new master until its victims are fenced. */
     private List<Region> regions = List.of();
+    /** Whether new masters may be assigned; true exactly in a quorate epoch. */
     private boolean choosing;
 
     Directory(UnfencedNodes victims) {

@@ -31,27 +31,48 @@ final class LocalLock {
 
     final long number;
     final LockResource resource;
+    /** The owning connection; {@link #NOBODY} once that is gone, until another adopts the lock. */
     long client;
+    /** The number by which {@link #client} knows the lock. */
     int clientLock;
+    /** Whether it outlives its client as an orphan; set by any operation with PERSISTENT. */
     boolean persistent;
+    /** Whether any operation had VALBLK; never reset. */
     boolean usesValue;
+    /** The mode held; IV for none. During a conversion only {@link #sure} can be relied on. */
     LockMode granted = LockMode.IV;
+    /** The value block as this holder last saw or wrote it; reported in recovery. */
     StoredValue value = StoredValue.NONE;
 
+    /** The number of the latest operation; only grows, and answers for another are ignored. */
     int turn;
+    /** The progress of the latest operation; a new one begins only in IDLE. */
     Phase phase = Phase.IDLE;
+    /** The kind of the latest operation. */
     PeerMessage.Kind kind = PeerMessage.Kind.REQUEST;
+    /** The mode that the latest operation asks for. */
     LockMode mode = LockMode.IV;
+    /** The flags of the latest operation; the value flags go once its write was applied locally. */
     LockFlags flags = LockFlags.NONE;
+    /** The value block that the latest operation may write. */
     ValueBlock offered = ValueBlock.ZERO;
+    /** The client request to answer when the operation ends; 0 if nobody waits. */
     long request;
+    /** Whether the operation was sent, so that a master may have acted on it even if it is PARKED again. */
     boolean wasSent;
+    /** Whether the operation's time limit passed; its cancellation is then reported as ETIMEDOUT. */
     boolean timedOut;
+    /** Whether the mode was lowered unasked and the client is yet to be told. */
     boolean demoted;
+    /** The place in the master's queue, from which a new master restores the order; 0 for none. */
     long ticket;
+    /** A cancel or unlock that arrived during the operation and is not finished. */
     Then then = Then.NOTHING;
+    /** The client request behind {@link #then}; 0 if nobody waits. */
     long thenRequest;
+    /** The flags of the deferred unlock; meaningful only while {@link #then} is UNLOCK. */
     LockFlags thenFlags = LockFlags.NONE;
+    /** The value block of the deferred unlock; meaningful only while {@link #then} is UNLOCK. */
     ValueBlock thenOffered = ValueBlock.ZERO;
 
     LocalLock(long number, LockResource resource, long client, int clientLock) {

@@ -37,16 +37,23 @@ import org.quorate.dlm.core.state.Outbox;
 final class LocalLocks {
     private final Outbox outbox;
     private final Consumer<LocalLock> ended;
+    /** All locks of this node by number; each is also listed in {@link #resources}. */
     private final Map<Long, LocalLock> locks = new LinkedHashMap<>();
+    /** Exactly the resources that have a local lock. */
     private final Map<LockResource, LocalResource> resources = new LinkedHashMap<>();
     private final PendingRequests unanswered;
     private final Predicate<LockResource> masteredHere;
+    /** The members of the last recovered epoch, over which the directory is spread. */
     private EpochMembers roster = EpochMembers.NONE;
+    /** Whether recovery of the current epoch is finished; no operation is sent before. */
     private boolean open;
+    /** The latest lock number; only grows, so none is reused. */
     private long lastNumber;
 
     private static final class LocalResource {
+        /** The local locks on it; never empty between events. */
         final List<LocalLock> locks = new ArrayList<>(2);
+        /** Its master as last learned; empty if the directory has to be asked. */
         Optional<NodeId> master = Optional.empty();
     }
 

@@ -40,9 +40,13 @@ public final class LockDaemon {
     private final Recovery recovery;
     private final RollCall rollCall;
     private final Duration keptUnused;
+    /** Messages by epoch number, in arrival order; only of epochs later than the current one. */
     private final Map<Long, List<Heard>> early = new LinkedHashMap<>();
+    /** Lock traffic of this epoch that waits for recovery; empty between events once that is finished. */
     private final List<Heard> unopened = new ArrayList<>();
+    /** The sorted lockspaces in use here, as last passed to {@link Recovery}. */
     private List<String> spaces = List.of();
+    /** Whether a SweepDue timer is pending; there is at most one. */
     private boolean sweeping;
 
     /**
@@ -103,6 +107,7 @@ public final class LockDaemon {
             sweeping = true;
             outbox.add(new LockEffect.WakeAt(now.plus(keptUnused), new SweepDue()));
         }
+        assert !recovery.isOpen() || unopened.isEmpty() : "lock traffic is left waiting after recovery";
         rollCall.keepLooking(now);
     }
 

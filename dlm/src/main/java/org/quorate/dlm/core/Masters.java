@@ -27,13 +27,17 @@ import org.quorate.dlm.core.state.UnfencedNodes;
 final class Masters {
     private final Outbox outbox;
     private final UnfencedNodes victims;
+    /** The resources mastered here; one stays until two sweeps in a row find it unused. */
     private final Map<LockResource, Mastered> resources = new LinkedHashMap<>();
+    /** Whether locks may be granted; true only in a quorate epoch whose recovery is finished. */
     private boolean granting;
 
     /** A resource, and whom it waits for if its last master is lost. */
     private static final class Mastered {
         final LockQueues queues;
+        /** Victims that may hold unknown locks on it; its queues are closed while there are any. */
         SortedSet<NodeId> frozenUntil = new TreeSet<>();
+        /** Whether the last sweep found it unused and no operation came since. */
         boolean wasUnused;
 
         Mastered(LockQueues queues) {

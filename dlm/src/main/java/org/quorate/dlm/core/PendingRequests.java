@@ -25,6 +25,7 @@ final class PendingRequests {
     private final Map<NodeId, LocalLock> lastSent = new TreeMap<>();
     /** What was unanswered at the last look. */
     private final Map<NodeId, Operation> sentBefore = new TreeMap<>();
+    /** A copy of {@link #lookups} at the last look; empty in a new epoch. */
     private List<LockResource> lookupsBefore = List.of();
 
     private record Operation(LocalLock lock, int turn) {

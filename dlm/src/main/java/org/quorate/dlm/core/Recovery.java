@@ -43,25 +43,39 @@ final class Recovery {
     /** Most items in one message of a report. */
     private final int part;
 
+    /** Only advances within an epoch; OUT exactly while this dlmd is not in {@link #roster}. */
     private Phase phase = Phase.OUT;
+    /** The current epoch as cmand installed it. */
     private Epoch epoch = Epoch.NONE;
+    /** The dlmds of {@link #epoch}. */
     private EpochMembers roster = EpochMembers.NONE;
+    /** Whether another partition may have acted since the last recovery: what is frozen then awaits all victims. */
     private boolean more;
+    /** The Here messages of this epoch; only from members of {@link #roster}. */
     private final SortedMap<NodeId, PeerMessage.Here> here = new TreeMap<>();
+    /** Each member's report so far; empty in OUT and OPEN. Never cleared in place: {@link #prepared} shares it. */
     private SortedMap<NodeId, Told> told = new TreeMap<>();
+    /** Members that have all reports; only members of {@link #roster}. */
     private final SortedSet<NodeId> ready = new TreeSet<>();
 
-    /** The last roster whose knowledge is ours, and those installed since, of which somebody may have acted on any. */
+    /** The roster of the last recovery applied here; NONE before the first and after a reset. */
     private EpochMembers opened = EpochMembers.NONE;
+    /** Rosters between {@link #opened} and the current one, oldest first; another dlmd may have acted on any. */
     private final List<EpochMembers> since = new ArrayList<>();
+    /** Victims that the last recovery allowed for, with the epoch of their failure; all are still unfenced. */
     private SortedMap<NodeId, Long> accounted = new TreeMap<>();
+    /** Complete reports not applied yet; kept into the next epoch, in case another dlmd applied them. */
     private Optional<Prepared> prepared = Optional.empty();
+    /** The lockspaces in use on this node. */
     private List<String> spaces = List.of();
+    /** The lockspaces that each node last reported; may include former members. */
     private final SortedMap<NodeId, List<String>> spacesOf = new TreeMap<>();
 
     /** All that one member has told. */
     private static final class Told {
+        /** The parts of its report, in the order sent. */
         final List<PeerMessage.Report> parts = new ArrayList<>();
+        /** Whether the last part has arrived; never reset. */
         boolean complete;
     }
 
@@ -178,6 +192,7 @@ final class Recovery {
     }
 
     void heard(NodeId from, PeerMessage.Here said) {
+        assert roster.has(from) : "node " + from + " is counted but is no member";
         here.put(from, said);
         advance();
     }
@@ -192,6 +207,7 @@ final class Recovery {
     }
 
     void heardReady(NodeId from) {
+        assert roster.has(from) : "node " + from + " is counted but is no member";
         ready.add(from);
         advance();
     }

@@ -30,21 +30,25 @@ final class RollCall {
     private final LocalLocks localLocks;
     private final Duration length;
 
-    /** Whether a look is due some time, and its number: one with another was put off. */
+    /** Whether timer number {@link #looks} is pending and still wanted. */
     private boolean looking;
+    /** The number of the latest LookDue timer; only grows, and earlier timers are ignored. */
     private long looks;
     /** When the look is due that was asked for last. */
     private Moment due = Moment.START;
-    /** How far the epoch had come at the last look, and how much had come from each that held it up. */
+    /** The phase of recovery at the last look; changes together with {@link #awaited}. */
     private Recovery.Phase phase = Recovery.Phase.OUT;
+    /** The members that recovery waited for at the last look, with the report parts received from each. */
     private SortedMap<NodeId, Integer> awaited = new TreeMap<>();
     /** Who had kept this node waiting between the last two looks without a word. */
     private SortedSet<NodeId> silent = new TreeSet<>();
     /** Whether this node's last word in the present round named somebody. */
     private boolean complained;
-    /** The round that was called last in this epoch, 0 for none, with its answers and those of the one before. */
+    /** The round that was called last in this epoch, 0 for none. */
     private int round;
+    /** The answers in {@link #round}; empty while that is 0. */
     private SortedMap<NodeId, Present> answers = new TreeMap<>();
+    /** The answers in the round before, late ones included. */
     private SortedMap<NodeId, Present> earlier = new TreeMap<>();
     /** What was said last in this epoch of a dlmd that nothing can be done about; once is enough. */
     private String warned = "";

@@ -10,6 +10,7 @@ import org.quorate.api.cman.NodeId;
  * epoch begins without claims; operations that go on are said again with the first word of those who do them.
  */
 final class Claims {
+    /** For each claimed node the one claim that was delivered first; cleared with each epoch. */
     private final SortedMap<NodeId, Holder> holders = new TreeMap<>();
 
     private record Holder(NodeId by, long turn) {}

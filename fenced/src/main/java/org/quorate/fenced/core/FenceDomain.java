@@ -72,10 +72,13 @@ public final class FenceDomain {
     private final Overrides overrides = new Overrides();
     private final HangDetector pulse = new HangDetector();
     private final Race race;
+    /** The current policy and epoch, less the victims settled since; the epoch number never decreases. */
     private DomainView view;
     /** When the present epoch began here. */
     private Moment installed = Moment.START;
+    /** The number of this node's latest claim, automatic or manual; only grows. */
     private long lastTurn;
+    /** The number of the latest agent run or power query; only grows, so late results are recognised. */
     private long lastAttempt;
 
     /** A domain that knows nothing but its configuration yet. */

@@ -9,6 +9,7 @@ import org.quorate.fenced.core.state.FenceMessage.Fenced;
 
 /** The last fencing of each node; members tell it to each other, so that also a new one knows. */
 final class FenceHistory {
+    /** For each node the fencing that covers the most epochs; entries are never removed. */
     private final SortedMap<NodeId, Fenced> last = new TreeMap<>();
 
     /** Takes over what covers more epochs than what is known. */

@@ -26,6 +26,7 @@ final class HangDetector {
 
     /** How many words of this node came back since the last one of each member that repeats itself. */
     private final SortedMap<NodeId, Integer> missed = new TreeMap<>();
+    /** The earliest moment for this node's next Present message; never moves back. */
     private Moment next = Moment.START;
 
     /** A new epoch: all say that they are there anyway. */

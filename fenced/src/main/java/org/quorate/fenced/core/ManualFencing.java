@@ -23,6 +23,7 @@ import org.quorate.fenced.core.state.Reason;
  * it themselves. A person needs neither quorum nor the fence domain; outside of it only this node's own are kept apart.
  */
 final class ManualFencing {
+    /** Open requests by number, in arrival order; CLAIMED ones were claimed in this epoch. */
     private final Map<Long, Request> requests = new LinkedHashMap<>();
     private final LongSupplier turns;
 

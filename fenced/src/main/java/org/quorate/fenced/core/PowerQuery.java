@@ -28,6 +28,7 @@ final class PowerQuery {
     private Optional<Moment> next;
     /** Until when a stranger is left alone; nothing before the first answer. */
     private Optional<Moment> until = Optional.empty();
+    /** The device's latest answer; UNKNOWN before the first. */
     private Power last = Power.UNKNOWN;
 
     private PowerQuery(boolean useful, boolean stranger, Duration patience, Moment now) {

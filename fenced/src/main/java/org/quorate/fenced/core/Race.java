@@ -29,9 +29,13 @@ final class Race {
     private final SortedMap<NodeId, Duration> cutUsWithin = new TreeMap<>();
     /** How long this node needs to cut others off, as measured; none for those whose device cannot be asked. */
     private SortedMap<NodeId, Duration> weCutWithin = new TreeMap<>();
+    /** The number of services running here, as rgmanager last reported it. */
     private int count;
+    /** Grows by one with each change of {@link #count}. */
     private long revision;
+    /** The lowest count that the other node may believe; at most {@link #count}. */
     private int lowestUnconfirmed;
+    /** The highest count that the other node may believe; at least {@link #count}. */
     private int highestUnconfirmed;
 
     /**
@@ -133,6 +137,7 @@ final class Race {
     }
 
     private Turn turn(NodeId other, Duration slot, Duration second, Duration unsure) {
+        assert lowestUnconfirmed <= count && count <= highestUnconfirmed : "service count outside its known range";
         boolean firstAtLeast = isFirst(lowestUnconfirmed, other);
         boolean firstAtMost = isFirst(highestUnconfirmed, other);
         boolean asking = weCutWithin.containsKey(other);

@@ -28,6 +28,7 @@ final class VictimProgress {
     /** As the present epoch has it. */
     Victim victim;
     final Reason why;
+    /** RUNNING is entered only from CLAIMED, by winning the claim. */
     Stage stage = Stage.WAITING;
     /** Of this node's claim, while there is one. */
     long turn;
@@ -35,7 +36,9 @@ final class VictimProgress {
     long attempt;
     /** The epoch in which the successful or present attempt began. */
     long through;
+    /** The position of the method that runs or ran last, from 1; 0 before the first. */
     int level;
+    /** The pass over all methods, from 1; grows with each failed pass, here or on another node. */
     int round = 1;
     /** Whether it was told that there is no method. */
     boolean helplessSaid;
@@ -43,6 +46,7 @@ final class VictimProgress {
     boolean tried;
     /** Since when somebody's agents have been at work; only then a person's word can overtake one that hangs. */
     Optional<Moment> workedOnSince = Optional.empty();
+    /** The node that the log last named as fencing it instead, so that this is logged once. */
     Optional<NodeId> deferredTo = Optional.empty();
     /** Whether its fence device said so before it counted as failed. */
     boolean off;
@@ -50,9 +54,12 @@ final class VictimProgress {
     final PowerQuery power;
 
     private final Moment seen;
+    /** When the delay began: {@link #seen}, or later if a join restarted it. */
     private Moment from;
+    /** Which delay applies; changes together with {@link #from}. */
     private Reason delayed;
     private final Race.Turn race;
+    /** When the next pass may begin; empty exactly in the first {@link #round}. */
     private Optional<Moment> retryAt = Optional.empty();
     /** Somebody vouches that it is off: there is nothing to wait for. */
     private boolean hurried;

@@ -35,6 +35,7 @@ import org.quorate.time.Moment;
  * victim is never given up, since what it held stays locked until it is known to be off.
  */
 final class Victims {
+    /** Only victims of the current epoch; empty unless this node is quorate and in the fence domain. */
     private final SortedMap<NodeId, VictimProgress> progressByVictim = new TreeMap<>();
     private final LongSupplier turns;
     private final LongSupplier attempts;
@@ -126,6 +127,8 @@ final class Victims {
     /** Claims every victim whose moment has come. */
     void advance(DomainView view, Claims claims, Moment now, List<FenceEffect> todo) {
         for (var progress : progressByVictim.values()) {
+            assert view.inDomain() && view.epoch().quorate() : "fencing without quorum or outside the fence domain";
+            assert view.epoch().isVictim(progress.node()) : "fencing node " + progress.node() + ", which is no victim";
             if (progress.stage != Stage.WAITING) {
                 continue;
             }

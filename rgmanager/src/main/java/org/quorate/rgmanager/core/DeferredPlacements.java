@@ -36,9 +36,13 @@ final class DeferredPlacements {
     private final CoreContext context;
     private final Workers workers;
     private final EventMaster events;
+    /** Services to place once their worker is idle, each with the members that joined meanwhile. */
     private final SortedMap<ServiceName, SortedSet<Integer>> passedOver = new TreeMap<>();
+    /** Services whose placement was skipped; they stay here while frozen or while starts are locked. */
     private final SortedSet<ServiceName> heldBack = new TreeSet<>();
+    /** Services that this member stopped for a restart or move while starts were locked; known only here. */
     private final SortedSet<ServiceName> leftStopped = new TreeSet<>();
+    /** Services that were placed and whose record is unchanged since; a new configuration places them again. */
     private final SortedSet<ServiceName> given = new TreeSet<>();
 
     DeferredPlacements(CoreContext context, Workers workers, EventMaster events) {

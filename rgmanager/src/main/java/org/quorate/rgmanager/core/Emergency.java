@@ -23,7 +23,9 @@ final class Emergency {
     private final Reconfiguration reconfiguration;
     private final EpochSync agreement;
     private final ManagerLifecycle part;
+    /** True only inside {@link #declare}, so that the emergency cannot end before all workers know of it. */
     private boolean declaring;
+    /** The number of the latest emergency; only grows, so the timer of an earlier one reboots nothing. */
     private long count;
 
     Emergency(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records,

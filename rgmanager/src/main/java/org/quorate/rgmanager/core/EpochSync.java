@@ -42,9 +42,13 @@ public final class EpochSync {
     private final EventMaster events;
     private final Maintenance maintenance;
     private final Notices notices;
+    /** Services found running here at start-up; reported in each epoch until the first agreement. */
     private final SortedSet<ServiceName> adopted = new TreeSet<>();
+    /** The managers of the last agreement, with their join numbers; empty while {@link #fresh}. */
     private final SortedMap<Integer, Long> known = new TreeMap<>();
+    /** The reports of the current epoch; empty until this manager has sent its own. */
     private Optional<ReportExchange> exchange = Optional.empty();
+    /** Whether this manager has reached no agreement since its start or its last emergency. */
     private boolean fresh = true;
 
     EpochSync(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records, ManagerLifecycle part,

@@ -40,11 +40,17 @@ final class EventMaster {
     private final PeerCalls peerCalls;
     private final BuiltInRules rules;
     private final TriggerMatching matching;
+    /** Undecided events, oldest first. Occurrences stay until handled; other items leave when they begin. */
     private final List<Item> queue = new ArrayList<>();
+    /** The one event being processed; present only on the master. */
     private Optional<EventRun> inHand = Optional.empty();
+    /** The queue item of {@link #inHand}; present exactly when that is. */
     private Optional<Item> item = Optional.empty();
+    /** Whether this member was the event master when the managers were last in agreement. */
     private boolean master;
+    /** The config_version at start-up, or the last for which this member raised an event. */
     private int version;
+    /** The latest number given to a script, order or pause; only grows. */
     private long numbers;
 
     /** Something that waits to be decided about. */
@@ -171,6 +177,7 @@ final class EventMaster {
 
     /** Something happened: perhaps this is the master now, or no more, or the next event can be decided about. */
     void look() {
+        assert inHand.isPresent() == item.isPresent() : "an event run and its queue item are out of step";
         if (!context.agreed()) {
             return;
         }

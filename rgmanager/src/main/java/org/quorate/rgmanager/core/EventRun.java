@@ -33,21 +33,34 @@ final class EventRun {
     private final PeerCalls peerCalls;
     private final BuiltInRules rules;
     private final CentralEvent event;
+    /** The triggers still to run, in order; only shrinks. */
     private final Deque<EventTrigger> left;
     private final LongSupplier numbers;
+    /** The script that is running; empty while the built-in rules run. */
     private Optional<Talk> talk = Optional.empty();
+    /** The continuation after the pause numbered {@link #awaited}; empty outside a pause. */
     private Optional<Supplier<EventStep>> pause = Optional.empty();
+    /** A script's call that waits for the managers to agree; present only while {@link #inCall}. */
     private Optional<String> held = Optional.empty();
+    /** The exit code of a script that ended before its last call was finished. */
     private OptionalInt ended = OptionalInt.empty();
     /** How long the script may still think. */
     private Duration patience = Duration.ZERO;
+    /** When the script was started or last answered; {@link #patience} counts from then. */
     private Moment answeredAt = Moment.START;
+    /** The number of the latest order or pause; answers and timers with another are ignored. */
     private long awaited;
+    /** Calls answered so far; only grows, and a time-out set before the latest answer is ignored. */
     private long answers;
+    /** Why members refused orders; the first {@link #MOST_REFUSALS} at most. */
     private final List<String> refusals = new ArrayList<>();
+    /** Names the script that set a negative {@link #result}; empty otherwise. */
     private String objection = "";
+    /** Whether the script waits for an answer; its time limit does not run meanwhile. */
     private boolean inCall;
+    /** Whether all triggers have run or the event was given up; never reset. */
     private boolean done;
+    /** The latest result of a trigger: a node id, 0, or a negative code of clusvcadm(8). */
     private int result;
 
     /** A script and what it calls. */

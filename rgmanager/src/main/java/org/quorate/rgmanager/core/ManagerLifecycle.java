@@ -15,8 +15,11 @@ import org.quorate.rgmanager.core.worker.Workers;
 final class ManagerLifecycle {
     private final CoreContext context;
     private final Workers workers;
+    /** Starts as CLEANING; JOINING is entered only from WAITING, with quorum. */
     private Phase phase = Phase.CLEANING;
+    /** Why this manager is to end; once present, it never joins again. */
     private Optional<String> endWhy = Optional.empty();
+    /** Whether cmand or dlmd went away; implies {@link #endWhy} and is never reset. */
     private boolean lost;
 
     ManagerLifecycle(CoreContext context, Workers workers) {

@@ -42,20 +42,31 @@ final class Reconfiguration {
     private final CoreContext context;
     private final Workers workers;
     private final Runnable inUse;
+    /** The newest configuration whose change has not begun; never older than the one in use. */
     private Optional<ServiceConfiguration> wanted = Optional.empty();
+    /** The difference between the old configuration and {@link #next}; present from the first change on. */
     private Optional<ServiceDelta> delta = Optional.empty();
+    /** The job of each service that the current phase waits for; empty in phase NONE. */
     private final SortedMap<ServiceName, ServiceRequest> awaited = new TreeMap<>();
+    /** Those of {@link #awaited} not passed to their workers yet; empty between events. */
     private final SortedMap<ServiceName, ServiceRequest> notGivenOut = new TreeMap<>();
+    /** New or wholly stopped services, to be placed after the change; rebuilt when UP begins. */
     private final List<ServiceName> fresh = new ArrayList<>();
+    /** Services stopped entirely since a partial stop failed; moved to {@link #fresh} when UP begins. */
     private final List<ServiceName> stoppedWhole = new ArrayList<>();
+    /** Services that a change disabled, not an administrator, with the manager that is to revive each. */
     private final SortedMap<ServiceName, Disabler> disabled = new TreeMap<>();
     /** By service, what of it still runs here when the old configuration has been stopped where it changed. */
     private final SortedMap<ServiceName, SortedSet<Part>> stuck = new TreeMap<>();
     /** Services that run here without what the configuration in use added to them. */
     private final SortedSet<ServiceName> growing = new TreeSet<>();
+    /** The target of the current or last change, in use from UP on; null before the first. */
     private ServiceConfiguration next;
+    /** Goes NONE, DOWN, UP, NONE; an emergency resets it. */
     private Phase phase = Phase.NONE;
+    /** Whether a finished change has yet to place its services, which waits for agreement. */
     private boolean followUp;
+    /** The epoch of the last follow-up; its writes are repeated in a new one, as they may be lost. */
     private long writtenIn;
 
     private enum Phase { NONE, DOWN, UP }
@@ -99,6 +110,7 @@ final class Reconfiguration {
     }
 
     private void down() {
+        assert awaited.isEmpty() : "a change begins while the last one waits for " + awaited;
         next = wanted.orElseThrow();
         wanted = Optional.empty();
         phase = Phase.DOWN;

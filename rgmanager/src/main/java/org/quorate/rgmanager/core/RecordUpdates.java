@@ -34,8 +34,11 @@ final class RecordUpdates {
     private final StateChangeLog narration;
     private final Notices notices;
     private final EventMaster events;
+    /** The records owned by this node, as last given to the state file or read from it. */
     private List<VersionedRecord> remembered = List.of();
+    /** The configuration edition in the last Remember effect; 0 before the first. */
     private int rememberedVersion;
+    /** Services that run by an older edition, with that edition, as in the last Remember effect. */
     private SortedMap<ServiceName, Integer> rememberedKept = new TreeMap<>();
 
     RecordUpdates(CoreContext context, Workers workers, Reconfiguration reconfiguration, DeferredPlacements second,

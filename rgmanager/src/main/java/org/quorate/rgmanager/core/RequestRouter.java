@@ -46,6 +46,7 @@ final class RequestRouter {
     private final Workers workers;
     private final PeerCalls peerCalls;
     private final EventMaster events;
+    /** Unanswered requests that wait for agreement or for their own broadcast; at most for {@link #PATIENCE}. */
     private final List<Waiting> waiting = new ArrayList<>();
 
     /**

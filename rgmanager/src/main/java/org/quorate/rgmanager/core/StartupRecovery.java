@@ -25,9 +25,11 @@ final class StartupRecovery {
     private final EpochSync agreement;
     private final Emergency emergency;
     private final ManagerLifecycle part;
+    /** Services whose clean-up stop has not ended; the manager does not join before it is empty. */
     private final SortedSet<ServiceName> toClean = new TreeSet<>();
     /** Services that may run here, and no configuration says how to stop them. */
     private final SortedSet<ServiceName> unknown = new TreeSet<>();
+    /** Whether the Began event has arrived; never reset. */
     private boolean known;
 
     StartupRecovery(CoreContext context, Workers workers, RecordUpdates records, EpochSync agreement,

@@ -16,6 +16,7 @@ import org.quorate.cman.core.message.NodeReport.Start;
  * newer cluster.conf may give its number to another machine.
  */
 public final class FailureRecords {
+    /** One record for each node name; records are merged or advanced, never removed. */
     private final TreeMap<NodeName, FailureRecord> standings = new TreeMap<>();
 
     public FailureRecords copy() {

@@ -10,14 +10,19 @@ import org.quorate.cman.core.message.VoteChange;
 public final class LocalVotes {
     private static final int KEPT = 16;
 
+    /** The latest changes in force, at most {@link #KEPT}, then those requested since the last epoch. */
     private final List<VoteChange> changes = new ArrayList<>();
     /** As cluster.conf or an administrator last said; they count from the next epoch that may decide so. */
     private int votes;
     /** As they counted in the last epoch; below 0 before the first. */
     private int counted = -1;
+    /** The expected votes that this node reports: from cluster.conf, then as each epoch agreed. */
     private int expected;
+    /** The quorum of the last epoch that counted this node; {@link Votes} lowers it only by a decision. */
     private int ratchet;
+    /** The last config_version that all members used in an epoch that could decide on votes; 0 for none. */
     private int agreedVersion;
+    /** The config_version that {@link #votes} and {@link #expected} started from. */
     private int version;
     /** Nodes whose votes were taken out of the count and that have not been taken in again. */
     private List<NodeName> out = List.of();

@@ -5,9 +5,13 @@ import org.quorate.time.Moment;
 
 /** The quorum device (quorum disk) as its daemon on this node reports it. */
 public final class QuorumDevice {
+    /** Empty exactly while no device is registered. */
     private String name = "";
+    /** The registered votes; they count only while {@link #alive}. */
     private int votes;
+    /** Whether the last poll reported it available and has not expired; false while unregistered. */
     private boolean alive;
+    /** The moment of the last poll. */
     private Moment heard = Moment.START;
 
     public boolean registered() {

@@ -158,7 +158,9 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
 
     /** Members of the last epoch that are not here. */
     private static final class Gone {
+        /** The votes of nodes that left with {@code leave remove}; fixed after construction. */
         private final TreeMap<NodeName, Integer> removed = new TreeMap<>();
+        /** Whether a member of the latest epoch is missing without a clean leave; fixed after construction. */
         private boolean unclean;
 
         Gone(List<NodeReport> nodes, FailureRecords knowledge, Settings settings) {

@@ -12,9 +12,13 @@ public final class LocalGroups {
     /** More than one start of cmand ever sees. */
     private static final long JOININGS = 1L << 16;
 
+    /** The one local client that is a member of each group. */
     private final TreeMap<String, Long> owners = new TreeMap<>();
+    /** The join number of each group; has the same keys as {@link #owners}. */
     private final TreeMap<String, Long> joinings = new TreeMap<>();
+    /** Groups whose local member holds state; a subset of the keys of {@link #owners}. */
     private final TreeSet<String> holding = new TreeSet<>();
+    /** The latest join number; only grows, also across restarts of cmand. */
     private long joined;
     /** The others have been told that this node holds nothing, and go by it. */
     private boolean closed;
@@ -89,6 +93,7 @@ public final class LocalGroups {
     }
 
     public boolean stateful() {
+        assert owners.keySet().containsAll(holding) : "state is held in a group without a local member";
         return !holding.isEmpty();
     }
 

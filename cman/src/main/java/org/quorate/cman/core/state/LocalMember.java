@@ -37,20 +37,35 @@ public final class LocalMember {
     private final TreeMap<NodeName, NodeReport> lastHeard = new TreeMap<>();
     /** The epoch in which each of them joined; with {@code lastHeard}. */
     private final TreeMap<NodeName, Long> since = new TreeMap<>();
+    /** All failures and leaves known here; may be ahead of the victims of {@link #epoch}. */
     private FailureRecords knowledge = new FailureRecords();
+    /** The configuration in use; its version never decreases. */
     private Settings settings;
+    /** The last installed epoch; its number only grows. */
     private Epoch epoch = Epoch.NONE;
+    /** The incarnations of the members of {@link #epoch}, in node id order. */
     private List<Start> starts = List.of();
+    /** For each of {@link #starts}, the number of the epoch it was in before this one. */
     private List<Long> lastTold = List.of();
+    /** The highest expected votes in {@link #epoch}; those of cluster.conf before the first. */
     private int expected;
+    /** The quorum device's votes in {@link #epoch}; -1 if it gives none. */
     private int deviceVotes = -1;
+    /** The highest epoch number of this or an earlier start; stored on disk, and the next epoch exceeds it. */
     private long seen;
+    /** The highest number of a quorate epoch this node has heard of, 0 for none; stored on disk. */
     private long lastQuorate;
+    /** The highest number of a quorate epoch whose failures are in {@link #knowledge}; 0 after a restart. */
     private long informed;
+    /** Whether this node, or a member it has met, has been quorate since its start; never reset. */
     private boolean formed;
+    /** Whether this node, or a member it has met, has seen all configured nodes in one epoch. */
     private boolean whole;
+    /** Whether wait_for_all keeps {@link #epoch} inquorate; never together with {@link #whole}. */
     private boolean waits;
+    /** The value of the last MarkState: whether local daemons hold state. */
     private boolean marked;
+    /** Whether this node's report changed since it was last sent, so that another round is needed. */
     private boolean newsToTell;
 
     public LocalMember(LocalIdentity self, Settings settings) {
@@ -173,6 +188,7 @@ public final class LocalMember {
 
     /** Installs the epoch that was agreed on. */
     public List<MembershipEffect> install(Agreement agreement) {
+        assert agreement.number() > epoch.number() : "epoch " + agreement.number() + " after " + epoch.number();
         var before = knowledge;
         knowledge = agreement.knowledge();
         // What was learnt while the exchange went on is not in it yet.

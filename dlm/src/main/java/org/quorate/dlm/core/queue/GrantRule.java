@@ -8,8 +8,11 @@ import org.quorate.api.dlm.LockMode;
 
 /** The three queues of a resource, and whether a lock can be granted as they stand. */
 final class GrantRule {
+    /** The grant queue. All modes held here and in {@link #converting} are compatible. */
     final List<MasterCopy> granted = new ArrayList<>();
+    /** The convert queue, by ticket: locks that hold one mode and wait for another. */
     final List<MasterCopy> converting = new ArrayList<>();
+    /** The wait queue, by ticket: locks that hold nothing yet. No lock is in two of the three queues. */
     final List<MasterCopy> waiting = new ArrayList<>();
 
     /**

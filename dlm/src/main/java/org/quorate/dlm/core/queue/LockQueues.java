@@ -23,9 +23,13 @@ import org.quorate.dlm.core.message.StoredValue;
 public final class LockQueues {
     private final Consumer<QueueOutcome> say;
     private final GrantRule rule = new GrantRule();
+    /** Requests that came while the queues were closed, by ticket; empty while {@link #open}. */
     private final List<MasterCopy> undecided = new ArrayList<>();
+    /** The resource's value block; cleared when its last lock goes. */
     private StoredValue value = StoredValue.NONE;
+    /** The highest queue position given out or restored; only grows. */
     private long lastTicket;
+    /** Whether requests are decided; while false, locks can only be given up or lowered. */
     private boolean open;
 
     public LockQueues(Consumer<QueueOutcome> say) {
@@ -270,6 +274,7 @@ public final class LockQueues {
         if (!open) {
             return;
         }
+        assert undecided.isEmpty() : "open queues have undecided requests";
         grantConverting();
         for (var copy : List.copyOf(rule.waiting)) {
             rule.choice(copy, false).ifPresent(mode -> grantChosen(copy, mode));

@@ -9,13 +9,21 @@ import org.quorate.api.dlm.ValueBlock;
 /** A lock as the resource's master knows it. Belongs to its {@link LockQueues}. */
 public final class MasterCopy {
     public final LockId id;
+    /** The mode held; IV for none. */
     public LockMode granted = LockMode.IV;
+    /** The mode waited for; IV for none. */
     public LockMode requested = LockMode.IV;
+    /** The flags of operation {@link #turn}. */
     LockFlags flags = LockFlags.NONE;
+    /** The value block that operation {@link #turn} may write when it is granted. */
     ValueBlock offered = ValueBlock.ZERO;
+    /** The holder's number of the last operation seen here; recovery tells by it whether one was lost. */
     int turn;
+    /** The last answer to operation {@link #turn}; repeated in recovery if the holder still waits. */
     LockStatus lastStatus = LockStatus.EINPROG;
+    /** The result flags that go with {@link #lastStatus}; reset by each operation. */
     int statusFlags;
+    /** Its place in a queue, lower first; reset to 0 by each operation. */
     long ticket;
     /** The strongest mode that the holder was told of as blocked since it was granted. */
     LockMode told = LockMode.IV;

@@ -11,8 +11,11 @@ import org.quorate.dlm.core.message.PeerMessage;
 /** Collects effects. What the node says to itself does not leave it, but goes the same way. */
 public final class Outbox {
     private final NodeId self;
+    /** Messages to this node itself, all of {@link #epoch}; empty between events. */
     private final ArrayDeque<PeerMessage> toSelf = new ArrayDeque<>();
+    /** The effects of the current event, in order; empty between events. */
     private List<LockEffect> effects = new ArrayList<>();
+    /** The number of the current epoch, which every outgoing message carries. */
     private long epoch;
 
     public Outbox(NodeId self) {

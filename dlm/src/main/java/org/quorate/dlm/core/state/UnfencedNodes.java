@@ -10,6 +10,7 @@ import org.quorate.api.cman.NodeId;
 
 /** Who is a victim at this moment, as cmand tells. */
 public final class UnfencedNodes {
+    /** Victims with the epoch of their failure; within an epoch it only shrinks. */
     private final SortedMap<NodeId, Long> failedAt = new TreeMap<>();
 
     public void install(Epoch epoch) {

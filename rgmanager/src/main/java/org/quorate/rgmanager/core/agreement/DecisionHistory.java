@@ -17,7 +17,9 @@ public final class DecisionHistory {
     /** Decisions kept for each service. */
     public static final int KEPT = 10;
 
+    /** The latest decisions about each service: at least one, at most {@link #KEPT}. */
     private final SortedMap<ServiceName, SortedSet<Decision>> decisions = new TreeMap<>();
+    /** The highest decision number of each service; at least that of any in {@link #decisions}. */
     private final SortedMap<ServiceName, Long> numbers = new TreeMap<>();
 
     /** The number of the last decision about a service that is known of, 0 if there is none. */

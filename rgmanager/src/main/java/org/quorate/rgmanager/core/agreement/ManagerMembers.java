@@ -19,10 +19,13 @@ public final class ManagerMembers {
     private static final String FENCE_GROUP = "fence";
 
     private final NodeId self;
+    /** Victims of {@link #epoch} that were fenced since it began; cleared with each epoch. */
     private final SortedSet<Integer> settled = new TreeSet<>();
+    /** Managers that announced their shutdown; dropped with the first epoch that they are not in. */
     private final SortedSet<Integer> exiting = new TreeSet<>();
     /** Members that get no services; the same for all members that agree, and empty where one of them is too old. */
     private final SortedSet<Integer> maintained = new TreeSet<>();
+    /** The current epoch as cmand installed it; NONE before the first. */
     private Epoch epoch = Epoch.NONE;
 
     /** Before any epoch. */

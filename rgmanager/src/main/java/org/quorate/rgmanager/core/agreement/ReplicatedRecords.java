@@ -12,8 +12,11 @@ import org.quorate.api.rgmanager.ServiceRecord;
 /** What is written of all services. Equal on all members that have heard the same. */
 public final class ReplicatedRecords {
     private final IntToLongFunction startOf;
+    /** The record of each service ever written; a write counts only if it has the next version. */
     private final SortedMap<ServiceName, VersionedRecord> records = new TreeMap<>();
+    /** Whether starts are locked in the whole cluster; changes together with {@link #lockings}. */
     private boolean locked;
+    /** How often starts were locked or unlocked; in a new epoch the report with the highest count wins. */
     private long lockings;
 
     /**

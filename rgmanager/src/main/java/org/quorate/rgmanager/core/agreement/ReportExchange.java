@@ -25,7 +25,9 @@ public final class ReportExchange {
     /** Something that was put right: what a service is now, and why. */
     public record Conclusion(ServiceName service, String what, String why) {}
 
+    /** The join number of each manager of the epoch, by node id; never changes. */
     private final SortedMap<Integer, Long> managers;
+    /** The reports received; only from {@link #managers}. */
     private final SortedMap<Integer, Report> reports = new TreeMap<>();
 
     /**

@@ -25,6 +25,7 @@ public final class BuiltInRules {
     private final UserRequests requests;
     private final Predicate<ServiceName> hasItsTurn;
     private final Consumer<ServiceName> later;
+    /** Exclusive services that could not be placed; changes of other services do not retry them. */
     private final SortedSet<ServiceName> foundNoRoom = new TreeSet<>();
 
     /**

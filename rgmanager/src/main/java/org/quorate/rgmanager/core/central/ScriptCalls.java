@@ -18,8 +18,11 @@ public final class ScriptCalls {
     private final MasterView around;
     private final BuiltInRules rules;
     private final CentralEvent event;
+    /** The code for {@code rg_error}, from the last operation or invalid call; never positive. */
     private int lastError;
+    /** Whether the script called {@code stop_processing}; never reset. */
     private boolean enough;
+    /** The last value given to {@code user_return}. */
     private OptionalInt userReturn = OptionalInt.empty();
 
     /** A script that is run for an event, and may use the rules that apply otherwise. */

@@ -13,7 +13,9 @@ import org.quorate.rgmanager.core.tree.TreeNode;
 final class ChangeCauses {
     private final ResourceConfiguration old;
     private final ResourceConfiguration now;
+    /** Why a resource of the old tree stops, by path; fixed after construction. */
     private final SortedMap<String, String> ofOld = new TreeMap<>();
+    /** Why a resource of the new tree starts or is reconfigured, by path; fixed after construction. */
     private final SortedMap<String, String> ofNew = new TreeMap<>();
 
     /** Both configurations are marked by then. */

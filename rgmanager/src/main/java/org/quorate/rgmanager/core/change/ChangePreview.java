@@ -26,6 +26,7 @@ public final class ChangePreview {
     private final Function<ServiceName, ServiceRecord> records;
     private final ServiceDelta delta;
     private final ChangeCauses causes;
+    /** The stop calls of each old service; complete before any start is computed. */
     private final Map<ServiceName, List<RunAgent>> stopped = new LinkedHashMap<>();
 
     private ChangePreview(ServiceConfiguration old, ServiceConfiguration now,

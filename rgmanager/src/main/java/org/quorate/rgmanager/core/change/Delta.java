@@ -39,6 +39,7 @@ public final class Delta {
     private record Pair(TreeNode old, TreeNode now) {}
 
     private final ResourceTree next;
+    /** Tree nodes that both configurations share; fixed once the trees are marked. */
     private final List<Pair> common = new ArrayList<>();
 
     private Delta(ResourceTree next) {

@@ -43,15 +43,21 @@ public final class ServiceConfiguration {
     private final int edition;
     private final ResourceConfiguration resources;
     private final FailoverDomains domains;
+    /** Node names by id; fixed after construction. */
     private final SortedMap<Integer, String> nodes = new TreeMap<>();
+    /** The tree of each service, in document order; the keys are fixed after construction. */
     private final Map<ServiceName, TreeNode> roots = new LinkedHashMap<>();
+    /** The policy of each service; has the same keys as {@link #roots}. */
     private final Map<ServiceName, ServicePolicy> policies = new LinkedHashMap<>();
+    /** The addresses, devices and VMs of each service; has the same keys as {@link #roots}. */
     private final Map<ServiceName, SortedSet<Part>> parts = new LinkedHashMap<>();
     /** By the path of a tree's node: what that is, without what is below it. */
     private final Map<String, SortedSet<Part>> partsOfNodes = new LinkedHashMap<>();
     private final Duration pollInterval;
     private final CheckSlots slots;
+    /** Ids of the nodes that have a fence device; fixed after construction. */
     private final List<Integer> fenced = new ArrayList<>();
+    /** Ids of the nodes in maintenance; fixed after construction. */
     private final List<Integer> maintained = new ArrayList<>();
     private final EventTriggers triggers;
     private final Recipients recipients;

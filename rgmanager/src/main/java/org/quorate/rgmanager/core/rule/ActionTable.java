@@ -7,7 +7,9 @@ import java.util.Optional;
 
 /** The operations of a type or of a resource, while they are put together; a later entry replaces an equal one. */
 public final class ActionTable {
+    /** The actions in declaration order; at most one for each name and depth. */
     private final List<ActionRule> actions;
+    /** The caller's diagnostics; only appended to. */
     private final List<Diagnostic> messages;
 
     public ActionTable(List<ActionRule> actions, List<Diagnostic> messages) {

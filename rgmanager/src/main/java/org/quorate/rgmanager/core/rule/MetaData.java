@@ -12,6 +12,7 @@ import org.quorate.config.Element;
 final class MetaData {
     private final ConfigPath root;
     private final String agent;
+    /** The caller's diagnostics; only appended to. */
     private final List<Diagnostic> messages;
 
     private MetaData(ConfigPath root, String agent, List<Diagnostic> messages) {

@@ -12,12 +12,15 @@ import org.quorate.config.Element;
 
 /** All resource types of an installation, sorted by name ignoring case. */
 public final class ResourceRules {
+    /** The types by name; the first agent read for a name wins. */
     private final SortedMap<String, ResourceRule> byType = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    /** The type of each OCF agent that cluster.conf names, refused ones included. */
     private final SortedMap<OcfName, ResourceRule> ofOcf = new TreeMap<>();
 
     /** Reads one agent's meta-data after another; of two agents for one type the first one read stays. */
     public static final class Reader {
         private final ResourceRules rules = new ResourceRules();
+        /** Diagnostics about the agents read so far; only appended to. */
         private final List<Diagnostic> messages = new ArrayList<>();
 
         /**

@@ -33,12 +33,19 @@ public final class CoreContext implements MasterView {
     private final PartLocks parts = new PartLocks(this);
     private final ReplicatedRecords picture;
     private final DecisionHistory history = new DecisionHistory();
+    /** The effects of the current event, in order; empty between events. */
     private List<ServicesEffect> effects = new ArrayList<>();
+    /** Finds the record that this member has broadcast for a service and not yet seen delivered. */
     private Function<ServiceName, Optional<ServiceRecord>> proposals = _ -> Optional.empty();
+    /** The configuration in use; lags behind the one in force until what changes is stopped. */
     private ServiceConfiguration configuration;
+    /** The moment of the current event. */
     private Moment now;
+    /** Whether all managers' reports of this epoch are merged; each new epoch resets it. */
     private boolean agreed;
+    /** Whether this manager is shutting down and starts nothing; never reset. */
     private boolean ending;
+    /** Whether a change of configuration is pending or running; only its own jobs begin meanwhile. */
     private boolean holding;
 
     public CoreContext(int self, ServiceConfiguration configuration, Moment began, long beganWallSeconds) {

@@ -31,11 +31,15 @@ public final class PeerCalls {
     private static final ServiceName NOBODYS = new ServiceName("question:does-anybody-hear-this");
 
     private final CoreContext context;
+    /** This manager's unanswered calls by id; repeated after each agreement. */
     private final SortedMap<Long, Open> open = new TreeMap<>();
+    /** The latest replies, at most {@link #REMEMBERED}, so that a repeated call is not executed twice. */
     private final Map<Key, GroupMessage.Reply> answered = new LinkedHashMap<>();
+    /** Incoming calls being executed; none is in {@link #answered}. */
     private final List<Key> inHand = new ArrayList<>();
     /** By member, the question whether it hears anything; it may be answered already. */
     private final SortedMap<Integer, Probe> probes = new TreeMap<>();
+    /** The id of the latest call; only grows. */
     private long last;
 
     /** A question as the one asked knows it. */

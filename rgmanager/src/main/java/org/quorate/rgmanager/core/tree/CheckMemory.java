@@ -12,8 +12,11 @@ import org.quorate.time.Moment;
 public final class CheckMemory {
     private record Ran(int depth, Moment when) {}
 
+    /** When checks last ended since the resource was started; at most one entry for each depth. */
     private final List<Ran> ran = new ArrayList<>();
+    /** When the resource was last started; counts for depths that are not in {@link #ran}. */
     private Optional<Moment> started = Optional.empty();
+    /** The result of the last check; empty after a start. */
     private OptionalInt lastResult = OptionalInt.empty();
 
     /** The deepest of the checks whose interval has passed since they ran, or since the start. */

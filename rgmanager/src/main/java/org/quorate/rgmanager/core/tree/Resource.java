@@ -16,13 +16,20 @@ import org.quorate.rgmanager.core.rule.ResourceRule;
  */
 public final class Resource {
     private final ResourceRule rule;
+    /** Immutable and never empty; the first one names the resource. */
     private final List<ResourceAttribute> attributes;
+    /** The agent's actions with the overrides of cluster.conf; immutable. */
     private final List<ActionRule> actions;
     private final boolean inline;
+    /** The tree nodes that use it, within its type's maxinstances; fixed once the tree is built. */
     private final List<TreeNode> uses = new ArrayList<>();
+    /** What a change of configuration does to it; marks are only added. */
     private final Set<Mark> marks = EnumSet.noneOf(Mark.class);
+    /** Whether its use is declared non-critical; false if it has several uses. */
     private boolean nonCritical;
+    /** Whether a walk is starting or stopping it; other walks wait meanwhile. */
     private boolean held;
+    /** Why it must not be started; the first reason stays. */
     private Optional<String> refusal;
 
     Resource(ResourceRule rule, List<ResourceAttribute> attributes, List<ActionRule> actions, boolean inline) {

@@ -17,6 +17,7 @@ import org.quorate.rgmanager.core.rule.ResourceRules;
 
 /** All resources: those of the {@code resources} block, type by type, then those defined where they are used. */
 public final class ResourceList {
+    /** Only appended to, because {@link #taken} holds positions in it. */
     private final List<Resource> resources = new ArrayList<>();
     /** Which resource has a value, by type, attribute and value that is not inherited: no later one may have it too. */
     private final SortedMap<String, Integer> taken = new TreeMap<>();

@@ -7,6 +7,7 @@ import java.util.Optional;
 
 /** The uses of resources: each root is a service, and what is below a node needs it. */
 public final class ResourceTree {
+    /** The services in document order; fixed once the tree is built. */
     private final List<TreeNode> roots = new ArrayList<>();
 
     /** In document order. */

@@ -9,6 +9,7 @@ import org.quorate.time.Moment;
 public final class Threshold {
     private final int limit;
     private final Duration expiry;
+    /** The counted moments, oldest first; never more than {@link #limit}. */
     private final List<Moment> entries = new ArrayList<>();
 
     /**

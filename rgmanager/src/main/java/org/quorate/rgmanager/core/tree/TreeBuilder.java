@@ -24,6 +24,7 @@ final class TreeBuilder {
     private final ResourceRules rules;
     private final ResourceList resources;
     private final boolean keepsAbsent;
+    /** The caller's diagnostics; only appended to. */
     private final List<Diagnostic> messages;
     private final ResourceTree tree = new ResourceTree();
 

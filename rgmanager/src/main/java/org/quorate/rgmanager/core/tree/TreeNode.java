@@ -20,10 +20,14 @@ public final class TreeNode {
     private final NodeTraits traits;
     private final Optional<Threshold> tolerance;
     private final Optional<Threshold> restarts;
+    /** Declared child types first, then the rest; fixed once the tree is built. */
     private final List<TreeNode> children = new ArrayList<>();
+    /** Work that a change or a failed check left for a conditional walk. */
     private final Set<Mark> marks = EnumSet.noneOf(Mark.class);
     private final CheckMemory checks = new CheckMemory();
+    /** The state on this node only; carried over to a new configuration that keeps the resource. */
     private ResourceState state = ResourceState.STOPPED;
+    /** Whether it was started here and not stopped since, whatever its checks say. */
     private boolean inUse;
 
     TreeNode(Resource resource, Optional<TreeNode> parent, NodeTraits traits) {

@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core.walk;
 /** How many status checks may run at once on this node; shared by all its walks. */
 public final class CheckSlots {
     private final int limit;
+    /** Status checks that are running; from 0 to {@link #limit}. */
     private int taken;
 
     private CheckSlots(int limit) {

@@ -8,13 +8,18 @@ import org.quorate.rgmanager.core.tree.TreeNode;
 
 /** The children of one node that are still to be visited, what came out so far, and what the node makes of it. */
 final class Siblings {
+    /** The groups of children not begun yet, in visiting order; only shrinks. */
     private final Deque<ChildOrder.Group> groups;
     private final Operation operation;
     private final boolean mine;
     private final VisitStep.Returned then;
+    /** The unvisited children of the current group. */
     private Deque<TreeNode> nodes = new ArrayDeque<>();
+    /** The combined result of the children visited so far. */
     private WalkResult result = WalkResult.SUCCESS;
+    /** Whether the current group has a declared start or stop level. */
     private boolean inLevel;
+    /** Whether the remaining levels are skipped since one did not succeed; never in a stop. */
     private boolean levelsOver;
 
     Siblings(List<ChildOrder.Group> groups, Operation operation, boolean mine, VisitStep.Returned then) {

@@ -21,9 +21,13 @@ import org.quorate.time.Moment;
 public final class TreeWalk {
     private final Resource resource;
     private final CheckSlots slots;
+    /** The ancestors of all uses of the resource; fixed after construction. */
     private final List<TreeNode> onTheWay = new ArrayList<>();
+    /** The stack of unfinished sibling lists, innermost first; empty when the walk is finished. */
     private final Deque<Siblings> open = new ArrayDeque<>();
+    /** The one agent call whose end is awaited. */
     private Optional<VisitStep.Run> running = Optional.empty();
+    /** Where the walk continues; meaningful only while {@link #running} is empty. */
     private VisitStep.Next next;
 
     private TreeWalk(ResourceTree tree, Operation operation, Resource resource, CheckSlots slots) {

@@ -36,6 +36,7 @@ public final class Assignments {
     private final CoreContext context;
     private final Evaluation evaluation;
     private final MemberChoice choice;
+    /** Services that this plan has given to each member; they count as its load for later ones. */
     private final SortedMap<Integer, List<ServiceName>> planned = new TreeMap<>();
 
     /** One service is to be seen to by one member. */

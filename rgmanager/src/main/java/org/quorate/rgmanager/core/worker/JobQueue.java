@@ -20,8 +20,11 @@ import org.quorate.api.rgmanager.ServiceResult;
 
 /** The jobs of one service in the order they came, and what may not wait behind what. */
 final class JobQueue {
+    /** Jobs not begun yet, in arrival order. */
     private final Deque<Job> waiting = new ArrayDeque<>();
+    /** The one job being carried out; it has left {@link #waiting}. */
     private Optional<Job> current = Optional.empty();
+    /** Whether STOP_EXITING was queued; all further jobs are refused until {@link #clear}. */
     private boolean closed;
 
     /** The job that is being carried out. */

@@ -16,11 +16,17 @@ import org.quorate.rgmanager.core.state.ServicesEffect;
 public final class MigrationLock {
     private final ServiceName service;
     private final CoreContext context;
+    /** Callers to answer when the lock is granted or refused. */
     private final List<Consumer<Answer>> asking = new ArrayList<>();
+    /** Whether a request to dlmd is open; never together with {@link #held}. */
     private boolean asked;
+    /** Whether this node holds the lock, which means that the VM may be here. */
     private boolean held;
+    /** The number of the latest request to take the lock; at most {@link #number}. */
     private long askedBy;
+    /** The number of the latest request to take or test the lock; only grows. */
     private long number;
+    /** Migrations announced so far; only grows, so a search for the VM notices one begun meanwhile. */
     private long expectations;
 
     MigrationLock(ServiceName service, CoreContext context) {

@@ -14,6 +14,7 @@ public final class MigrationTargets {
     private final ServiceName service;
     private final CoreContext context;
     private final PeerCalls peerCalls;
+    /** Nodes that may still hold the migration lock and are yet to be told that the VM is not coming. */
     private final SortedSet<Integer> expecting = new TreeSet<>();
 
     MigrationTargets(ServiceName service, CoreContext context, PeerCalls peerCalls) {

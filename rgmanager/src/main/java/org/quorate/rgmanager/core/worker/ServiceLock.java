@@ -10,8 +10,11 @@ import org.quorate.rgmanager.core.state.ServicesEffect;
 public final class ServiceLock {
     private final ServiceName service;
     private final CoreContext context;
+    /** Whether request {@link #number} to dlmd is open; never together with {@link #held}. */
     private boolean asked;
+    /** Whether this node holds the lock, by a grant or as an orphan of the previous manager. */
     private boolean held;
+    /** The number of the latest request; only grows, and answers to earlier ones are ignored. */
     private long number;
 
     ServiceLock(ServiceName service, CoreContext context) {
@@ -47,6 +50,7 @@ public final class ServiceLock {
         if (!asked || asking != number) {
             return false;
         }
+        assert !held : "the lock of " + service + " was granted twice";
         asked = false;
         held = true;
         return true;

@@ -33,18 +33,29 @@ final class StepRunner {
     private final RunPermission permission;
     private final Decisions decisions;
     private final Consumer<Answer> answered;
+    /** The configuration that the service is operated by; kept after its removal so that it can be stopped. */
     private Optional<ServiceConfiguration> lastKnown = Optional.empty();
+    /** Whether {@link #lastKnown} is pinned, whatever comes into use, until the service has been stopped. */
     private boolean kept;
+    /** The one thing awaited, with the step that follows it; Nothing while the worker is free. */
     private WaitCondition waiting = new WaitCondition.Nothing();
+    /** The request of the current or last job. */
     private ServiceRequest request = ServiceRequest.STATUS;
+    /** The reason recorded with the job's writes and calls; a Because step replaces it. */
     private String cause = "";
+    /** Whether the job is a DISABLE made by a change of configuration, not by an administrator. */
     private boolean forChange;
+    /** The number of the latest pause or peer call; only grows, so stale wake-ups are ignored. */
     private long numbers;
+    /** {@link MigrationLock#expectations} when the job began; if that has grown, the VM may be on its way. */
     private long expectations;
+    /** The node id of the manager that sent the job; 0 if none did. */
     private int asking;
+    /** Whether this job deferred a start because the VM may be running elsewhere; reset by each job. */
     private boolean putOff;
     /** Whether another member was asked to take over what failed here, since this job began. */
     private boolean relocating;
+    /** The member that this job asked to expect the VM; reset by each job. */
     private Optional<Integer> expecting = Optional.empty();
 
     /**
@@ -223,6 +234,7 @@ final class StepRunner {
 
     private Optional<RequestStep> operate(Operation operation, Function<Outcome, RequestStep> then) {
         if (operation == Operation.START) {
+            assert permission.lock().isHeld() : service + " is started without its lock";
             // What could not be stopped was seen to by the administrator.
             stopped();
         }

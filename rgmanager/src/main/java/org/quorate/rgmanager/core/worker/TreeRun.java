@@ -27,8 +27,11 @@ final class TreeRun {
     private final Operation operation;
     private final ServiceConfiguration configuration;
     private final TreeWalk walk;
+    /** One line for each failed agent call of this walk; only appended to. */
     private final List<String> failures = new ArrayList<>();
+    /** The agent call issued last; it stays after that has ended. */
     private Optional<RunAgent> running = Optional.empty();
+    /** Whether the walk waits for a resource that another walk holds; it runs no agent meanwhile. */
     private boolean heldUp;
 
     private TreeRun(ServiceName service, CoreContext context, Operation operation, ServiceConfiguration configuration) {

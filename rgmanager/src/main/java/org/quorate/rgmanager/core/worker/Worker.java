@@ -40,10 +40,13 @@ public final class Worker {
     private final StepRunner runner;
     private final MigrationTargets sending;
     private final EmergencyStop emergency;
+    /** Whether a CheckDue timer is pending; there is at most one. */
     private boolean checkSet;
+    /** Whether a clean-up stop was queued for a disabled VM that may be here; reset when that no longer holds. */
     private boolean swept;
     /** Whether the service runs here without what the last configuration added to it. */
     private boolean growing;
+    /** The record at the time a start was deferred; present only while a StartDue timer is pending. */
     private Optional<ServiceRecord> putOff = Optional.empty();
 
     /** Who hears of what a worker ends. */

@@ -16,6 +16,7 @@ public final class Workers {
     private final CoreContext context;
     private final PeerCalls peerCalls;
     private final Worker.Endings endings;
+    /** One worker for each service, created on first use and never removed. */
     private final SortedMap<ServiceName, Worker> workers = new TreeMap<>();
 
     public Workers(CoreContext context, PeerCalls peerCalls, Worker.Endings endings) {
