@@ -1,5 +1,5 @@
 /**
- * Time as the cores see it: moments that only grow, handed in from outside.
+ * Time as the cores see it: moments that only grow, handed in from outside, by a clock or by a virtual timeline.
  *
  * <p><b>Must not know:</b> anything else. Wall-clock time is for display and lives where it is displayed.
  */

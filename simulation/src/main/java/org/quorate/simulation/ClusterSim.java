@@ -3,20 +3,37 @@ package org.quorate.simulation;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.NoSuchElementException;
-import java.util.function.LongFunction;
-import org.quorate.config.ClusterConfig;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 
 /** Prints what happens in a simulated cluster. */
+@Command(name = "quorate replay", sortOptions = false, abbreviateSynopsis = true,
+        description = "Simulates a cluster under faults and prints what happens. The same seed gives the same run.",
+        exitCodeListHeading = "Exit status:%n",
+        exitCodeList = {"0:all invariants held", "1:an invariant was broken", "2:wrong arguments"})
 public final class ClusterSim {
-    private static final String USAGE = "usage: SEED [--minutes N] "
-            + "[--central | --random | --lasting | --worn | --commanded | --rearranged | --conf FILE]";
+    @Parameters(paramLabel = "SEED", description = "The number that decides all faults and delays.")
+    private long seed;
+
+    @Option(names = "--minutes", paramLabel = "N", description = "Simulated minutes (default: ${DEFAULT-VALUE}).")
+    private long minutes = Scenario.MINUTES;
+
+    @ArgGroup(heading = "Scenario, at most one:%n")
+    private ScenarioOptions scenario = new ScenarioOptions();
+
+    @Option(names = "--completion", help = true, description = "Print a completion script for bash.")
+    private boolean completion;
+
+    @Option(names = {"-h", "--help"}, usageHelp = true, description = "Print this help.")
+    private boolean help;
 
     private ClusterSim() {}
 
@@ -27,43 +44,31 @@ public final class ClusterSim {
     }
 
     static int run(List<String> args, PrintStream out) {
-        var left = new ArrayDeque<>(args);
-        var chosen = new ArrayList<LongFunction<Simulation>>();
-        long seed;
-        long minutes = Scenario.MINUTES;
+        var command = new ClusterSim();
+        var parser = new CommandLine(command).setExpandAtFiles(false).setOverwrittenOptionsAllowed(true);
         try {
-            seed = Long.parseLong(left.remove());
-            while (!left.isEmpty()) {
-                switch (left.remove()) {
-                    case "--minutes" -> minutes = Long.parseLong(left.remove());
-                    case "--central" -> chosen.add(Scenario::central);
-                    case "--random" -> chosen.add(Scenario::random);
-                    case "--rearranged" -> chosen.add(Rearranged::of);
-                    case "--worn" -> chosen.add(Scenario::worn);
-                    case "--commanded" -> chosen.add(Scenario::commanded);
-                    case "--lasting" -> chosen.add(Scenario::lasting);
-                    case "--conf" -> {
-                        String conf = left.remove();
-                        byte[] text = read(conf);
-                        chosen.add(any -> Scenario.of(any, conf, text));
-                    }
-                    default -> throw new IllegalArgumentException();
-                }
+            parser.parseArgs(args.toArray(String[]::new));
+            if (command.help || command.completion) {
+                out.print(command.help ? parser.getUsageMessage() : completionScript());
+                return 0;
             }
-            if (chosen.size() > 1) {
-                throw new IllegalArgumentException();
-            }
-        } catch (IllegalArgumentException | NoSuchElementException nonsense) {
-            out.println(USAGE);
-            return 2;
+            return command.replay(out);
+        } catch (ParameterException wrong) {
+            out.println(wrong.getMessage() + "; try './quorate replay --help'");
         } catch (IOException unreadable) {
             out.println(unreadable.getMessage());
-            return 2;
         }
-        chosen.add(Scenario::of);
+        return 2;
+    }
+
+    private static String completionScript() {
+        var launcher = new CommandLine(CommandSpec.create().name("quorate"));
+        return AutoComplete.bash("quorate", launcher.addSubcommand("replay", new ClusterSim()));
+    }
+
+    private int replay(PrintStream out) throws IOException {
         try {
-            var simulation = chosen.getFirst().apply(seed);
-            var outcome = simulation.tracedTo(out::println).run(Duration.ofMinutes(minutes));
+            var outcome = scenario.simulation(seed).tracedTo(out::println).run(Duration.ofMinutes(minutes));
             out.println(outcome);
             return 0;
         } catch (SimulationFailure failure) {
@@ -73,18 +78,5 @@ public final class ClusterSim {
             }
             return 1;
         }
-    }
-
-    /** The configuration as a file. */
-    private static byte[] read(String conf) throws IOException {
-        try {
-            byte[] text = Files.readAllBytes(Path.of(conf));
-            if (ClusterConfig.read(text).config().isPresent()) {
-                return text;
-            }
-        } catch (IOException unreadable) {
-            throw new IOException("cannot read " + conf + ": " + unreadable, unreadable);
-        }
-        throw new IOException(conf + " is no valid configuration; see ccs_config_validate -f " + conf);
     }
 }

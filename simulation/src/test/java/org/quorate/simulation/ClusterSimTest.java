@@ -44,7 +44,7 @@ class ClusterSimTest {
         var file = Files.writeString(folder.resolve("cluster.conf"), "<cluster/>").toString();
         assertThat(run("3", "--conf", file)).isEqualTo(2);
         assertThat(run("3", "--conf", file + "x")).isEqualTo(2);
-        assertThat(text()).isEqualTo(file + " is no valid configuration; see ccs_config_validate -f " + file
+        assertThat(text()).isEqualTo(file + " is not a valid configuration; see ccs_config_validate -f " + file
                 + "\ncannot read " + file + "x: java.nio.file.NoSuchFileException: " + file + "x\n");
     }
 
@@ -61,6 +61,25 @@ class ClusterSimTest {
         assertThat(run("7", "--hours", "1")).isEqualTo(2);
         assertThat(run("7", "--minutes")).isEqualTo(2);
         assertThat(run("7", "--random", "--central")).isEqualTo(2);
-        assertThat(text()).contains("usage: SEED");
+        assertThat(text().lines()).hasSize(5).allMatch(line -> line.endsWith("try './quorate replay --help'"));
+        assertThat(text()).contains("SEED", "'seven'", "'--hours'", "'--minutes'", "mutually exclusive");
+    }
+
+    @Test
+    void printsHelpWithoutASeed() {
+        assertThat(run("--help")).isZero();
+        assertThat(text()).contains("quorate replay", "--lasting", "Exit status");
+    }
+
+    @Test
+    void bashCompletesItsOptions() throws IOException {
+        assertThat(run("--completion")).isZero();
+        var bash = new ProcessBuilder("bash", "-c", text() + """
+                compopt() { :; } # the builtin needs a terminal
+                COMP_LINE='./quorate replay 7 --ra' COMP_WORDS=(./quorate replay 7 --ra) COMP_CWORD=3
+                _complete_quorate
+                echo "${COMPREPLY[@]}"
+                """).redirectErrorStream(true).start();
+        assertThat(bash.getInputStream()).hasContent("--random");
     }
 }

@@ -2,6 +2,7 @@ package org.quorate.simulation.world;
 
 import java.time.Duration;
 import org.quorate.time.Moment;
+import org.quorate.time.Timeline;
 
 /**
  * A Unix socket between two processes of a machine: what one side sends comes to the other in order a little later;

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.time.Moment;
+import org.quorate.time.Timeline;
 
 /** A process: until it ends, what reaches it is done in order; while it is stopped (SIGSTOP), it waits. */
 public final class SimulatedProcess {

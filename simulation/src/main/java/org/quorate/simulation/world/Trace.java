@@ -5,6 +5,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.time.Moment;
+import org.quorate.time.Timeline;
 
 /** What happened, line by line, with a number that two equal courses of events share and no two others should. */
 public final class Trace {

@@ -1,10 +1,9 @@
-package org.quorate.simulation.world;
+package org.quorate.time;
 
 import java.time.Duration;
 import java.util.PriorityQueue;
-import org.quorate.time.Moment;
 
-/** Virtual time and all that is to happen, in the order of moments and, within one, of asking. */
+/** Virtual time for the simulator and for tests: runs actions by their moment, then in the order of scheduling. */
 public final class Timeline {
     private final PriorityQueue<Entry> queue = new PriorityQueue<>();
     private Moment now = Moment.START;
@@ -40,7 +39,16 @@ public final class Timeline {
 
     /** Does all that is due up to and with that moment, which is the present one then. */
     public void runUntil(Moment end) {
-        while (!queue.isEmpty() && queue.element().nanos() <= end.nanos()) {
+        run(end.nanos(), end);
+    }
+
+    /** Like {@link #runUntil}, but leaves what is due exactly at that moment for later. */
+    public void runBefore(Moment end) {
+        run(end.nanos() - 1, end);
+    }
+
+    private void run(long lastNanos, Moment end) {
+        while (!queue.isEmpty() && queue.element().nanos() <= lastNanos) {
             var next = queue.remove();
             now = new Moment(next.nanos());
             steps++;

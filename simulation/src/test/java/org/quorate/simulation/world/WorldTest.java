@@ -10,7 +10,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.time.Moment;
 
-class TimelineTest {
+class WorldTest {
     private final World world = new World(1, _ -> { });
     private final List<String> done = new ArrayList<>();
 

@@ -1,0 +1,68 @@
+package org.quorate.simulation;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.LongFunction;
+import org.quorate.config.ClusterConfig;
+import picocli.CommandLine.Option;
+
+/** The options of {@link ClusterSim} that select a scenario; they exclude each other. */
+final class ScenarioOptions {
+    private LongFunction<Simulation> selected = Scenario::of;
+
+    @Option(names = "--conf", paramLabel = "FILE", description = "The cluster of this cluster.conf.")
+    private Path conf;
+
+    @Option(names = "--central", description = "Central processing: one member places all services.")
+    void central(boolean given) {
+        select(given, Scenario::central);
+    }
+
+    @Option(names = "--random", description = "Nodes, services and policies are drawn from the seed.")
+    void random(boolean given) {
+        select(given, Scenario::random);
+    }
+
+    @Option(names = "--lasting", description = "A minority of the nodes stays broken.")
+    void lasting(boolean given) {
+        select(given, Scenario::lasting);
+    }
+
+    @Option(names = "--worn", description = "Machines are slow and lose files.")
+    void worn(boolean given) {
+        select(given, Scenario::worn);
+    }
+
+    @Option(names = "--commanded", description = "Administrators run cman_tool at bad moments.")
+    void commanded(boolean given) {
+        select(given, Scenario::commanded);
+    }
+
+    @Option(names = "--rearranged", description = "Services are renamed, split, frozen and removed.")
+    void rearranged(boolean given) {
+        select(given, Rearranged::of);
+    }
+
+    private void select(boolean given, LongFunction<Simulation> scenario) {
+        if (given) {
+            selected = scenario;
+        }
+    }
+
+    Simulation simulation(long seed) throws IOException {
+        return conf == null ? selected.apply(seed) : Scenario.of(seed, conf.toString(), readConf());
+    }
+
+    private byte[] readConf() throws IOException {
+        try {
+            byte[] text = Files.readAllBytes(conf);
+            if (ClusterConfig.read(text).config().isPresent()) {
+                return text;
+            }
+        } catch (IOException unreadable) {
+            throw new IOException("cannot read " + conf + ": " + unreadable, unreadable);
+        }
+        throw new IOException(conf + " is not a valid configuration; see ccs_config_validate -f " + conf);
+    }
+}
