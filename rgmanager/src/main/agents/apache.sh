@@ -73,7 +73,7 @@ validate() {
 equipment() {
     find_program ${OCF_RESKEY_httpd:-httpd apache2} || return "$OCF_ERR_INSTALLED"
     if [ ! -d "$root" ] || [ ! -r "$config" ]; then
-        ocf_log err "server_root=\"$root\" config_file=\"$config\": one of them is not there"
+        ocf_log err "server_root=\"$root\" config_file=\"$config\": one of them does not exist"
         return "$OCF_ERR_CONFIGURED"
     fi
     # Debian keeps variables there that its configuration relies on.
@@ -186,7 +186,7 @@ start() {
     # The name is there for <IfDefine>: so services can share a configuration.
     set -- -D "$OCF_RESKEY_name" -d "$root" -f "$folder/httpd.conf" ${OCF_RESKEY_httpd_options:-}
     if ! complaint=$("$program" "$@" -t 2>&1); then
-        ocf_log err "the configuration is wrong: $complaint"
+        ocf_log err "invalid configuration: $complaint"
         return "$OCF_ERR_CONFIGURED"
     fi
     rm -f "$folder/httpd.pid"

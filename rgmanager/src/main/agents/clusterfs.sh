@@ -92,7 +92,7 @@ stop() {
         return "$OCF_SUCCESS"
     fi
     if [ "${OCF_RESKEY_RGMANAGER_meta_refcnt:-0}" -gt 0 ]; then
-        ocf_log info "$mountpoint stays mounted: $OCF_RESKEY_RGMANAGER_meta_refcnt more of this node use it"
+        ocf_log info "$mountpoint stays mounted: $OCF_RESKEY_RGMANAGER_meta_refcnt other services on this node use it"
         return "$OCF_SUCCESS"
     fi
     unmount_device || return "$OCF_ERR_GENERIC"

@@ -314,7 +314,7 @@ neigh flush to $address dev $device
 neigh replace $address dev $device use
 BATCH
     then
-        ocf_log notice "cannot look for another holder of $address on $device"
+        ocf_log notice "cannot check for a duplicate of $address on $device"
         return 1
     fi
     sleep 0.04
@@ -367,7 +367,7 @@ announce_by_kernel() {
     # The kernel gives such a file away one character at a time and then ends it: read fails although it has read.
     read -r before < "$switch"
     if ! echo 1 > "$switch" || ! ip link set dev "$device" address "$hardware"; then
-        ocf_log notice "cannot announce $address on $device; neighbours may look for it at its old place for a while"
+        ocf_log notice "cannot announce $address on $device; neighbours may use the old MAC address for a while"
         return 1
     fi
     [ "$before" = 1 ] || echo "$before" > "$switch"
@@ -419,7 +419,7 @@ await_usable() {
         ! takes_packets || return 0
         [ -z "$wait" ] || sleep "$wait"
     done
-    ocf_log err "$address is on $device, but the kernel takes no packets for it"
+    ocf_log err "$address is on $device, but the kernel does not accept packets for it"
     ip -6 addr del "$address/${prefix:-$length}" dev "$device"
     return 1
 }

@@ -63,7 +63,7 @@ validate() {
     volume=${OCF_RESKEY_lv_name:-}
     case $group/$volume in
         /* | *[!A-Za-z0-9+_.@/-]* | -* | *//*)
-            ocf_log err "vg_name=\"$group\" lv_name=\"$volume\": these are no names that LVM knows"
+            ocf_log err "vg_name=\"$group\" lv_name=\"$volume\": not valid LVM names"
             return "$OCF_ERR_ARGS"
             ;;
     esac
@@ -125,7 +125,7 @@ is_inactive() {
 own() {
     for tag in $(tags); do
         if [ "$tag" != "$owner" ]; then
-            ocf_log notice "takes $what over from $tag"
+            ocf_log notice "taking $what over from $tag"
             change --deltag "$tag" || return 1
         fi
     done
@@ -150,7 +150,7 @@ start() {
             ;;
     esac
     if ! own; then
-        ocf_log err "cannot mark $what as this node's"
+        ocf_log err "cannot tag $what for this node"
         return "$OCF_ERR_GENERIC"
     fi
     # Whatever lvm.conf says: what bears our tag, and only that.
@@ -186,7 +186,7 @@ stop() {
         return "$OCF_ERR_GENERIC"
     fi
     if is_tagged && ! change --deltag "$owner"; then
-        ocf_log err "$what is not active any more, but is still marked as this node's"
+        ocf_log err "$what is not active any more, but is still tagged for this node"
         restart_if_told "given up"
         return "$OCF_ERR_GENERIC"
     fi
@@ -205,7 +205,7 @@ status() {
         return "$OCF_NOT_RUNNING"
     fi
     if ! is_tagged; then
-        ocf_log err "$what is active, but not marked as this node's: its tags are \"$(ask "${kind}_tags")\""
+        ocf_log err "$what is active, but not tagged for this node: its tags are \"$(ask "${kind}_tags")\""
         return "$OCF_ERR_GENERIC"
     fi
 }

@@ -80,7 +80,7 @@ equipment() {
         find_program named || return "$OCF_ERR_INSTALLED"
     fi
     if [ ! -r "$config" ] || [ ! -d "$work" ]; then
-        ocf_log err "config_file=\"$config\" named_working_dir=\"$work\": one of them is not there"
+        ocf_log err "config_file=\"$config\" named_working_dir=\"$work\": one of them does not exist"
         return "$OCF_ERR_CONFIGURED"
     fi
 }
@@ -197,7 +197,7 @@ start() {
     fi
     # By itself it would say what is wrong to the system's log alone.
     if command -v named-checkconf > /dev/null && ! complaint=$(named-checkconf "$folder/named.conf" 2>&1); then
-        ocf_log err "the configuration is wrong: $complaint"
+        ocf_log err "invalid configuration: $complaint"
         return "$OCF_ERR_CONFIGURED"
     fi
     case " ${OCF_RESKEY_named_options:-} " in

@@ -98,7 +98,7 @@ validate() {
             device=//$host/${export#/}
             ;;
         *)
-            ocf_log err "fstype=\"$fstype\" is none of nfs, nfs4, cifs"
+            ocf_log err "fstype=\"$fstype\" must be nfs, nfs4 or cifs"
             return "$OCF_ERR_ARGS"
             ;;
     esac

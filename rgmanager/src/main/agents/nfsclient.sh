@@ -81,13 +81,13 @@ validate() {
     case $path in
         /*) ;;
         *)
-            ocf_log err "path=\"$path\" is not absolute; an nfsclient belongs into an nfsexport or nfsserver"
+            ocf_log err "path=\"$path\" is not absolute; put the nfsclient inside an nfsexport or nfsserver"
             return "$OCF_ERR_ARGS"
             ;;
     esac
     case $target in
         '' | *[[:blank:]]* | *\(* | *\)*)
-            ocf_log err "target=\"$target\" is no host, network or netgroup"
+            ocf_log err "target=\"$target\" is not a host, network or netgroup"
             return "$OCF_ERR_ARGS"
             ;;
     esac
@@ -132,13 +132,13 @@ stop() {
         ocf_log err "$path is still exported to $target: $complaint"
         return "$OCF_ERR_GENERIC"
     fi
-    ocf_log info "exports $path to $target no more"
+    ocf_log info "stopped exporting $path to $target"
 }
 
 recover() {
     case ${OCF_RESKEY_allow_recover:-1} in
         0 | [Nn] | [Nn][Oo] | [Ff][Aa][Ll][Ss][Ee] | [Oo][Ff][Ff])
-            ocf_log err "$path is not exported to $target, and allow_recover forbids to do it again"
+            ocf_log err "$path is not exported to $target, and allow_recover is off"
             return "$OCF_ERR_GENERIC"
             ;;
     esac

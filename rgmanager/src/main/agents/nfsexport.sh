@@ -56,7 +56,7 @@ validate() {
     case ${OCF_RESKEY_path:-} in
         /*) ;;
         *)
-            ocf_log err "path=\"${OCF_RESKEY_path:-}\" is not absolute; an nfsexport belongs into a file system"
+            ocf_log err "path=\"${OCF_RESKEY_path:-}\" is not absolute; put the nfsexport inside a file system"
             return "$OCF_ERR_ARGS"
             ;;
     esac

@@ -71,7 +71,7 @@ validate() {
     case ${OCF_RESKEY_path:-} in
         /*) ;;
         *)
-            ocf_log err "path=\"${OCF_RESKEY_path:-}\" is not absolute; an nfsserver belongs into a file system"
+            ocf_log err "path=\"${OCF_RESKEY_path:-}\" is not absolute; put the nfsserver inside a file system"
             return "$OCF_ERR_ARGS"
             ;;
     esac
@@ -118,12 +118,12 @@ start() {
     fi
     if nfs_runs; then
         [ "$(holder)" != "$keep" ] || return "$OCF_SUCCESS"
-        ocf_log err "another NFS server runs on this node; disable it, the service brings its own"
+        ocf_log err "another NFS server runs on this node; disable it, because the service starts its own"
         return "$OCF_ERR_GENERIC"
     fi
     end_programs nfsdcld
     if ! take_seats; then
-        ocf_log err "cannot put $keep in the place of $seat"
+        ocf_log err "cannot mount $keep over $seat"
         leave_seats
         return "$OCF_ERR_GENERIC"
     fi

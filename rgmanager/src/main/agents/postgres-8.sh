@@ -104,7 +104,7 @@ find_data_folder() {
 # Debian keeps each version in a place of its own; the data say which one they are of.
 equipment() {
     if [ -z "$data" ]; then
-        ocf_log err "neither -D FOLDER in postmaster_options nor data_directory in $config says where the data are"
+        ocf_log err "no data directory; set -D in postmaster_options or data_directory in $config"
         return "$OCF_ERR_CONFIGURED"
     fi
     read -r version 2> /dev/null < "$data/PG_VERSION" || version=''
@@ -133,7 +133,7 @@ start() {
     until await_ready "$(seconds "${OCF_RESKEY_startup_wait:-}" 10)"; do
         # Who ended its recovery would begin it anew, here or on the next node, and never see the end of it.
         is_starting || ready || return "$OCF_ERR_GENERIC"
-        ocf_log notice "it still recovers; waits on"
+        ocf_log notice "the database is still recovering; waiting"
     done
 }
 

@@ -91,7 +91,7 @@ status() {
     validate || return
     run status && return
     code=$?
-    ocf_log err "$file status says exit status $code"
+    ocf_log err "$file status failed with exit status $code"
     # LSB: 1 and 2 are dead with traces left, 3 is not running.
     case $code in
         1 | 2 | 3) return "$OCF_NOT_RUNNING" ;;

@@ -74,7 +74,7 @@ find_state() {
 $answer
 TEXT
     [ -n "$active" ] && return
-    ocf_log err "systemd does not say how $unit is: $answer"
+    ocf_log err "cannot get the state of $unit from systemd: $answer"
     return 1
 }
 
@@ -117,11 +117,11 @@ start() {
     fi
     case $(systemctl is-enabled -- "$unit" 2> /dev/null) in
         enabled | enabled-runtime)
-            ocf_log warning "$unit is enabled: it would start at boot, wherever the service runs; systemctl disable $unit"
+            ocf_log warning "$unit is enabled: it would start at boot, outside the cluster; run systemctl disable $unit"
             return "$OCF_ERR_CONFIGURED"
             ;;
     esac
-    hold || ocf_log warning "$unit will not wait for its turn when this node shuts down"
+    hold || ocf_log warning "$unit may stop in the wrong order when this node shuts down"
     case $active in
         active | reloading | refreshing)
             ocf_log info "$unit is active already"
@@ -178,7 +178,7 @@ await_end() {
         esac
         [ -z "$wait" ] || sleep "$wait"
     done
-    ocf_log err "$unit has been stopped, but processes of it are still there: $tasks"
+    ocf_log err "$unit has been stopped, but its processes are still running: $tasks"
     return 1
 }
 

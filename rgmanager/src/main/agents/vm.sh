@@ -166,7 +166,7 @@ validate() {
     guest=${OCF_RESKEY_name:-}
     case $guest in
         '' | -* | */*)
-            ocf_log err "name=\"$guest\" is not the name of a guest"
+            ocf_log err "name=\"$guest\" is not a valid VM name"
             return "$OCF_ERR_ARGS"
             ;;
     esac
@@ -185,7 +185,7 @@ validate() {
         qemu) uri=qemu:///system to=qemu+ssh://%s/system ;;
         xen) uri=xen:/// to=xen+ssh://%s/system ;;
         *)
-            ocf_log err "hypervisor=\"$hypervisor\" is none of auto, qemu, xen"
+            ocf_log err "hypervisor=\"$hypervisor\" must be auto, qemu or xen"
             return "$OCF_ERR_ARGS"
             ;;
     esac
@@ -196,7 +196,7 @@ validate() {
 
 equipped() {
     command -v virsh > /dev/null && return
-    ocf_log err "there is no virsh on this node; install the clients of libvirt"
+    ocf_log err "there is no virsh on this node; install the libvirt client"
     return 1
 }
 
@@ -211,7 +211,7 @@ find_state() {
     last=$(($(uptime) + ${OCF_RESKEY_answer_wait:-8}))
     until ask_state; do
         if [ "$(uptime)" -ge "$last" ]; then
-            ocf_log err "libvirt does not say how $guest is: ${known:-no answer}"
+            ocf_log err "cannot get the state of $guest from libvirt: ${known:-no answer}"
             return 1
         fi
         sleep 1
@@ -267,12 +267,12 @@ description() {
 # describes FILE: whether it is about this guest. Another one would be started unseen, and perhaps run elsewhere.
 describes() {
     [ -r "$1" ] || {
-        ocf_log err "cannot read $1, which is to describe $guest"
+        ocf_log err "cannot read $1, the definition of $guest"
         return 1
     }
     written=$(printf %s "$guest" | sed 's/&/\&amp;/g; s/</\&lt;/g')
     grep -qF "<name>$written</name>" "$1" && return
-    ocf_log err "$1 does not describe a guest of the name $guest"
+    ocf_log err "$1 does not define a VM named $guest"
     return 1
 }
 
@@ -280,7 +280,7 @@ describes() {
 # fit it any more, whatever becomes of this node meanwhile.
 restore() {
     mv -f "$image" "$image.used" || {
-        ocf_log err "cannot put $image aside, and must not use it twice; make its folder writable or remove it"
+        ocf_log err "cannot rename $image, which must not be restored twice; make its directory writable or remove it"
         return "$OCF_ERR_GENERIC"
     }
     if virsh_here restore --running "$image.used" > /dev/null; then
@@ -288,7 +288,7 @@ restore() {
         ocf_log info "restored $guest from $image"
         return "$OCF_SUCCESS"
     fi
-    ocf_log warning "cannot restore $guest from $image; starts it anew"
+    ocf_log warning "cannot restore $guest from $image; booting it instead"
     mv -f "$image.used" "$image.broken"
     boot
 }
@@ -302,7 +302,7 @@ boot() {
     elif [ -n "$id" ]; then
         set -- start --force-boot "$id"
     else
-        ocf_log err "libvirt knows no guest $guest, and neither xmlfile nor path leads to a description of it"
+        ocf_log err "VM $guest is not defined in libvirt, and neither xmlfile nor path has its definition"
         return "$OCF_ERR_GENERIC"
     fi
     if ! complaint=$(virsh_here "$@" 2>&1); then
@@ -330,7 +330,7 @@ start() {
 # takes part, so this is seen to in time.
 leave_to_cluster() {
     [ -n "$id" ] && soon list --all --autostart --uuid | grep -qxF "$id" || return
-    ocf_log warning "libvirt would start $guest whenever this node boots; takes that back (virsh autostart --disable)"
+    ocf_log warning "libvirt would start $guest whenever this node boots; disabling that (virsh autostart --disable)"
     soon autostart --disable "$id" > /dev/null
 }
 
@@ -348,12 +348,12 @@ stop() {
         fi
         shut_down && return
         if ocf_is_true "${OCF_RESKEY_no_kill:-}"; then
-            ocf_log err "$guest does not shut down, and no_kill forbids to destroy it"
+            ocf_log err "$guest did not shut down, and no_kill prevents destroying it"
             return "$OCF_ERR_GENERIC"
         fi
-        ocf_log warning "$guest does not shut down; destroys it"
+        ocf_log warning "$guest did not shut down; destroying it"
     else
-        ocf_log warning "$guest is $state; removes what is left of it"
+        ocf_log warning "$guest is $state; cleaning up"
     fi
     # libvirt itself waits for half a minute until the process has let go of its disks.
     virsh_here destroy "$id" > /dev/null 2>&1
@@ -425,7 +425,7 @@ host_of() {
 migrate() {
     equipped || return "$OCF_ERR_INSTALLED"
     if [ -z "${1:-}" ]; then
-        ocf_log err "migrate needs the member to go to"
+        ocf_log err "migrate needs a target member"
         return "$OCF_ERR_ARGS"
     fi
     host=$(host_of "$1")
@@ -443,7 +443,7 @@ migrate() {
     [ "${OCF_RESKEY_migrate:-live}" = pause ] || set -- "$@" --live ${OCF_RESKEY_migrate_options:-}
     [ -z "${OCF_RESKEY_tunnelled:-}" ] || set -- "$@" --p2p --tunnelled
     if complaint=$(virsh_here "$@" "$id" "$target" 2>&1); then
-        ocf_log info "$guest has gone to $host"
+        ocf_log info "$guest has migrated to $host"
         return "$OCF_SUCCESS"
     fi
     ocf_log err "cannot migrate $guest to $target: $complaint"
@@ -451,7 +451,7 @@ migrate() {
     is_off || return "$STILL_HERE"
     # Perhaps only the answer was lost.
     if (uri=$target && find_state && [ "$id $state" = "$sent running" ]); then
-        ocf_log info "$guest runs on $host all the same"
+        ocf_log info "$guest runs on $host despite the error"
         return "$OCF_SUCCESS"
     fi
     # The next check finds it off, looks for it on all nodes and starts it where it may run.

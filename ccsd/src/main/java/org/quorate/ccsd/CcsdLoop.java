@@ -274,8 +274,8 @@ final class CcsdLoop implements Closeable {
         } catch (RefusedException refused) {
             refusal = Optional.of(refused.refused());
         } catch (UnknownHostException nameless) {
-            refusal = Optional.of(new Refused("EHOSTDOWN", "its name has no address",
-                    "see the name server, or write it into /etc/hosts"));
+            refusal = Optional.of(new Refused("EHOSTDOWN", "its name does not resolve",
+                    "check DNS, or add it to /etc/hosts"));
         } catch (IOException gone) {
             refusal = Optional.of(new Refused("EHOSTDOWN", "its ccsd does not answer: " + gone.getMessage()));
         }

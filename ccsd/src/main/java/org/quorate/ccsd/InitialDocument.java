@@ -51,7 +51,7 @@ record InitialDocument(Document document, Basis basis, boolean onDisk) {
         var agreed = agreed(paths);
         if (!Files.exists(store.live())) {
             if (agreed.isPresent()) {
-                LOG.warn("{}: no such file; version {}, which was in force last, is used", store.live(),
+                LOG.warn("{}: no such file; using the last active version, {}", store.live(),
                         agreed.get().document().candidate().version());
                 return ofAgreement(agreed.get(), false);
             }
@@ -66,7 +66,7 @@ record InitialDocument(Document document, Basis basis, boolean onDisk) {
         try {
             return new AgreementFile(paths).read();
         } catch (IOException useless) {
-            LOG.warn("what the cluster agreed on last is not known: {}", useless.getMessage());
+            LOG.warn("cannot read the record of the last agreed version: {}", useless.getMessage());
             return Optional.empty();
         }
     }
@@ -82,8 +82,8 @@ record InitialDocument(Document document, Basis basis, boolean onDisk) {
         Document live;
         try {
             if (new EditNote(paths).isOf(Files.readAllBytes(store.live()))) {
-                LOG.warn("{} was edited and never brought into force; it stays as it is, and version {}, which was in "
-                        + "force last, is used; 'ccs_tool update {}' brings it into force", store.live(),
+                LOG.warn("{} was edited but never activated; keeping the file and using the last active version, {};"
+                        + " run 'ccs_tool update {}' to activate it", store.live(),
                         last.version(), store.live());
                 return ofAgreement(agreed, true);
             }
@@ -92,20 +92,20 @@ record InitialDocument(Document document, Basis basis, boolean onDisk) {
                 return new InitialDocument(live, agreed.basis(), true);
             }
             if (history.isBefore(live.candidate().digest(), last.digest())) {
-                LOG.warn("{} has version {}, which version {} took the place of: that is used; 'ccs_tool rollback {}' "
-                        + "brings the other back", store.live(), live.candidate().version(), last.version(),
+                LOG.warn("{} has the outdated version {}; using version {}; run 'ccs_tool rollback {}' to go back",
+                        store.live(), live.candidate().version(), last.version(),
                         live.candidate().version());
                 return ofAgreement(agreed, false);
             }
         } catch (UnusableException faults) {
-            LOG.warn("{}; the file stays as it is, and version {}, which was in force last, is used",
+            LOG.warn("{}; keeping the file and using the last active version, {}",
                     faults.getMessage().lines().findFirst().orElse(""), last.version());
             return ofAgreement(agreed, true);
         } catch (IOException unreadable) {
             throw new StartFailure(ExitStatus.BAD_CONFIGURATION, store.live() + ": cannot read: "
                     + ConfigStore.why(unreadable));
         }
-        LOG.info("{} (version {}) was put there while ccsd did not run", store.live(), live.candidate().version());
+        LOG.info("{} (version {}) was replaced while ccsd was stopped", store.live(), live.candidate().version());
         return new InitialDocument(live, new Basis(agreed.basis().epoch(), false), true);
     }
 
@@ -116,21 +116,21 @@ record InitialDocument(Document document, Basis basis, boolean onDisk) {
             if (bytes.isEmpty()) {
                 return Optional.empty();
             }
-            LOG.warn("{}: no such file; version {}, which was in force last, is taken from the history", store.live(),
+            LOG.warn("{}: no such file; restoring the last active version, {}, from the history", store.live(),
                     last.get().version());
             return Optional.of(Document.of(bytes.get(), "version " + last.get().version() + " of the history"));
         } catch (IOException | UnusableException useless) {
-            LOG.warn("the history is of no use: {}", useless.getMessage());
+            LOG.warn("cannot use the configuration history: {}", useless.getMessage());
             return Optional.empty();
         }
     }
 
     private static Document ofNetwork(ConfigStore store, Paths paths) throws StartFailure {
-        var nothing = store.live() + ": no such file; write one, make one for a new cluster with 'ccs_tool create "
-                + "NAME', or, for a node of a cluster that runs, ";
+        var nothing = store.live() + ": no such file; write one, run 'ccs_tool create NAME' for a new cluster, or, to"
+                + " join a running cluster, ";
         if (!Files.exists(paths.authKey())) {
-            throw new StartFailure(ExitStatus.BAD_CONFIGURATION, nothing + "copy " + paths.authKey()
-                    + " from a member: it needs nothing else");
+            throw new StartFailure(ExitStatus.BAD_CONFIGURATION,
+                    nothing + "copy " + paths.authKey() + " from a member, and ccsd fetches the rest");
         }
         var peers = new PeerClient(PeerSockets.keyed(ThisNode.key(paths)), new Hello(Hello.PROTOCOL, "", "", "ccsd"),
                 InetAddress::getByName);
@@ -151,7 +151,7 @@ record InitialDocument(Document document, Basis basis, boolean onDisk) {
                 return best.get().document();
             }
         }
-        throw new StartFailure(ExitStatus.BAD_CONFIGURATION, nothing + "see that ccsd runs on a member and that "
+        throw new StartFailure(ExitStatus.BAD_CONFIGURATION, nothing + "check that ccsd runs on a member and that "
                 + paths.authKey() + " is the same there: no node with this key answered on the network");
     }
 
@@ -162,7 +162,7 @@ record InitialDocument(Document document, Basis basis, boolean onDisk) {
                 try {
                     held.add(peers.fetch(address.getHostAddress()));
                 } catch (IOException stranger) {
-                    LOG.info("{} has nothing for this node: {}", address.getHostAddress(), stranger.getMessage());
+                    LOG.info("cannot get a cluster.conf from {}: {}", address.getHostAddress(), stranger.getMessage());
                 }
             }
         } catch (IOException deaf) {

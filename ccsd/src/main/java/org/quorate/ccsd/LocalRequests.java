@@ -239,7 +239,8 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
                     kept.ifPresentOrElse(bytes ->
                             session.reply(id, new CcsReply.Document(Integer.parseInt(which), bytes)),
                             () -> session.refuse(id, new Refused("ENOENT", "version " + which
-                                    + " is not in the history of " + node, "ccs_tool history shows what is")));
+                                    + " is not in the history of " + node,
+                                            "ccs_tool history lists the available versions")));
                 }
             }
         } catch (UnusableException useless) {

@@ -52,7 +52,8 @@ final class MissingOnNodes {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException unknown) {
-            LOG.info("it is not known what this node lacks for version {}: {}", document.config().version(),
+            LOG.info("cannot check the agents, scripts and devices of version {} on this node: {}",
+                    document.config().version(),
                     unknown.toString());
         }
         return List.of();

@@ -43,8 +43,8 @@ final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEve
         var speaker = session.client().node();
         if (loop.active().document().config().node(stage.initiator())
                 .filter(node -> node.name().equals(speaker)).isEmpty()) {
-            session.refuse(id, new Refused("EPERM", speaker + " is not node " + stage.initiator()
-                    + " of the configuration in force here"));
+            session.refuse(id, new Refused("EPERM",
+                    speaker + " is not node " + stage.initiator() + " in the active configuration"));
             return;
         }
         try {
@@ -60,7 +60,7 @@ final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEve
     private void offer(Session<CcsPeerReply, CcsEvent> session, long id, CcsPeerRequest.Offer offer) {
         var speaker = session.client().node();
         if (loop.active().document().config().node(speaker).isEmpty()) {
-            session.refuse(id, new Refused("EPERM", speaker + " is no node of the configuration in force here"));
+            session.refuse(id, new Refused("EPERM", speaker + " is not a node in the active configuration"));
             return;
         }
         try {

@@ -41,7 +41,7 @@ final class RingInUse {
             joinedWith = Files.exists(file) ? Optional.of(Document.of(Files.readAllBytes(file), file.toString()))
                     : Optional.empty();
         } catch (IOException | UnusableException useless) {
-            LOG.warn("with what cmand joined is not known: {}", useless.getMessage());
+            LOG.warn("cannot read the configuration that cmand joined with: {}", useless.getMessage());
         }
     }
 

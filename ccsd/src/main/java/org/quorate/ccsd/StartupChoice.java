@@ -74,7 +74,7 @@ record StartupChoice(Document active, Basis basis, Change change, List<String> b
         try {
             return new StartupChoice(local, basis, history.last(local).orElse(found), List.of());
         } catch (IOException unreadable) {
-            LOG.warn("the history cannot be read: {}", ConfigStore.why(unreadable));
+            LOG.warn("cannot read the configuration history: {}", ConfigStore.why(unreadable));
             return new StartupChoice(local, basis, found, List.of());
         }
     }
@@ -103,7 +103,7 @@ record StartupChoice(Document active, Basis basis, Change change, List<String> b
             try {
                 return history.has(document);
             } catch (IOException unreadable) {
-                LOG.warn("the history cannot be read: {}", ConfigStore.why(unreadable));
+                LOG.warn("cannot read the configuration history: {}", ConfigStore.why(unreadable));
                 return false;
             }
         }
@@ -133,7 +133,8 @@ record StartupChoice(Document active, Basis basis, Change change, List<String> b
 
     private StartupChoice follow(Held chosen, ConfigStore store, Paths paths) throws StartFailure {
         var theirs = chosen.document().candidate();
-        LOG.info("{} has version {} ({}){}, this node {}: following it", chosen.node(), theirs.version(),
+        LOG.info("{} has version {} ({}){}, this node has {}: adopting the other node's",
+                chosen.node(), theirs.version(),
                 theirs.checksum(), chosen.quorate() ? " in a quorate cluster" : "", active.candidate().version());
         try (var files = new InForceFiles(paths, store, active)) {
             if (active.candidate().version() >= theirs.version()) {

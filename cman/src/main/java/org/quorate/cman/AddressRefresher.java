@@ -35,7 +35,7 @@ final class AddressRefresher {
         }
         next.set(config);
         if (!hosts.lookUp(Network.names(config))) {
-            LOG.warn("not all nodes of cluster.conf have an address; they are looked up again every {} s",
+            LOG.warn("some node names in cluster.conf do not resolve; retrying every {} s",
                     AGAIN.toSeconds());
             Thread.ofVirtual().name("look-up").start(() -> again(config));
         }

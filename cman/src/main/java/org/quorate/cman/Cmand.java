@@ -122,7 +122,7 @@ public final class Cmand {
         Thread.ofVirtual().name("wait-for-network").start(() -> {
             try {
                 network.await();
-                LOG.info("the network is there: joining");
+                LOG.info("the network is up: joining");
                 group.connect(loop::tell, loop::fellSilent);
                 loop.waitsFor("");
                 Files.deleteIfExists(note);

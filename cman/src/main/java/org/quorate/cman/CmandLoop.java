@@ -161,8 +161,8 @@ final class CmandLoop implements Closeable {
         try {
             mark.set(held);
         } catch (IOException failed) {
-            context.halt(ExitStatus.FAILED, "cannot write down that this node holds state, and another start of cmand "
-                    + "would not know it: " + failed.getMessage());
+            context.halt(ExitStatus.FAILED, "cannot record that this node holds locks, so a restart of cmand would be"
+                    + " unsafe: " + failed.getMessage());
         }
     }
 
@@ -207,7 +207,7 @@ final class CmandLoop implements Closeable {
             @Override
             public void received(Session<CmanReply, CmanEvent> session, long id, CmanRequest request) {
                 if (!session.caller().root() && !isQuestion(request)) {
-                    session.refuse(id, new Refused("EACCES", "Permission denied", "ask as root"));
+                    session.refuse(id, new Refused("EACCES", "Permission denied", "run the command as root"));
                     return;
                 }
                 switch (request) {

@@ -99,8 +99,8 @@ record Network(NetworkInterface device, InetAddress source) {
                 return Optional.of("no interface has the address " + source.getHostAddress() + " any more");
             }
             return now.isUp() ? Optional.empty()
-                    : Optional.of(now.getName() + " with " + source.getHostAddress()
-                            + " has no link: its cable, its switch, or 'ip link set " + now.getName() + " up'");
+                    : Optional.of(now.getName() + " with " + source.getHostAddress() + " has no link; check the cable"
+                            + " and the switch, or run 'ip link set " + now.getName() + " up'");
         } catch (IOException unknown) {
             return Optional.of("the interfaces cannot be read: " + unknown.getMessage());
         }

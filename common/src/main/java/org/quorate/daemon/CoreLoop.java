@@ -107,7 +107,7 @@ public final class CoreLoop<E, F> implements Closeable {
                 LOG.debug("{}: an event failed while closing", name, contradiction);
                 return;
             }
-            LOG.error("{}: contradiction, stopping at once", name, contradiction);
+            LOG.error("{}: internal error, aborting", name, contradiction);
             Daemon.exit(ExitStatus.CONTRADICTION.number());
         }
     }

@@ -93,8 +93,7 @@ public final class Daemon {
             var daemon = new CompletableFuture<Closeable>();
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(context, daemon, pidFile), "end"));
             // Java would end, and with cmand the whole node; what reads its configuration again says so itself.
-            Signals.on("HUP", () -> LOG.info("SIGHUP: nothing to read again; ccs_tool update brings a new cluster.conf"
-                    + " into use"));
+            Signals.on("HUP", () -> LOG.info("SIGHUP ignored; run ccs_tool update to activate a new cluster.conf"));
             daemon.complete(start(context, starter, pidFile));
             LOG.info("{} {} started, pid {}", context.name(), VERSION, ProcessHandle.current().pid());
             // Who waited for this may read next why it came to be so.
@@ -126,7 +125,7 @@ public final class Daemon {
         } catch (RuntimeException | Error wrong) {
             LOG.error("starting", wrong);
             pidFile.release();
-            throw new StartFailure(ExitStatus.FAILED, "cannot start, the log tells more: " + wrong);
+            throw new StartFailure(ExitStatus.FAILED, "cannot start (see the log for details): " + wrong);
         }
     }
 
@@ -156,7 +155,7 @@ public final class Daemon {
     }
 
     static void halt(ExitStatus status, String why) {
-        LOG.error("ending at once: {}", why);
+        LOG.error("aborting: {}", why);
         exit(status.number());
     }
 
@@ -175,7 +174,7 @@ public final class Daemon {
             Files.write(Path.of(file.get()), (line + "\n").getBytes(StandardCharsets.UTF_8), StandardOpenOption.WRITE);
             return true;
         } catch (IOException gone) {
-            LOG.debug("nobody waits for '{}': {}", line, gone.getMessage());
+            LOG.debug("cannot report '{}' to the launcher: {}", line, gone.getMessage());
             return false;
         }
     }

@@ -63,7 +63,7 @@ public record GroupClient<M>(CmanClient client, String group, Messages<M> messag
         try {
             client.tell(request);
         } catch (IOException gone) {
-            LOG.debug("cmand is gone: {}", gone.getMessage());
+            LOG.debug("lost the connection to cmand: {}", gone.getMessage());
         }
     }
 

@@ -38,7 +38,7 @@ final class PidFile {
                 String pid = Files.readString(file).strip();
                 channel.close();
                 throw new StartFailure(ExitStatus.ALREADY_RUNNING,
-                        name + " runs already, as process " + pid + " (" + file + ")");
+                        name + " is already running as process " + pid + " (" + file + ")");
             }
             channel.truncate(0);
             String pid = ProcessHandle.current().pid() + "\n";

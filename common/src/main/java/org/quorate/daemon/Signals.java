@@ -37,7 +37,7 @@ public final class Signals {
             signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance(name), answer);
         } catch (ReflectiveOperationException | IllegalArgumentException missing) {
-            LOG.info("SIG{} cannot be heard: {}", name, missing.toString());
+            LOG.info("cannot handle SIG{}: {}", name, missing.toString());
         }
     }
 }

@@ -53,7 +53,8 @@ public record ThisNode(NodeConfig node, InetAddress address) {
      */
     public static PeerSockets sockets(Paths paths, ClusterConfig config) throws StartFailure {
         if (!config.totem().secauth()) {
-            LOG.warn("<totem secauth=\"off\"/>: whoever reaches this node's ports can read and change the cluster");
+            LOG.warn("<totem secauth=\"off\"/>: anyone who can reach this node's ports can read and change the"
+                    + " cluster's state");
             return PeerSockets.open();
         }
         return PeerSockets.keyed(key(paths));

@@ -104,7 +104,7 @@ public final class AgentCatalogue {
             said = metadataIn(end);
         }
         if (said.isEmpty() && told.add(agent.toString())) {
-            LOG.info("{} says nothing of itself: it is told everything as it stands in cluster.conf", agent);
+            LOG.info("{} has no metadata; its attributes are passed unchanged", agent);
         }
         return end.status() < 0 ? Optional.empty() : said.or(() -> Optional.of(AgentMetadata.NONE));
     }

@@ -90,7 +90,7 @@ public final class FenceAgentProcess {
             return new End(-1, output.bytes(), "stopped");
         }
         if (!ended) {
-            return new End(-1, output.bytes(), "no end within " + limit.toSeconds() + " s, killed");
+            return new End(-1, output.bytes(), "timed out after " + limit.toSeconds() + " s, killed");
         }
         var said = output.lastLine().map(line -> ": " + line).orElse("");
         return new End(status, output.bytes(), "exit status " + status + said);

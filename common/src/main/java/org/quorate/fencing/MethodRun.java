@@ -81,7 +81,7 @@ public final class MethodRun {
             var end = call(step);
             status = end.status();
             if (!end.success() && step.afterwards()) {
-                LOG.warn("{} is off, but {} does not switch it on: {}", victim, agentOf(step), end.why());
+                LOG.warn("{} is off, but {} failed to switch it on: {}", victim, agentOf(step), end.why());
             } else if (!end.success()) {
                 return new Outcome(false, status, agentOf(step) + ": " + end.why());
             }
@@ -96,7 +96,7 @@ public final class MethodRun {
                 var step = new Step(device, Optional.of("on"), true);
                 var end = call(step);
                 if (!end.success()) {
-                    LOG.warn("{} was found off, and {} does not switch it on: {}", victim, agentOf(step), end.why());
+                    LOG.warn("{} was found off, and {} failed to switch it on: {}", victim, agentOf(step), end.why());
                 }
             }
         }
@@ -150,12 +150,13 @@ public final class MethodRun {
         var input = AgentInput.of(device, victim, step.action(), metadata);
         if (devices.size() > 1 && metadata(device).isEmpty() && input.value("action").isEmpty()) {
             // It may reboot: one supply after the other, and the node would never lose power.
-            var why = "did not say in time what it does by itself; give device " + device.name() + " an action";
+            var why = "its metadata timed out, so its default action is unknown; give device " + device.name()
+                    + " an action";
             each.accept(new DeviceResult(step.device(), device.agent(), Optional.of(input), Result.AGENT, why));
             return new FenceAgentProcess.End(-1, new byte[0], why);
         }
         input.translations().forEach(translation -> catalogue.tellOnce(device, translation));
-        LOG.debug("{} is told {}", program.get(), input);
+        LOG.debug("input for {}: {}", program.get(), input);
         try {
             var process = begin(FenceAgentProcess.start(program.get(), List.of(), input.text()));
             var end = process.await(input.limit(metadata));

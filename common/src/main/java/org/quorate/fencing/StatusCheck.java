@@ -90,7 +90,7 @@ public final class StatusCheck {
         }
         var metadata = catalogue.metadata(program.get()).orElse(AgentMetadata.NONE);
         if (!metadata.knowsStatus()) {
-            return failed(device, State.UNASKED, "does not say that it knows the action status");
+            return failed(device, State.UNASKED, "does not list the action status in its metadata");
         }
         var input = AgentInput.of(device, node, Optional.of("status"), metadata);
         long began = System.nanoTime();

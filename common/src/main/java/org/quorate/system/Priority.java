@@ -38,8 +38,8 @@ public final class Priority {
             } else if (nice(threads)) {
                 LOG.info("running with nice {}: real-time priority is not allowed here", LEAST_NICE);
             } else {
-                LOG.warn("running with ordinary priority, as no other is allowed here: a busy machine may make this "
-                        + "node seem dead; give CAP_SYS_NICE, or a longer token timeout");
+                LOG.warn("not permitted to raise the priority, so this node may seem dead under load; grant"
+                        + " CAP_SYS_NICE or increase the token timeout");
             }
         } catch (IOException | RuntimeException unknown) {
             LOG.warn("running with ordinary priority: {}", unknown.toString());

@@ -97,7 +97,7 @@ public final class WriteQueue implements Closeable {
         } finally {
             lock.unlock();
         }
-        ended.accept(Optional.of(new IOException("the disk does not answer, " + MOST_WAITING + " writes wait")));
+        ended.accept(Optional.of(new IOException("the disk does not answer; " + MOST_WAITING + " writes are pending")));
     }
 
     private void add(Object what, Write write, Consumer<Optional<IOException>> ended) {
@@ -195,9 +195,9 @@ public final class WriteQueue implements Closeable {
                 long rest = current == null ? Long.MAX_VALUE : limit.toNanos() - (System.nanoTime() - begun);
                 if (!toldOfHanging && rest <= 0) {
                     toldOfHanging = true;
-                    return Optional.of(current.what() + ": the disk has not taken it for "
-                            + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun) + " s, " + waiting.size()
-                            + " more writes wait");
+                    return Optional.of(current.what() + ": the disk write has been blocked for "
+                            + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun) + " s; " + waiting.size()
+                            + " more writes are pending");
                 }
                 if (toldOfHanging || current == null) {
                     changed.await();
@@ -217,7 +217,7 @@ public final class WriteQueue implements Closeable {
     @Override
     public void close() {
         if (!flush(CLOSING)) {
-            LOG.error("{}: ending without what the disk does not take", name);
+            LOG.error("{}: exiting with disk writes still pending", name);
         }
         lock.lock();
         try {

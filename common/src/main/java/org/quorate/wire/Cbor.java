@@ -23,7 +23,7 @@ public final class Cbor {
         try (var out = FACTORY.createGenerator(bytes)) {
             Codec.of(message.getClass()).put(message, out);
         } catch (IOException unwritable) {
-            throw new IllegalArgumentException("no message: " + message.getClass().getName(), unwritable);
+            throw new IllegalArgumentException("not a message type: " + message.getClass().getName(), unwritable);
         }
         return bytes.toByteArray();
     }

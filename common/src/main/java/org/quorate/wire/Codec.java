@@ -88,6 +88,6 @@ abstract class Codec<T> {
 
     /** What stands there is not what is wanted. */
     static MalformedFrameException unexpected(CBORParser in, String wanted) {
-        return new MalformedFrameException(in.currentToken() + " where " + wanted + " is awaited");
+        return new MalformedFrameException("found " + in.currentToken() + " but expected " + wanted);
     }
 }

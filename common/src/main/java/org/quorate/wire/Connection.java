@@ -77,7 +77,7 @@ public final class Connection implements Closeable {
         }
         long length = ((long) first << 24) | (in.readUnsignedByte() << 16) | in.readUnsignedShort();
         if (length > Frame.MAXIMUM_BYTES || length < Frame.HEADER_BYTES) {
-            throw new MalformedFrameException("a frame of " + length + " bytes");
+            throw new MalformedFrameException("invalid frame length: " + length + " bytes");
         }
         // Read in steps: a stranger's claim of 17 MiB must not cost 17 MiB before the bytes are there.
         var afterLength = in.readNBytes((int) length);

@@ -37,7 +37,7 @@ public record Frame(Kind kind, int type, long id, byte[] payload) {
     /** The whole frame, length field included, ready to be written. */
     ByteBuffer bytes() {
         if (payload.length > MAXIMUM_BYTES - HEADER_BYTES) {
-            throw new IllegalArgumentException("message " + type + " has " + payload.length + " bytes, too many");
+            throw new IllegalArgumentException("message " + type + " is too large: " + payload.length + " bytes");
         }
         return ByteBuffer.allocate(4 + HEADER_BYTES + payload.length)
                 .putInt(HEADER_BYTES + payload.length)
@@ -56,7 +56,8 @@ public record Frame(Kind kind, int type, long id, byte[] payload) {
      */
     static Frame parse(byte[] afterLength) throws MalformedFrameException {
         if (afterLength.length < HEADER_BYTES) {
-            throw new MalformedFrameException("a frame of " + afterLength.length + " bytes is shorter than a header");
+            throw new MalformedFrameException(
+                    "invalid frame length: " + afterLength.length + " bytes is shorter than a header");
         }
         var in = ByteBuffer.wrap(afterLength);
         int kind = Byte.toUnsignedInt(in.get());

@@ -119,14 +119,14 @@ public final class FrameClient<Q, R, E> implements Closeable {
             return greeted.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {
             connection.close();
-            throw new SocketTimeoutException("it is there, but says nothing");
+            throw new SocketTimeoutException("connected, but no answer");
         } catch (ExecutionException failed) {
             connection.close();
             throw (IOException) failed.getCause();
         } catch (InterruptedException interrupted) {
             connection.close();
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted before it said who it is", interrupted);
+            throw new IOException("interrupted while waiting for the greeting", interrupted);
         }
     }
 
@@ -230,7 +230,7 @@ public final class FrameClient<Q, R, E> implements Closeable {
                     case REPLY, ERROR -> answer(frame);
                     case EVENT -> listener.told(protocol.events().message(frame));
                     case PING -> { /* it kept the connection alive, that is all */ }
-                    case REQUEST -> throw new MalformedFrameException("a server that asks");
+                    case REQUEST -> throw new MalformedFrameException("protocol error: the server sent a request");
                 }
             }
         } catch (ClosedChannelException closedHere) {

@@ -14,7 +14,7 @@ public final class Greeting {
      */
     public static Hello exchange(Connection connection, Hello self) throws IOException {
         connection.send(new Frame(Frame.Kind.EVENT, Hello.TYPE, 0, Cbor.write(self)));
-        var frame = connection.receive().orElseThrow(() -> new EOFException("closed before it said who it is"));
+        var frame = connection.receive().orElseThrow(() -> new EOFException("connection closed before the greeting"));
         if (frame.type() != Hello.TYPE || frame.kind() != Frame.Kind.EVENT) {
             throw new MalformedFrameException("message " + frame.type() + " before any greeting");
         }

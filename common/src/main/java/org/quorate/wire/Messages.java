@@ -99,7 +99,7 @@ public final class Messages<M> {
      */
     public M unpack(byte[] packed) throws MalformedFrameException {
         if (packed.length < 4) {
-            throw new MalformedFrameException("a message of " + packed.length + " bytes");
+            throw new MalformedFrameException("invalid message length: " + packed.length + " bytes");
         }
         return message(Frame.parse(Arrays.copyOfRange(packed, 4, packed.length)));
     }

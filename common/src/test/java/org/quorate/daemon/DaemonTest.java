@@ -64,11 +64,11 @@ class DaemonTest {
             assertThat(second.waitFor(60, TimeUnit.SECONDS)).isTrue();
             assertThat(second.exitValue()).isEqualTo(ExitStatus.ALREADY_RUNNING.number());
             assertThat(Files.readString(root.resolve("second")))
-                    .startsWith("error 3 idled runs already, as process " + daemon.pid());
+                    .startsWith("error 3 idled is already running as process " + daemon.pid());
 
             assertThat(new ProcessBuilder("kill", "-HUP", Long.toString(daemon.pid())).start().waitFor()).isZero();
             await().atMost(60, TimeUnit.SECONDS).until(() -> !daemon.isAlive()
-                    || Files.readString(root.resolve("output")).contains("SIGHUP: nothing to read again"));
+                    || Files.readString(root.resolve("output")).contains("SIGHUP ignored"));
             assertThat(daemon.isAlive()).isTrue();
 
             daemon.destroy();
@@ -130,7 +130,7 @@ class DaemonTest {
     void aFaultOfItsOwnEndsItsStartAtOnce(String option, String fault) throws Exception {
         var daemon = launch(Files.createFile(root.resolve("ready")), option);
         assertThat(daemon.waitFor()).isEqualTo(ExitStatus.FAILED.number());
-        assertThat(root.resolve("ready")).hasContent("error 1 cannot start, the log tells more: " + fault);
+        assertThat(root.resolve("ready")).hasContent("error 1 cannot start (see the log for details): " + fault);
         assertThat(root.resolve("run/cluster/idled.pid")).doesNotExist();
     }
 

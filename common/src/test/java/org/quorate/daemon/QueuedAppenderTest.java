@@ -63,7 +63,7 @@ class QueuedAppenderTest {
         assertThat(written).isEmpty();
         place.countDown();
         appender.flush(LONG);
-        assertThat(written).startsWith("first", "5 lines are missing here, which this log did not take", "line 0")
+        assertThat(written).startsWith("first", "5 log lines were dropped because the log was too slow", "line 0")
                 .endsWith("line " + (QueuedAppender.MOST_LINES - 1), "error");
     }
 

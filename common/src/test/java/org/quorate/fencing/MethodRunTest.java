@@ -96,7 +96,7 @@ class MethodRunTest {
         var supplies = List.of(device("fence_busy", "plug=1"), device("fence_busy", "plug=2"));
 
         assertThat(new MethodRun(catalogue, "n2", supplies, Optional.empty(), results::add).run().line()).isEqualTo(
-                "fence_busy: did not say in time what it does by itself; give device dev an action");
+                "fence_busy: its metadata timed out, so its default action is unknown; give device dev an action");
         assertThat(folder.resolve("calls")).doesNotExist();
 
         Files.createFile(folder.resolve("idle"));
@@ -179,7 +179,7 @@ class MethodRunTest {
         var end = process.await(Duration.ofMillis(700));
 
         assertThat(end.success()).isFalse();
-        assertThat(end.why()).isEqualTo("no end within 0 s, killed");
+        assertThat(end.why()).isEqualTo("timed out after 0 s, killed");
         long child = Long.parseLong(Files.readString(folder.resolve("child")).strip());
         until(() -> !isRunning(child));
     }

@@ -59,7 +59,7 @@ class WriteQueueTest {
     void saysOnceThatTheDiskHangsAndHoldsUpNobody() throws Exception {
         try (var queue = WriteQueue.open("test", Duration.ofMillis(20), hanging::add)) {
             queue.write("/var/file", () -> await(disk));
-            assertThat(hanging.poll(30, TimeUnit.SECONDS)).startsWith("/var/file: the disk has not taken it");
+            assertThat(hanging.poll(30, TimeUnit.SECONDS)).startsWith("/var/file: the disk write has been blocked");
             queue.write("other", () -> written.add("other"));
             assertThat(queue.flush(Duration.ZERO)).isFalse();
             disk.countDown();

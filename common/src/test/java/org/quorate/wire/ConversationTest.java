@@ -278,7 +278,7 @@ class ConversationTest {
             for (int asked = 0; asked < 5; asked++) {
                 assertTimeoutPreemptively(LIMIT, () -> assertThatThrownBy(() -> FrameClient.local(socket, ECHO,
                         Hello.of("test"), Listener.none(), Duration.ofMillis(10)))
-                        .isInstanceOf(SocketTimeoutException.class).hasMessage("it is there, but says nothing"));
+                        .isInstanceOf(SocketTimeoutException.class).hasMessage("connected, but no answer"));
             }
         }
     }

@@ -41,7 +41,7 @@ class FrameTest {
             try {
                 assertThat(Frame.parse(bytes).payload()).hasSizeLessThanOrEqualTo(bytes.length);
             } catch (MalformedFrameException malformed) {
-                assertThat(malformed).hasMessageMatching("a frame of .*|unknown kind.*");
+                assertThat(malformed).hasMessageMatching("invalid frame length.*|unknown kind.*");
             }
         }
     }

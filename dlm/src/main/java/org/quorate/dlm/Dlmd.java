@@ -51,7 +51,7 @@ public final class Dlmd {
         // At once: who hears nothing of new epochs must not grant anything any more.
         return open(context.paths(), config.name(), config.totem().token(),
                 ThisNode.sockets(context.paths(), config), DlmProtocol.PORT,
-                why -> context.halt(ExitStatus.FAILED, "cmand is gone: " + why));
+                why -> context.halt(ExitStatus.FAILED, "lost the connection to cmand: " + why));
     }
 
     private static ClusterConfig configuration(Paths paths) throws StartFailure {
@@ -112,7 +112,7 @@ public final class Dlmd {
 
     private static void leave(DlmdLoop loop, CmanClient cman) {
         if (loop.holdsState()) {
-            LOG.error("dlmd ends with locks open: this node leaves the cluster uncleanly, and is fenced");
+            LOG.error("dlmd is exiting with locks open: this node leaves the cluster uncleanly and will be fenced");
             return;
         }
         try {

@@ -95,7 +95,7 @@ final class DlmdLoop implements Closeable {
             case LockEffect.Kill kill -> {
                 LOG.error("{}", kill.line());
                 cman.client().ask(new CmanRequest.Kill(kill.node().name(), kill.why()), _ -> { },
-                        refused -> LOG.error("cmand does not kill {}: {}", kill.node(), refused.getMessage()));
+                        refused -> LOG.error("cmand did not remove {}: {}", kill.node(), refused.getMessage()));
             }
             case LockEffect.HeldUp heldUp -> LOG.error("{}", heldUp.line());
             case LockEffect.Opened opened -> LOG.info("{}", opened.line());

@@ -29,7 +29,7 @@ final class DomainMark {
             return Files.exists(file)
                     && Files.readString(file, StandardCharsets.US_ASCII).equals(Files.readString(BOOT_ID));
         } catch (IOException unreadable) {
-            LOG.warn("{}: cannot read: {}; join by fence_tool join", file, unreadable.getMessage());
+            LOG.warn("{}: cannot read: {}; run fence_tool join", file, unreadable.getMessage());
             return false;
         }
     }

@@ -25,7 +25,7 @@ final class FenceMemory {
             var text = Files.exists(file) ? Files.readString(file, StandardCharsets.US_ASCII).strip() : "0";
             return text.matches("[0-9]{1,6}") ? Integer.parseInt(text) : 0;
         } catch (IOException unreadable) {
-            LOG.warn("{}: cannot read: {}; going on as if it were not there", file, unreadable.getMessage());
+            LOG.warn("{}: cannot read: {}; ignoring the file", file, unreadable.getMessage());
             return 0;
         }
     }

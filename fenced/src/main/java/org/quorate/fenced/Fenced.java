@@ -85,7 +85,7 @@ public final class Fenced {
         try {
             return CmanClient.connect(context.paths(), "fenced", event -> loop.get().told(event), why -> {
                 if (!ending.get()) {
-                    context.stop(ExitStatus.DAEMON_MISSING, "cmand is gone: " + why);
+                    context.stop(ExitStatus.DAEMON_MISSING, "lost the connection to cmand: " + why);
                 }
             });
         } catch (IOException missing) {

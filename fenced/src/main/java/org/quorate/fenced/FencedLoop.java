@@ -138,7 +138,7 @@ final class FencedLoop implements Closeable {
             }
             loop.tell(new FenceEvent.PolicyRead(options.policy(read)));
         } catch (IOException unreadable) {
-            LOG.error("going on with the configuration of before: {}", unreadable.getMessage());
+            LOG.error("keeping the previous configuration: {}", unreadable.getMessage());
         }
     }
 

@@ -48,7 +48,7 @@ record FencedOptions(Optional<Duration> postJoinDelay, Optional<Duration> postFa
     private static Optional<Duration> seconds(CommandLine line, char letter) throws StartFailure {
         var value = line.value(letter);
         if (value.isPresent() && !value.get().matches("-1|[0-9]{1,6}")) {
-            throw DaemonOptions.usage("fenced", value.get() + " is no number of seconds");
+            throw DaemonOptions.usage("fenced", value.get() + " is not a number of seconds");
         }
         return value.map(Long::parseLong).map(Duration::ofSeconds);
     }

@@ -85,7 +85,7 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
         long ask = ask(session, id);
         if (operations.putIfAbsent(session, ask) != null) {
             askers.remove(ask);
-            session.refuse(id, new Refused("EBUSY", "this client operates on a node already"));
+            session.refuse(id, new Refused("EBUSY", "this client already has a fence operation running"));
             return;
         }
         eventQueue.accept(new FenceEvent.OperationAsked(ask, node));

@@ -42,7 +42,8 @@ final class OverridePipe implements Closeable {
             opened.make();
             Thread.ofPlatform().daemon().name("override-pipe").start(opened::listen);
         } catch (IOException impossible) {
-            LOG.warn("{}: no pipe for the fence_ack_manual of fence-agents: {}; that of Quorate works", opened.pipe,
+            LOG.warn("{}: cannot open the override pipe: {}; use Quorate's fence_ack_manual, not the one from"
+                    + " fence-agents", opened.pipe,
                     impossible.getMessage());
         }
         return opened;
@@ -52,7 +53,7 @@ final class OverridePipe implements Closeable {
     private void make() throws IOException {
         Files.createDirectories(pipe.getParent());
         if (Files.isRegularFile(pipe) && Files.size(pipe) > 0 || Files.isDirectory(pipe)) {
-            throw new IOException("something else is there");
+            throw new IOException("the path exists and is not a pipe");
         }
         Files.deleteIfExists(pipe);
         try {
@@ -75,7 +76,7 @@ final class OverridePipe implements Closeable {
                     said(line.strip());
                 }
             } catch (IOException ended) {
-                LOG.warn("{}: {}; nobody is heard there any more", pipe, ended.getMessage());
+                LOG.warn("{}: {}; no longer reading the override pipe", pipe, ended.getMessage());
                 return;
             }
         }
@@ -94,10 +95,10 @@ final class OverridePipe implements Closeable {
                 Thread.sleep(BETWEEN_QUESTIONS_MILLIS);
             }
         } catch (RefusedException refused) {
-            LOG.warn("somebody says by {} that {} is off, which counts for nothing: {}", pipe, node,
+            LOG.warn("{}: ignoring the manual override for {}: {}", pipe, node,
                     refused.getMessage());
         } catch (IOException gone) {
-            LOG.debug("fenced ends: {}", gone.getMessage());
+            LOG.debug("fenced is exiting: {}", gone.getMessage());
         } catch (InterruptedException never) {
             Thread.currentThread().interrupt();
         }

@@ -42,7 +42,7 @@ final class SilenceLink implements Closeable {
                 told.accept(node);
             }
             ask();
-        }, unknown -> LOG.debug("cmand does not tell who falls silent: {}", unknown.getMessage()));
+        }, unknown -> LOG.debug("cmand does not report silent members: {}", unknown.getMessage()));
     }
 
     @Override

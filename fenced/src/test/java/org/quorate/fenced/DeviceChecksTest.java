@@ -69,10 +69,10 @@ class DeviceChecksTest {
             await().atMost(Duration.ofSeconds(60)).until(() -> client.decisions().stream()
                     .anyMatch(line -> line.contains("fence device absent of node2: fence_absent: not found in")));
             assertThat(client.decisions())
-                    .anyMatch(line -> line.contains("fence device good of node2: ON, cuts it off within"))
+                    .anyMatch(line -> line.contains("fence device good of node2: ON, can fence it within"))
                     .anyMatch(line -> line.endsWith("fence device broken of node2: fence_broken: exit status 1:"
                             + " not executable: /usr/bin/telnet with ..."))
-                    .anyMatch(line -> line.contains("fence device blunt of node2: fence_blunt: does not say"));
+                    .anyMatch(line -> line.contains("fence device blunt of node2: fence_blunt: does not list"));
             var folder = paths.at("usr/share/quorate/fence");
             assertThat(Files.readAllLines(folder.resolve("fence_good.told"))).contains("action=status", "plug=7")
                     .doesNotContain("action=off");

@@ -45,7 +45,7 @@ final class CmanLink implements Closeable {
         var cman = CmanClient.connect(paths, "rgmanager", event -> link[0].translate(event, eventQueue, others),
                 why -> {
             if (!closing.get()) {
-                eventQueue.accept(new ServicesEvent.ClusterLost("cmand is gone (" + why + ")"));
+                eventQueue.accept(new ServicesEvent.ClusterLost("lost the connection to cmand (" + why + ")"));
             }
         });
         link[0] = new CmanLink(cman, closing);

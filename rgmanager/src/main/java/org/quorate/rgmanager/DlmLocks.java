@@ -75,13 +75,13 @@ final class DlmLocks implements ServiceLocks {
             @Override
             public void told(DlmEvent event) {
                 // Who runs a service goes on running it, whoever waits.
-                LOG.trace("somebody waits: {}", event);
+                LOG.trace("another request waits for a lock: {}", event);
             }
 
             @Override
             public void ended(String why) {
                 if (!closing.get()) {
-                    eventQueue.accept(new ServicesEvent.ClusterLost("dlmd is gone (" + why + ")"));
+                    eventQueue.accept(new ServicesEvent.ClusterLost("lost the connection to dlmd (" + why + ")"));
                 }
             }
         };
@@ -132,7 +132,7 @@ final class DlmLocks implements ServiceLocks {
         var answer = dlm.call(new DlmRequest.Lock(lock, resource, mode,
                 LockFlags.of(LockFlag.PERSISTENT, LockFlag.ORPHAN), 0, ValueBlock.ZERO), ANSWER);
         if (!isGranted(answer)) {
-            LOG.warn("lock {} could not be taken up again: {}", resource.text(), answer);
+            LOG.warn("cannot adopt the lock {}: {}", resource.text(), answer);
         }
         return isGranted(answer);
     }

@@ -22,7 +22,7 @@ record DumpFile(Path file) {
         try {
             Files.createDirectories(file.getParent());
             AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8), MODE);
-            LOG.info("what is known here is in {}", file);
+            LOG.info("state dumped to {}", file);
         } catch (IOException full) {
             LOG.warn("cannot write {}: {}", file, full.getMessage());
         }

@@ -31,7 +31,7 @@ final class FencedLink implements Closeable {
             }
             fenced.tell(new FenceRequest.ServicesRunning(services));
         } catch (IOException missing) {
-            LOG.debug("fenced is not told that {} services run here: {}", services, missing.getMessage());
+            LOG.debug("cannot tell fenced that {} services run here: {}", services, missing.getMessage());
         }
     }
 

@@ -20,7 +20,7 @@ record Rebooter(boolean mayReboot) {
     /** Starts the machine anew, at once. */
     void reboot(String why) {
         if (!mayReboot) {
-            LOG.error("this node ought to be rebooted: {}", why);
+            LOG.error("rebooting is disabled, so reboot this node manually: {}", why);
             return;
         }
         for (var order : List.of("s", "b")) {

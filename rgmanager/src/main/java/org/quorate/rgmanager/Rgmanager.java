@@ -125,7 +125,7 @@ public final class Rgmanager {
         try {
             return source.parsed(left.document());
         } catch (IOException useless) {
-            LOG.warn("the configuration that the last manager used is of no use any more: {}", useless.getMessage());
+            LOG.warn("cannot load the configuration of the previous rgmanager: {}", useless.getMessage());
             return present;
         }
     }
@@ -137,7 +137,7 @@ public final class Rgmanager {
             try {
                 kept.put(one.service(), source.services(source.parsed(one.document())));
             } catch (IOException useless) {
-                LOG.warn("the configuration that {} runs by is of no use any more: {}", one.service(),
+                LOG.warn("cannot load the configuration that {} was started with: {}", one.service(),
                         useless.getMessage());
             }
         }
@@ -210,7 +210,7 @@ public final class Rgmanager {
                 reconfigure(present.version());
             }
         } catch (IOException useless) {
-            LOG.warn("cannot see whether version {} of cluster.conf is still in force: {}", known.version(),
+            LOG.warn("cannot check whether version {} of cluster.conf is still active: {}", known.version(),
                     useless.getMessage());
         }
     }
@@ -225,7 +225,7 @@ public final class Rgmanager {
             }
             tell(new ServicesEvent.Configured(source.services(cluster)));
         } catch (IOException useless) {
-            LOG.error("version {} of cluster.conf is not taken into use: {}", version, useless.getMessage());
+            LOG.error("cannot apply version {} of cluster.conf: {}", version, useless.getMessage());
         }
     }
 }

@@ -81,9 +81,10 @@ final class RunningFile {
         try {
             return Files.exists(file) ? content(Cbor.read(Files.readAllBytes(file), Stored.class)) : Content.NOTHING;
         } catch (MalformedFrameException damaged) {
-            LOG.warn("{} is damaged: what runs here is stopped first", file);
+            LOG.warn("{} is damaged: stopping the local services instead of adopting them", file);
         } catch (IOException unreadable) {
-            LOG.warn("cannot read {}: {}; what runs here is stopped first", file, unreadable.getMessage());
+            LOG.warn("cannot read {}: {}; stopping the local services instead of adopting them",
+                    file, unreadable.getMessage());
         }
         return Content.NOTHING;
     }
@@ -116,7 +117,8 @@ final class RunningFile {
             AtomicFile.write(file, Cbor.write(new Stored(content.running(), null, null, by, others)), MODE);
             documents.forgetAllBut(needed);
         } catch (IOException full) {
-            LOG.error("cannot write {}: {}; a new manager will stop the services first", file, full.getMessage());
+            LOG.error("cannot write {}: {}; if rgmanager crashes, its services will be stopped instead of adopted",
+                    file, full.getMessage());
         }
     }
 }

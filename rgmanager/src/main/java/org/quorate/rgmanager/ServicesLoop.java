@@ -173,7 +173,7 @@ final class ServicesLoop implements Closeable {
         var late = Optional.<String>empty();
         try {
             if (!ended.await(END_MINUTES, TimeUnit.MINUTES)) {
-                late = Optional.of("services do not stop; their locks stay with this node");
+                late = Optional.of("services did not stop; their locks stay with this node");
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

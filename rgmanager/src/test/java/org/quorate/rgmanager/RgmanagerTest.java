@@ -198,8 +198,8 @@ class RgmanagerTest {
         byte[] other = Files.readAllBytes(paths.clusterConf());
         try (var rgmanager = RgClient.connect(paths, "test")) {
             assertThat(rgmanager.effectOf(other).services()).flatExtracting(c -> c.lines(id -> "n" + id))
-                    .containsExactly("service:web on n1 stops and is gone: it is not in the new configuration",
-                            "service:db is new: it starts where its rules let it");
+                    .containsExactly("service:web on n1 stops and is removed: it is not in the new configuration",
+                            "service:db is new: it starts where its policy allows");
             assertThat(rgmanager.effectOf(present).services()).extracting(ServiceChange::kind)
                     .containsExactly(ServiceChange.Kind.UNTOUCHED);
             assertThatThrownBy(() -> rgmanager.effectOf("<cluster/>".getBytes(StandardCharsets.UTF_8)))

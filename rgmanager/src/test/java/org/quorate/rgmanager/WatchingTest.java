@@ -151,7 +151,7 @@ class WatchingTest {
             ProcessHandle.of(pid).ifPresent(left -> left.onExit().orTimeout(5, TimeUnit.SECONDS).join());
         }
         await().atMost(SOON).until(() -> Files.exists(root.resolve("web.runs")));
-        assertThat(said()).contains("service:web: app:web status takes longer than 2 s: killed");
+        assertThat(said()).contains("service:web: app:web status timed out after 2 s: killed");
         assertThat(unburied()).isEmpty();
     }
 

@@ -122,7 +122,7 @@ class CcsToolTest {
         Files.setPosixFilePermissions(paths.authKey(), PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(run("genkey")).isEqualTo(1);
         assertThat(err.text().lines()).hasSize(2)
-                .anyMatch(line -> line.contains("16 to 4096 bytes, this file has 3; copy that of another node"))
+                .anyMatch(line -> line.contains("16 to 4096 bytes, this file has 3; copy the key from another node"))
                 .anyMatch(line -> line.endsWith("run 'chmod 0400 " + paths.authKey() + "'"));
     }
 

@@ -43,7 +43,7 @@ class ClustatWhyTest {
             List.of(new Explanation.Node(1, "amcluster1", false, "illegal", true, "it failed and is not fenced yet"),
                     new Explanation.Node(2, "amcluster2", true, "best", true, "priority 2 in failover domain first"),
                     new Explanation.Node(3, "amcluster3", true, "best", false, "service:x runs on amcluster3")),
-            List.of(new Decision(7, 1236070000, 0, "stopped", "it ended when node 1 was started anew", 0),
+            List.of(new Decision(7, 1236070000, 0, "stopped", "it ended when node 1 restarted", 0),
                     new Decision(8, 1236074142, 2, "start on amcluster2", "members changed, it ran on amcluster1", 1)));
 
     @TempDir
@@ -117,7 +117,7 @@ class ClustatWhyTest {
 
                 Last decisions, the newest last:
                   Tue Mar  3 08:46:40 2009  all members: stopped
-                      it ended when node 1 was started anew
+                      it ended when node 1 restarted
                   Tue Mar  3 09:55:42 2009  amcluster2: start on amcluster2
                       members changed, it ran on amcluster1
                 """);

@@ -82,12 +82,12 @@ class FenceAckManualTest {
 
     @Test
     void aWordForAnEarlierFailureIsOver() throws IOException {
-        var later = new Refused("later-failure", "node 3 has failed after this was said of it", "say it again");
+        var later = new Refused("later-failure", "node 3 failed after this command was started", "say it again");
         var notYet = new Refused("not-tried", "no agent has failed to fence node 3 yet", "");
         try (var fenced = new FakeFenced(paths, notYet, later)) {
             assertThat(run("", "-O", "node", "3")).isEqualTo(1);
-            assertThat(err.text()).isEqualTo("fence_ack_manual: waiting: no agent has failed to fence node 3 yet\n"
-                    + "fence_ack_manual: node 3 has failed after this was said of it; say it again\n");
+            assertThat(err.text()).isEqualTo("fence_ack_manual: waiting: no agent has failed to fence node 3"
+                    + " yet\nfence_ack_manual: node 3 failed after this command was started; say it again\n");
             assertThat(fenced.asked()).hasSize(2).first().hasFieldOrPropertyWithValue("node", "node 3");
         }
     }

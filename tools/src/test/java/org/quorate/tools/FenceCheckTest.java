@@ -97,7 +97,7 @@ class FenceCheckTest {
             <method name="1"><device name="x" port="9"/></method>\
             <method name="2"><device name="x" port="2"/></method>                   | 5 | node2 method 2: success
             <method name="1"><device name="old" port="2"/></method>                 | 5 | \
-            node2 method 1: FAILED: fence_old: does not say that it knows the action status
+            node2 method 1: FAILED: fence_old: does not list the action status in its metadata
             <method name="1"><device name="none" port="2"/></method>                | 5 | \
             node2 method 1: FAILED: fence_none: not found
             <method name="1"/>                                                      | 5 | \

@@ -190,7 +190,7 @@ final class CatchUp {
         fetching = false;
         var effects = new ArrayList<CcsdEffect>(List.of(new WakeAt(now.plus(RETRY), new FetchDue())));
         var line = "cannot fetch the configuration of " + here.name(failed.from()) + ": " + failed.why()
-                + "; tried again every " + RETRY.toSeconds() + " s";
+                + "; retrying every " + RETRY.toSeconds() + " s";
         if (!line.equals(failure)) {
             failure = line;
             effects.add(new Trouble(line));

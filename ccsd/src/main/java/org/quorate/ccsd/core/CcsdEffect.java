@@ -35,8 +35,8 @@ public sealed interface CcsdEffect {
     record RecordAgreement(Candidate candidate, long since) implements Decision {
         @Override
         public String line() {
-            return "version " + candidate.version() + " (" + candidate.checksum() + ") is what all members have, "
-                    + "agreed on in epoch " + since;
+            return "all members have version " + candidate.version() + " (" + candidate.checksum()
+                    + "), agreed in epoch " + since;
         }
     }
 
@@ -57,7 +57,7 @@ public sealed interface CcsdEffect {
     record Activate(String update, Candidate candidate, NodeName initiator, long since) implements Decision {
         @Override
         public String line() {
-            return "update to version " + candidate.version() + " by " + initiator + " takes force";
+            return "update to version " + candidate.version() + " by " + initiator + " is committed";
         }
     }
 
@@ -66,8 +66,8 @@ public sealed interface CcsdEffect {
             implements Decision {
         @Override
         public String line() {
-            return "version " + candidate.version() + " (" + candidate.checksum() + ") of " + from
-                    + " takes the place of version " + mine;
+            return "version " + candidate.version() + " (" + candidate.checksum() + ") from " + from
+                    + " replaces version " + mine;
         }
     }
 
@@ -153,8 +153,8 @@ public sealed interface CcsdEffect {
             holders.forEach((digest, nodes) -> each.append(each.isEmpty() ? "" : ", ")
                     .append(Candidate.shown(digest)).append(" on ").append(nodes));
             return "conflict: there are " + holders.size() + " configurations of version " + version + ": " + each
-                    + "; " + Candidate.shown(chosen) + " stays, others are kept beside the file as cluster.conf.local-"
-                    + version + "; for what they have ahead make version " + (version + 1) + " with ccs_tool update";
+                    + "; using " + Candidate.shown(chosen) + " and saving the others as cluster.conf.local-" + version
+                    + "; to keep their changes, merge them into version " + (version + 1) + " and run ccs_tool update";
         }
     }
 

@@ -196,7 +196,7 @@ public final class Distribution {
         failure.ifPresent(why -> {
             if (news) {
                 effects.add(new Trouble("version " + version + " is in force, but is not on the disk: " + why
-                        + "; tried again every " + SAVE_RETRY.toSeconds() + " s"));
+                        + "; retrying every " + SAVE_RETRY.toSeconds() + " s"));
             }
             effects.add(new WakeAt(now.plus(SAVE_RETRY), new SaveDue()));
         });

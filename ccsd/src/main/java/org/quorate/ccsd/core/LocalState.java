@@ -117,8 +117,9 @@ final class LocalState {
      */
     Optional<Refused> rival() {
         return victims.size() < epoch.quorum() ? Optional.empty() : Optional.of(new Refused("EAGAIN",
-                victims.stream().map(Victim::name).toList() + " failed and may be quorate still, with an update of its "
-                        + "own", "wait until it is fenced (see fence_tool ls), or make sure that it is off and run "
+                victims.stream().map(Victim::name).toList() + " failed but may still be quorate and make a"
+                        + " conflicting update",
+                        "wait until it is fenced (see fence_tool ls), or make sure that it is off and run "
                         + "fence_ack_manual " + victims.getFirst().name()));
     }
 
@@ -179,7 +180,7 @@ final class LocalState {
         // Should the interrupted one be in force on a node that is away, no other may ever have its number.
         return interrupted.filter(one -> candidate.version() <= one.version() && !candidate.equals(one))
                 .map(one -> new Refused("EINVAL", "an update to version " + one.version() + " (" + one.checksum()
-                        + ") was interrupted and may be in force on a node that is away",
-                        "bring the same file into force again, or raise config_version to " + (one.version() + 1)));
+                        + ") was interrupted and may be active on an absent node",
+                        "repeat the update with the same file, or raise config_version to " + (one.version() + 1)));
     }
 }

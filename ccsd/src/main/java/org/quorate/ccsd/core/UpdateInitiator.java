@@ -88,7 +88,7 @@ final class UpdateInitiator {
         }
         if (update.isPresent()) {
             return Optional.of(new Refused("EAGAIN", "an update to version " + update.get().candidate().version()
-                    + " by " + here.name(here.self()) + " is under way", "wait until it is through"));
+                    + " by " + here.name(here.self()) + " is under way", "wait until it has finished"));
         }
         return absent().or(here::rival).or(() -> here.whyNot(candidate));
     }
@@ -177,12 +177,12 @@ final class UpdateInitiator {
         }
         long seconds = Distribution.UPDATE_LIMIT.toSeconds();
         if (mine.stage() == Stage.FOLLOWING) {
-            return refuse(new Refused("EAGAIN", "the same update by another node was not through after " + seconds
-                    + " s", "see ccs_tool status"));
+            return refuse(new Refused("EAGAIN",
+                    "the same update by another node did not finish within " + seconds + " s", "see ccs_tool status"));
         }
         givenUp.add(mine);
-        var effects = new ArrayList<>(refuse(new Refused("EAGAIN", "no answer within " + seconds + " s of "
-                + names(List.copyOf(mine.awaited())), "see that ccsd answers there; nothing was changed")));
+        var effects = new ArrayList<>(refuse(new Refused("EAGAIN", "no answer within " + seconds + " s from "
+                + names(List.copyOf(mine.awaited())), "check ccsd there; nothing was changed")));
         effects.add(new Broadcast(new Drop(mine.name())));
         return effects;
     }
@@ -200,8 +200,8 @@ final class UpdateInitiator {
         update = Optional.empty();
         var having = here.members().stream().filter(member -> !without.contains(member)).toList();
         var troubles = without.stream().map(member -> here.name(member) + ": "
-                + (announced.containsKey(member) ? "it has version " + announced.get(member).version() + " still; "
-                + "see ccsd.log there" : "its ccsd says nothing")).toList();
+                + (announced.containsKey(member) ? "it still has version " + announced.get(member).version()
+                + "; see ccsd.log there" : "its ccsd does not answer")).toList();
         return List.of(new AnswerUpdate(mine.ticket(), mine.from(), mine.candidate().version(), names(having),
                 troubles));
     }
@@ -209,8 +209,8 @@ final class UpdateInitiator {
     /** Somebody gave an update up, its own or that of a node that hangs. */
     List<CcsdEffect> dropped(String name, Optional<Claim> turn) {
         if (update.isPresent() && update.get().name().equals(name) && update.get().stage() != Stage.WAITING) {
-            return refuse(new Refused("EAGAIN", "another node gave the update up, since this one had not gone on with "
-                    + "it", "nothing was changed; try again"));
+            return refuse(new Refused("EAGAIN", "another node aborted the update because this node stalled",
+                    "nothing was changed; try again"));
         }
         return turn.isPresent() && update.isPresent() && update.get().stage() == Stage.FOLLOWING
                 ? refuse(new Refused("EAGAIN", "the same update by " + here.name(turn.get().initiator())
@@ -265,10 +265,10 @@ final class UpdateInitiator {
     /** Who was told that the update is in force, and who was not, may be away from each other now. */
     private Refused doubtful(UpdateProgress mine) {
         boolean isHere = here.active().equals(mine.candidate());
-        return new Refused("EAGAIN", "the membership changed while the update to version "
-                + mine.candidate().version() + " was to take force; it is " + (isHere ? "in force here, and perhaps "
+        return new Refused("EAGAIN", "the membership changed while version " + mine.candidate().version()
+                + " was being committed; it is " + (isHere ? "in force here, and perhaps "
                 + "nowhere else" : "not in force here"), isHere ? "see ccs_tool status once the nodes are back"
-                : "bring the same file into force again once the nodes are back");
+                : "repeat the update with the same file once the nodes are back");
     }
 
     private List<NodeName> names(List<NodeId> nodes) {

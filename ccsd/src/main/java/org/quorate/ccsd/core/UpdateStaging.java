@@ -103,8 +103,8 @@ final class UpdateStaging {
 
     private Optional<Refused> whyNot(StageAsked asked) {
         if (!here.epoch().quorate() || !here.epoch().has(asked.initiator())) {
-            return Optional.of(new Refused("EPERM", "epoch " + asked.epoch() + " is not quorate, or its initiator no "
-                    + "member"));
+            return Optional.of(new Refused("EPERM",
+                    "epoch " + asked.epoch() + " is not quorate, or the initiator is not a member"));
         }
         var other = claim.filter(one -> asked.trial() || !one.initiator().equals(asked.initiator()));
         return other.isPresent() ? other.map(this::busy) : here.whyNot(asked.candidate());
@@ -113,11 +113,11 @@ final class UpdateStaging {
     /** Says that somebody else's update is under way. */
     Refused busy(Claim other) {
         return new Refused("EAGAIN", "an update to version " + other.version() + " by " + here.name(other.initiator())
-                + " is under way", "wait until it is through");
+                + " is under way", "wait until it has finished");
     }
 
     private static Refused stale(StageAsked asked) {
-        return new Refused(STALE, "epoch " + asked.epoch() + " of the update is not the present one", "try again");
+        return new Refused(STALE, "epoch " + asked.epoch() + " of the update is not the current epoch", "try again");
     }
 
     private static List<CcsdEffect> refuse(StageAsked asked, Refused refused) {
@@ -150,8 +150,7 @@ final class UpdateStaging {
         }
         if (there.isEmpty()) {
             // Staged in this epoch by all, or it would not have been sent; somebody else's will be fetched.
-            return List.of(new Trouble("told to take update " + said.update()
-                    + " into force, which is not staged here"));
+            return List.of(new Trouble("cannot commit update " + said.update() + ": it is not staged on this node"));
         }
         var candidate = there.get().candidate();
         here.settle(candidate, new Basis(there.get().since(), true));
@@ -163,7 +162,7 @@ final class UpdateStaging {
         claim = claim.filter(one -> !one.update().equals(update));
         if (staged.filter(one -> one.update().equals(update)).isPresent()) {
             staged = Optional.empty();
-            effects.add(new Discard(update, here.name(from) + " gave it up"));
+            effects.add(new Discard(update, here.name(from) + " aborted it"));
         }
         // An earlier one may be in force still; where there was one, the number of the last stays taken.
         if (interrupted.remove(update) && interrupted.isEmpty()) {

@@ -97,7 +97,7 @@ public final class AgreementFile {
         var head = HEAD.matcher(new String(bytes, 0, Math.min(bytes.length, LONGEST_HEAD),
                 StandardCharsets.ISO_8859_1));
         if (!head.find()) {
-            throw new IOException(file + ": is no record of an agreement");
+            throw new IOException(file + ": not a valid agreement record");
         }
         if (Integer.parseInt(head.group(1)) != NUMBER || head.group(2) == null) {
             throw new IOException(file + ": has format " + head.group(1) + ", this ccsd reads format " + NUMBER);

@@ -88,10 +88,10 @@ public final class InForceFiles implements Closeable {
     /** Somebody works on the file in the place that the cluster's takes now. */
     private void keepEdited(Document next) {
         try {
-            store.keepEdited(inForce, next).ifPresent(kept -> LOG.warn("{} was edited and not brought into force; kept "
-                    + "as {}", store.live(), kept));
+            store.keepEdited(inForce, next).ifPresent(kept -> LOG.warn("{} was edited but never activated; saved as {}",
+                    store.live(), kept));
         } catch (IOException failed) {
-            LOG.warn("{}, if it was edited, is lost: {}", store.live(), ConfigStore.why(failed));
+            LOG.warn("cannot back up {}, so any local edits are lost: {}", store.live(), ConfigStore.why(failed));
         }
     }
 

@@ -116,7 +116,7 @@ public final class VersionHistory {
         } catch (NumberFormatException damaged) {
             // It is said below.
         }
-        LOG.warn("{}: left out, since it is damaged: {}", folder.resolve(INDEX), plain(line));
+        LOG.warn("{}: skipping a damaged entry: {}", folder.resolve(INDEX), plain(line));
         return Optional.empty();
     }
 }

@@ -91,7 +91,7 @@ public final class Discovery implements Closeable {
                 }
             }
         } catch (SocketTimeoutException over) {
-            LOG.debug("asked who is there: {}", found);
+            LOG.debug("discovery: {}", found);
         }
         return found;
     }

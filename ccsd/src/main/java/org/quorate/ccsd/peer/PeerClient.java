@@ -179,15 +179,15 @@ public final class PeerClient {
             Thread.currentThread().interrupt();
         }
         return nodes.stream().map(node -> heard.stream().filter(answer -> answer.node().equals(node.name()))
-                .findFirst().orElseGet(() -> new Answer<>(node.name(), Optional.empty(), "it takes connections, but "
-                        + "says nothing"))).toList();
+                .findFirst().orElseGet(() -> new Answer<>(node.name(), Optional.empty(),
+                        "connected, but no answer"))).toList();
     }
 
     private <T> Answer<T> tryToAsk(String node, Duration limit, Question<T> question) {
         try {
             return new Answer<>(node, Optional.of(question.ask(node, () -> link(node, limit))), "");
         } catch (UnknownHostException nameless) {
-            return new Answer<>(node, Optional.empty(), "its name has no address");
+            return new Answer<>(node, Optional.empty(), "its name does not resolve");
         } catch (IOException silent) {
             LOG.debug("{} does not answer: {}", node, silent.getMessage());
             return new Answer<>(node, Optional.empty(), String.valueOf(silent.getMessage()));

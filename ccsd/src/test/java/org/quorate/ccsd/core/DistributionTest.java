@@ -71,7 +71,7 @@ class DistributionTest {
         cluster.ask(2, new Candidate("alpha", 2, "mine"));
         cluster.deliverAll();
         assertThat(cluster.answers).containsExactlyInAnyOrder(
-                "update refused: an update to version 2 by n1 is under way; wait until it is through",
+                "update refused: an update to version 2 by n1 is under way; wait until it has finished",
                 "update from version 1 to 2 is in force on [n1, n2]");
         assertThat(cluster.actives()).containsOnly(TWO);
     }

@@ -52,7 +52,7 @@ class InterruptedUpdateTest {
         cluster.ask(2, new Candidate("alpha", 2, "other"));
         cluster.deliverAll();
         assertThat(cluster.answers.getLast()).contains("update to version 2 (two) was interrupted",
-                "bring the same file into force again, or raise config_version to 3");
+                "repeat the update with the same file, or raise config_version to 3");
         cluster.ask(2, new Candidate("alpha", 3, "three"));
         cluster.deliverAll();
         cluster.epoch(3, true, 1, 2, 3);
@@ -104,7 +104,7 @@ class InterruptedUpdateTest {
         cluster.ask(2, new Candidate("alpha", 2, "mine"));
         cluster.tryOut(1, TWO);
         cluster.deliverAll();
-        assertThat(cluster.answers).hasSize(3).allMatch(answer -> answer.contains("failed and may be quorate still"));
+        assertThat(cluster.answers).hasSize(3).allMatch(answer -> answer.contains("failed but may still be quorate"));
         assertThat(cluster.answers).anyMatch(answer -> answer.endsWith("run fence_ack_manual n2"))
                 .anyMatch(answer -> answer.endsWith("run fence_ack_manual n1"));
         assertThat(cluster.versions()).containsExactly(1, 1);
@@ -112,7 +112,8 @@ class InterruptedUpdateTest {
         cluster.fenced(1, 2, 1);
         cluster.ask(1, TWO);
         cluster.deliverAll();
-        assertThat(cluster.answers.getLast()).as("an earlier failure is settled, not this").contains("may be quorate");
+        assertThat(cluster.answers.getLast()).as("an earlier failure is settled, not this").contains(
+                "may still be quorate");
         cluster.fenced(1, 2, 2);
         cluster.ask(1, TWO);
         cluster.deliverAll();
@@ -126,7 +127,7 @@ class InterruptedUpdateTest {
         cluster.deliver(3);
         cluster.cutApart(2);
         cluster.deliverAll();
-        assertThat(cluster.answers).singleElement().asString().contains("[n2] failed and may be quorate still");
+        assertThat(cluster.answers).singleElement().asString().contains("[n2] failed but may still be quorate");
         assertThat(cluster.versions()).containsExactly(1, 1);
     }
 

@@ -99,7 +99,7 @@ class OverdueUpdateTest {
         var answer = (AnswerUpdate) waitForAlarms().stream().filter(AnswerUpdate.class::isInstance).findFirst()
                 .orElseThrow();
         assertThat(answer.members()).extracting(NodeName::name).containsExactly("n1", "n3");
-        assertThat(answer.troubles()).containsExactly("n2: it has version 1 still; see ccsd.log there");
+        assertThat(answer.troubles()).containsExactly("n2: it still has version 1; see ccsd.log there");
         assertThat(on(new CcsdEvent.UpdateAsked(11, THREE))).noneMatch(RefuseUpdate.class::isInstance);
     }
 
@@ -110,7 +110,7 @@ class OverdueUpdateTest {
         on(new CcsdEvent.PeerStaged(begin.update(), N3, Optional.empty()));
         var effects = waitForAlarms();
         assertThat(effects).filteredOn(RefuseUpdate.class::isInstance).singleElement()
-                .satisfies(one -> assertThat(((RefuseUpdate) one).line()).contains("no answer within 30 s of [n2]",
+                .satisfies(one -> assertThat(((RefuseUpdate) one).line()).contains("no answer within 30 s from [n2]",
                         "nothing was changed"));
         assertThat(effects).contains(new Broadcast(new Drop(begin.update())));
         on(new CcsdEvent.Told(N1, new Drop(begin.update())));

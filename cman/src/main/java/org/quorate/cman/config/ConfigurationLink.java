@@ -74,7 +74,7 @@ public final class ConfigurationLink implements Closeable {
                 }
                 take(once);
             } catch (IOException useless) {
-                LOG.warn("cannot take the file on the disk into use: {}", useless.getMessage());
+                LOG.warn("cannot activate the cluster.conf on disk: {}", useless.getMessage());
             }
         });
     }
@@ -87,7 +87,7 @@ public final class ConfigurationLink implements Closeable {
                     client = connected;
                     take(connected);
                     ended.acquire();
-                    LOG.warn("ccsd is gone: going on with the configuration of before");
+                    LOG.warn("lost the connection to ccsd; keeping the current configuration");
                 } catch (IOException away) {
                     LOG.debug("ccsd does not answer: {}", away.getMessage());
                 }

@@ -79,8 +79,8 @@ final class ClientRequests {
                 effects.add(done(asked));
             } else if (agreement.votes().lost() && !agreement.quorate()) {
                 // What was said before that loss was known must not make up for it.
-                effects.addAll(refuse(asked, "LOST", "members have failed meanwhile, and the others are not quorate; "
-                        + "see 'cman_tool nodes', and say it again if it is still right"));
+                effects.addAll(refuse(asked, "LOST", "more members failed during the command, and the rest are not"
+                        + " quorate; check 'cman_tool nodes' and repeat the command if it still applies"));
             } else if (asked.what() instanceof CmanRequest.SetVotes(var node, var votes)) {
                 effects.addAll(setVotes(asked, node, votes));
             } else if (asked.what() instanceof CmanRequest.SetExpectedVotes(var expected)) {
@@ -125,8 +125,7 @@ final class ClientRequests {
 
     List<MembershipEffect> holdState(ClientAsked asked, String group, boolean held) {
         if (held && me.groups().closed()) {
-            return refuse(asked, "ESHUTDOWN", "this node is leaving the cluster, and the others know that it holds "
-                    + "nothing");
+            return refuse(asked, "ESHUTDOWN", "this node is leaving the cluster and cannot take new locks");
         }
         if (!me.groups().hold(asked.client(), group, held)) {
             return refuse(asked, "EINVAL", "not in group " + group);
@@ -177,7 +176,7 @@ final class ClientRequests {
             return refuse(asked, "ENOENT", "node " + node + " is unknown");
         }
         if (!me.epoch().has(id.get())) {
-            return refuse(asked, "EINVAL", "node " + node + " is no member");
+            return refuse(asked, "EINVAL", "node " + node + " is not a member");
         }
         if (why.isEmpty() || !me.allKnowTheRules()) {
             return List.of(done(asked), new Multicast(new CmanMessage.Kill(id.get(), me.self().id(), why)));
@@ -197,7 +196,7 @@ final class ClientRequests {
 
     List<MembershipEffect> setExpected(ClientAsked asked, int wanted) {
         if (me.epoch().number() == 0) {
-            return refuse(asked, "ENOENT", "this node is no member yet");
+            return refuse(asked, "ENOENT", "this node is not a member yet");
         }
         var quorum = Quorum.of(wanted, me.epoch().votes(), 0, me.settings().twoNode(), me.epoch().members().size());
         if (wanted < 1 || !quorum.sane()) {
@@ -216,14 +215,14 @@ final class ClientRequests {
         }
         var member = me.epoch().member(id.get());
         if (member.isEmpty()) {
-            return refuse(asked, "ENOENT", "node " + node + " is no member");
+            return refuse(asked, "ENOENT", "node " + node + " is not a member");
         }
         int present = me.epoch().votes() - member.get().votes() + wanted;
         int expected = me.expected() + wanted - member.get().votes();
         var quorum = Quorum.of(expected, present, 0, me.settings().twoNode(), me.epoch().members().size());
         if (wanted < 0 || wanted > MOST_VOTES || !quorum.sane()) {
-            return refuse(asked, "EINVAL", wanted + " votes for it make the quorum " + quorum.needed() + ", but "
-                    + present + " are present then");
+            return refuse(asked, "EINVAL", wanted + " votes for that node make the quorum " + quorum.needed() + ", but "
+                    + present + " would be present");
         }
         long epoch = me.epoch().number();
         awaited.put(VoteChange.votes(epoch, me.self().id(), id.get(), wanted), asked);

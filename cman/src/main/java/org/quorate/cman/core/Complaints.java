@@ -39,7 +39,7 @@ final class Complaints {
                     .filter(b -> b.complaint().of().equals(worst))
                     .findFirst()
                     .map(b -> b.complaint().why())
-                    .orElse("it complains of others that hear each other")));
+                    .orElse("it cannot hear members that can hear each other")));
             open.removeIf(between -> between.concerns(worst));
         }
         return out;

@@ -50,8 +50,8 @@ final class LeaveProcedure {
         }
         if (force && me.groups().stateful()) {
             gone = true;
-            return List.of(ClientRequests.done(asked), new LeaveNow("leaving by force while programs of this node hold "
-                    + "state: the others will take it for failed"));
+            return List.of(ClientRequests.done(asked), new LeaveNow(
+                    "forced leave while this node holds locks: the other members will treat it as failed"));
         }
         var attempt = shutdown.begin(asked, removed, force ? List.of() : requests.withSay());
         var effects = new ArrayList<MembershipEffect>();

@@ -127,7 +127,7 @@ public final class Membership {
             case CmanMessage.Kill(var node, var by, _) -> ordering.peerOf(node)
                     .filter(_ -> ordering.isMember(from))
                     .<List<MembershipEffect>>map(peer -> List.of(new WakeAt(now.plus(KILLED_BY),
-                            new MembershipEvent.KillOverdue(peer, "killed by node " + by + ", but does not react"))))
+                            new MembershipEvent.KillOverdue(peer, "killed by node " + by + ", but did not exit"))))
                     .orElse(List.of());
             case CmanMessage.ExpectedChanged(var epoch, var by, var expected) ->
                 change(from, VoteChange.expected(epoch, by, expected));
@@ -202,8 +202,8 @@ public final class Membership {
         var groups = me.groups().of(client);
         for (var group : groups) {
             if (me.groups().holds(group)) {
-                return List.of(new Die("lost the program in group " + group + " while it held state: this node must be "
-                        + "cut off before anybody takes over what it held"));
+                return List.of(new Die("the daemon of group " + group + " died while it held state; this node must be"
+                        + " fenced before its locks and services can be recovered"));
             }
         }
         if (!groups.isEmpty()) {

@@ -81,7 +81,7 @@ final class Rounds {
         }
         var limit = me.settings().silence();
         if (exchange.waitsForSilent(now, limit)) {
-            var why = "its cmand says nothing for " + limit.toMillis() + " ms";
+            var why = "its cmand has not answered for " + limit.toMillis() + " ms";
             var complaints = exchange.missing().stream().map(peer -> new Complaint(peer, why)).toList();
             var effects = complain(complaints, now);
             if (!effects.isEmpty()) {
@@ -124,7 +124,7 @@ final class Rounds {
             return begin(round, now);
         }
         var effects = exchange.isDeaf(from, now, me.settings().silence())
-                ? complain(List.of(new Complaint(from, "it does not hear what others say")), now)
+                ? complain(List.of(new Complaint(from, "it does not receive the other members' messages")), now)
                 : List.<MembershipEffect>of();
         return effects.isEmpty() ? List.of(new SendTo(from, exchange.mine())) : effects;
     }
@@ -160,7 +160,7 @@ final class Rounds {
     }
 
     private static List<MembershipEffect> out(Complaint against) {
-        return List.of(new Die("the others go on without this node: " + against.why()));
+        return List.of(new Die("this node was removed from the cluster: " + against.why()));
     }
 
     private List<MembershipEffect> judge(Admission admission, Moment now) {
@@ -183,15 +183,15 @@ final class Rounds {
         exchange.without().forEach(complaint -> {
             var known = me.lastHeard(complaint.of());
             var name = known.map(n -> n.name().name()).orElse("a node at " + complaint.of());
-            boolean told = warn(effects, complaint.of(), "going on without " + name + ": " + complaint.why());
+            boolean told = warn(effects, complaint.of(), "removing " + name + " from the cluster: " + complaint.why());
             // An older cmand that wakes up does not find out by itself.
             known.filter(n -> told && n.rules() == 0 && agreement.quorate())
                     .map(n -> new SendTo(n.peer(), new CmanMessage.Kill(n.id(), me.self().id(), complaint.why())))
                     .ifPresent(effects::add);
         });
         agreement.admission().refused().forEach((peer, refusal) -> warn(effects, peer, refusal.line()));
-        agreement.sides().mustDie().forEach(node -> warn(effects, node.peer(), node.name()
-                + " must die: it has rejoined the cluster with existing state"));
+        agreement.sides().mustDie().forEach(node -> warn(effects, node.peer(),
+                node.name() + " must exit: it has rejoined the cluster with existing state"));
         return effects;
     }
 

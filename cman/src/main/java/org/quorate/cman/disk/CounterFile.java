@@ -52,7 +52,7 @@ public final class CounterFile implements Closeable {
         } catch (NoSuchFileException first) {
             LOG.debug("no {}: the first start on this node", file);
         } catch (RuntimeException unreadable) {
-            LOG.warn("{}: not what an earlier start wrote; it is written anew", file);
+            LOG.warn("{}: damaged; writing a new one", file);
         }
         var memory = new CounterFile(file, WriteQueue.open("cmand-files", WriteQueue.LIMIT, hangs), remembered,
                 Math.max(wallMillis, last + 1));
@@ -85,7 +85,7 @@ public final class CounterFile implements Closeable {
         var now = remembered;
         disk.write(file, () -> write(now), failure -> {
             failure.ifPresent(why -> {
-                LOG.warn("{}: cannot remember epoch {}: {}", file, numbers.epoch(), why.getMessage());
+                LOG.warn("{}: cannot store epoch {}: {}", file, numbers.epoch(), why.getMessage());
                 forget();
             });
             ended.run();

@@ -31,8 +31,8 @@ public final class StateMark {
         if (!ofThisBoot) {
             return Optional.empty();
         }
-        return Optional.of("cmand ended on this node while its daemons held locks or services, which may still run; "
-                + "reboot the node, or make sure that nothing of the cluster runs here and remove " + file);
+        return Optional.of("cmand exited while this node held locks or services, which may still run; reboot the node,"
+                + " or stop all cluster resources here and remove " + file);
     }
 
     /**

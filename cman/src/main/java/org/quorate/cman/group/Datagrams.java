@@ -137,9 +137,9 @@ final class Datagrams extends UDP {
         }
         var address = settings.source().getHostAddress();
         if (link.index() == 0) {
-            LOG.warn("no interface has the address {} any more: this node hears nobody", address);
+            LOG.warn("no interface has the address {} any more: this node cannot receive heartbeats", address);
         } else if (!link.up()) {
-            LOG.warn("the interface with {} has no link: this node hears nobody", address);
+            LOG.warn("the interface with {} has no link: this node cannot receive heartbeats", address);
         } else {
             LOG.info("the interface with {} has its link again", address);
             if (settings.transport() == Transport.UDP && link.index() != listening) {
@@ -219,8 +219,8 @@ final class Datagrams extends UDP {
             int given = socket.getReceiveBufferSize();
             if (given < receive && settings.nodes() >= MANY_NODES && !toldOfBuffers) {
                 toldOfBuffers = true;
-                LOG.warn("the kernel gives {} bytes to receive into, which is little for {} nodes; "
-                        + "'sysctl -w net.core.rmem_max={}' and a start of cmand help", given, settings.nodes(),
+                LOG.warn("the receive buffer of {} bytes is too small for {} nodes; run 'sysctl -w"
+                        + " net.core.rmem_max={}' and restart cmand", given, settings.nodes(),
                         receive);
             }
         } catch (SocketException failed) {

@@ -43,7 +43,7 @@ public final class Hosts {
             all &= !found.isEmpty();
             for (var address : found) {
                 if (addresses.add(new IpAddress(address, port))) {
-                    LOG.info("{} is looked for at {}", name, address.getHostAddress());
+                    LOG.info("{} resolves to {}", name, address.getHostAddress());
                 }
             }
         }

@@ -149,7 +149,7 @@ public final class JGroupsGroup implements GroupTransport {
                     eventQueue.accept(new MembershipEvent.Received(from, GroupWire.MESSAGES.unpack(bytes)));
                 } catch (MalformedFrameException unknown) {
                     if (!toldOfUnknown.getAndSet(true)) {
-                        LOG.warn("messages that this version does not understand are passed over, the first: {}",
+                        LOG.warn("ignoring messages that this version does not understand; the first was: {}",
                                 unknown.getMessage());
                     }
                 }

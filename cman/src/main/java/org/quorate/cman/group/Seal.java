@@ -108,7 +108,7 @@ public final class Seal extends Protocol {
                     .setFlag(message.getFlags(false), false)
                     .setFlag(message.getFlags(true), true);
         } catch (Exception impossible) {
-            throw new IllegalStateException("cannot seal a message", impossible);
+            throw new IllegalStateException("cannot encrypt a message", impossible);
         }
     }
 
@@ -118,13 +118,14 @@ public final class Seal extends Protocol {
             int from = message.getOffset();
             int length = message.getLength();
             if (sealed == null || length <= NONCE_BYTES) {
-                throw new GeneralSecurityException("it is not sealed");
+                throw new GeneralSecurityException(
+                        "they are not encrypted; compare secauth in cluster.conf on both nodes");
             }
             var cipher = cipher(Cipher.DECRYPT_MODE, Arrays.copyOfRange(sealed, from, from + NONCE_BYTES));
             var plain = cipher.doFinal(sealed, from + NONCE_BYTES, length - NONCE_BYTES);
             return Optional.ofNullable(read(plain, message));
         } catch (AEADBadTagException otherKey) {
-            tellOfStranger(message.src(), "it has another cluster key; compare /etc/cluster/authkey of both nodes");
+            tellOfStranger(message.src(), "it has a different cluster key; compare /etc/cluster/authkey on both nodes");
         } catch (Exception foreign) {
             tellOfStranger(message.src(), foreign.getMessage());
         }
@@ -138,7 +139,7 @@ public final class Seal extends Protocol {
         var opened = MessageFactory.create(in.readShort());
         opened.readFrom(in);
         if (!Objects.equals(opened.src(), outer.src()) || !Objects.equals(opened.dest(), outer.dest())) {
-            throw new GeneralSecurityException("somebody has changed its sender or receiver on the way");
+            throw new GeneralSecurityException("their sender or receiver was changed in transit");
         }
         boolean numbered = plain.length - in.position() >= Long.BYTES;
         return replays.isNew(opened.src(), numbered ? in.readLong() : 0) ? opened : null;
@@ -151,7 +152,7 @@ public final class Seal extends Protocol {
                 return;
             }
         }
-        LOG.warn("what {} sends to this cluster's port is dropped: {}", from, why);
+        LOG.warn("dropping packets from {}: {}", from, why);
     }
 
     private Cipher cipher(int mode, byte[] nonce) throws GeneralSecurityException {

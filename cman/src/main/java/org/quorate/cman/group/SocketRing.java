@@ -178,16 +178,16 @@ final class SocketRing extends FD_SOCK2 {
         }
         if (ProcessCheck.answersOnAny(address, OTHER_PORTS, token.dividedBy(OTHER_PORTS.size()))) {
             if (unreachable.add(member)) {
-                LOG.warn("{} cannot be reached on TCP port {}: should its cmand die, that is noticed only after the "
-                        + "token timeout; see that no firewall is in the way", address.getHostAddress(),
+                LOG.warn("{} cannot be reached on TCP port {}, so a crash of its cmand is detected only after the token"
+                        + " timeout; check the firewall", address.getHostAddress(),
                         port + PORTS_ABOVE);
             }
             return false;
         }
         // Its heartbeats may have ended meanwhile: then there is no more to say.
         if (members.contains(member)) {
-            LOG.warn("{} answers on no TCP port, though its heartbeats may come: it counts as failed; see that no "
-                    + "firewall is in the way of ports {}, {}", address.getHostAddress(), port + PORTS_ABOVE,
+            LOG.warn("{} answers on no TCP port and counts as failed, even if its heartbeats arrive; check the firewall"
+                    + " for ports {}, {}", address.getHostAddress(), port + PORTS_ABOVE,
                     OTHER_PORTS);
         }
         return true;

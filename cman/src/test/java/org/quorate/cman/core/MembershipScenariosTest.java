@@ -39,16 +39,17 @@ class MembershipScenariosTest {
     /** Every reason that membership can give. */
     private static final List<String> REASONS = List.of(
             "quorate with", "not quorate with", " failed", " left", " joined", " is absent",
-            "no victim any more", " is fenced (agent, by node ", " is fenced (override, by node ",
+            "needs no fencing", " is fenced (agent, by node ", " is fenced (override, by node ",
             "killed by node 1 because it has rejoined the cluster with existing state",
-            "must die: it has rejoined the cluster with existing state", "by cman_tool kill",
-            "its cluster is ", "its cluster.conf has version", "node id 1 is that of",
-            "than its clock shows",
-            "lost the program in group", "leaving the cluster", "leaving by force",
-            "is in use", "is to be used", "lost the quorum device",
-            "another program of this node is in group", "not in group", "is unknown", "is no member",
-            "is leaving already", "still needs the cluster", "votes makes the quorum", "votes for it make the quorum",
-            "is older than", "no member yet", "the quorum device is", "is the name of a node", "has a name and",
+            "must exit: it has rejoined the cluster with existing state", "by cman_tool kill",
+            "its cluster is ", "its cluster.conf has version", "node id 1 is already used by",
+            "its clock is behind",
+            "died while it held state", "leaving the cluster", "forced leave",
+            "is in use", "loading cluster.conf", "lost the quorum device",
+            "another program of this node is in group", "not in group", "is unknown", "is not a member",
+            "is leaving already", "still needs the cluster", "votes makes the quorum",
+            "votes for that node make the quorum",
+            "is older than", "not a member yet", "the quorum device is", "is the name of a node", "has a name and",
             "there is no quorum device", "the quorum device is alive");
 
     static Stream<String> scenarios() throws IOException {

@@ -11,7 +11,7 @@ public record NodeId(int number) implements Comparable<NodeId>, Bare {
     /** Refuses what is no node id. */
     public NodeId {
         if (number < 1) {
-            throw new IllegalArgumentException("a node id is at least 1, not " + number);
+            throw new IllegalArgumentException("a node id must be at least 1, not " + number);
         }
     }
 

@@ -11,7 +11,7 @@ public record NodeName(String name) implements Comparable<NodeName>, Bare {
     /** Refuses what is no name. */
     public NodeName {
         if (name == null || name.isEmpty()) {
-            throw new IllegalArgumentException("a node has a name");
+            throw new IllegalArgumentException("a node name must not be empty");
         }
     }
 

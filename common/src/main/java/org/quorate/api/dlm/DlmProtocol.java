@@ -60,7 +60,7 @@ public final class DlmProtocol {
                 try {
                     return reader.apply(ByteBuffer.wrap(payload));
                 } catch (BufferUnderflowException | IllegalArgumentException | IndexOutOfBoundsException wrong) {
-                    throw new MalformedFrameException("a lock message that is none: " + wrong);
+                    throw new MalformedFrameException("malformed lock message: " + wrong);
                 }
             }
         };
@@ -90,7 +90,7 @@ public final class DlmProtocol {
     private static ByteBuffer putText(ByteBuffer out, String text, java.nio.charset.Charset charset) {
         var bytes = text.getBytes(charset);
         if (bytes.length > 127) {
-            throw new IllegalArgumentException("a name of " + bytes.length + " bytes");
+            throw new IllegalArgumentException("name too long: " + bytes.length + " bytes");
         }
         return out.put((byte) bytes.length).put(bytes);
     }

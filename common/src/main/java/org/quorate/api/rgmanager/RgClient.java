@@ -65,7 +65,7 @@ public final class RgClient implements Closeable {
     }
 
     private static IOException another() {
-        return new IOException("rgmanager answers something else");
+        return new IOException("unexpected reply from rgmanager");
     }
 
     @Override

@@ -19,17 +19,17 @@ public record ServiceChange(ServiceName service, Kind kind, int owner, String wh
         /** Nothing of it stops or starts. */
         UNTOUCHED("is left alone"),
         /** All of it runs on and is told of new values. */
-        RECONFIGURED("runs on and is told of its new values"),
+        RECONFIGURED("keeps running with the new values"),
         /** Some of its resources stop, start or restart, the others run on. */
-        CHANGED("runs on, but for some of its resources"),
+        CHANGED("keeps running, but some resources change"),
         /** All of it stops; then it is started by the rules for a service that nobody runs. */
         RESTARTED("restarts"),
         /** All of it stops, and so it stays. */
         STOPPED("stops"),
         /** All of it stops, and the cluster knows it no more. */
-        REMOVED("stops and is gone"),
+        REMOVED("stops and is removed"),
         /** The cluster knows it no more, and what runs of it runs on. */
-        ABANDONED("is gone and runs on, looked after by nobody"),
+        ABANDONED("is removed but keeps running, unmanaged"),
         /** What may run of it is stopped on all members; then it is started if its rules let it. */
         ADDED("is new");
 

@@ -14,7 +14,7 @@ public record ServiceName(String text) implements Comparable<ServiceName>, Bare 
     /** Refuses what is no name. */
     public ServiceName {
         if (text == null || text.indexOf(':') < 0) {
-            throw new IllegalArgumentException("a service is named by its type and name, not " + text);
+            throw new IllegalArgumentException("a service name must have the form type:name, not " + text);
         }
     }
 

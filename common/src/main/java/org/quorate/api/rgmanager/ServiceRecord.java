@@ -29,7 +29,7 @@ public record ServiceRecord(
     public static final int PARTIAL = 2;
 
     public ServiceRecord {
-        Objects.requireNonNull(name, "a record is of a service");
+        Objects.requireNonNull(name, "a service record needs a service name");
         state = Objects.requireNonNullElse(state, ServiceState.UNINITIALIZED);
     }
 

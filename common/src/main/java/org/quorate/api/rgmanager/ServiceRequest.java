@@ -53,9 +53,9 @@ public enum ServiceRequest {
     /** Start what is not critical and failed. */
     CONVALESCE(26, "convalesce"),
     /** Make ready for a guest that may be sent there at any moment. Not of RHCS. */
-    EXPECT(101, "making ready for a guest"),
+    EXPECT(101, "migration preparation"),
     /** Look whether a guest has arrived; whoever asks holds its lock, and sends it no more. Not of RHCS. */
-    ARRIVED(102, "inquiry for an arrived guest");
+    ARRIVED(102, "migration result inquiry");
 
     private final int number;
     private final String words;

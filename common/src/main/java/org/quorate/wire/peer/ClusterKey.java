@@ -50,7 +50,7 @@ public final class ClusterKey {
                     + "and copy the file to all others, or set <totem secauth=\"off\"/> in cluster.conf");
         }
         if (!Files.isRegularFile(file)) {
-            throw unusable(file, "is no regular file");
+            throw unusable(file, "not a regular file");
         }
         try (var in = Files.newInputStream(file)) {
             var secret = in.readNBytes(MOST_BYTES + 1);
@@ -68,16 +68,16 @@ public final class ClusterKey {
     }
 
     private static ClusterKeyException unusable(Path file, String why) {
-        return new ClusterKeyException(Reason.UNUSABLE, file + ": " + why + "; copy that of another node over it, or "
-                + "remove it and run 'ccs_tool genkey' if no node has one");
+        return new ClusterKeyException(Reason.UNUSABLE, file + ": " + why + "; copy the key from another node, or"
+                + " remove it and run 'ccs_tool genkey' if no node has one");
     }
 
     /** What is wrong with the file's mode, if others than its owner have the cluster in their hands by it. */
     public static Optional<String> exposure(Path file) {
         try {
             var loose = Files.getPosixFilePermissions(file).stream().filter(DANGEROUS::contains).findAny();
-            return loose.map(_ -> file + ": others than its owner can read or change the cluster key; run 'chmod 0400 "
-                    + file + "'");
+            return loose.map(_ -> file + ": other users can read or change the cluster key; run 'chmod 0400 " + file
+                    + "'");
         } catch (IOException | UnsupportedOperationException unknown) {
             // A file system without modes has none that could be wrong; whoever reads a file that is gone is told so.
             return Optional.empty();

@@ -103,7 +103,7 @@ public final class KeyedTls {
 
         private void check(X509Certificate[] chain) throws CertificateException {
             if (!Arrays.equals(chain[0].getPublicKey().getEncoded(), expected)) {
-                throw new CertificateException("the other side has another cluster key");
+                throw new CertificateException("the other side has a different cluster key");
             }
         }
 

@@ -89,7 +89,7 @@ public final class FrameServer<Q, R, E> implements Closeable {
                     return;
                 }
                 if (!failing) {
-                    LOG.warn("{}: cannot take a connection: {}; tried again until it can", acceptor.name(),
+                    LOG.warn("{}: cannot accept a connection: {}; retrying", acceptor.name(),
                             failed.getMessage());
                 }
                 failing = true;
@@ -129,7 +129,7 @@ public final class FrameServer<Q, R, E> implements Closeable {
                     case REQUEST -> handler.received(session, frame.id(), protocol.requests().message(frame));
                     case EVENT -> handler.received(session, 0, protocol.requests().message(frame));
                     case PING -> { /* it kept the connection alive, that is all */ }
-                    case REPLY, ERROR -> throw new MalformedFrameException("a client that replies");
+                    case REPLY, ERROR -> throw new MalformedFrameException("protocol error: the client sent a reply");
                 }
             }
         } finally {

@@ -86,7 +86,7 @@ public final class Session<R, E> {
 
     private void offer(Frame frame) {
         if (!outgoing.offer(Optional.of(frame))) {
-            LOG.warn("{} does not read what it is told: cut off {} messages behind", client.program(), BACKLOG_FRAMES);
+            LOG.warn("disconnecting {}: it is {} messages behind", client.program(), BACKLOG_FRAMES);
             close();
         }
     }

@@ -56,12 +56,13 @@ class RgProtocolTest {
     @CsvSource(delimiter = '|', textBlock = """
             # kind         | owner | deed        | line                                       | interrupts
               UNTOUCHED    | 2     | RESTART     | service:web on n2 is left alone: so        | false
-              RECONFIGURED | 2     | RECONFIGURE | service:web on n2 runs on and is told of its new values: so | false
-              CHANGED      | 2     | RESTART     | service:web on n2 runs on, but for some of its resources: so | true
-              CHANGED      | 2     | START       | service:web on n2 runs on, but for some of its resources: so | false
+              RECONFIGURED | 2     | RECONFIGURE | service:web on n2 keeps running with the new values: so | false
+              CHANGED      | 2     | RESTART     | service:web on n2 keeps running, but some resources change: so | true
+              CHANGED      | 2     | START       | service:web on n2 keeps running, but some resources change: so \
+                | false
               UNTOUCHED    | 0     | STOP        | service:web (not running) is left alone: so | false
               RESTARTED    | 2     | RESTART     | service:web on n2 restarts: so             | true
-              REMOVED      | 0     | STOP        | service:web (not running) stops and is gone: so | false
+              REMOVED      | 0     | STOP        | service:web (not running) stops and is removed: so | false
               ADDED        | 0     | START       | service:web is new: so                     | false
             """)
     void aChangeIsToldInALine(ServiceChange.Kind kind, int owner, ResourceChange.Deed deed, String line,

@@ -29,14 +29,14 @@ class ClusterKeyTest {
         var file = key(bytes);
         assertThatThrownBy(() -> ClusterKey.read(file)).isInstanceOf(ClusterKeyException.class)
                 .hasMessageStartingWith(file + ": a cluster key has 16 to 4096 bytes, " + words)
-                .hasMessageEndingWith("; copy that of another node over it, or remove it and run 'ccs_tool genkey' if "
-                        + "no node has one");
+                .hasMessageEndingWith(
+                        "; copy the key from another node, or remove it and run 'ccs_tool genkey' if no node has one");
     }
 
     @Test
     void aFolderOrDeviceIsNoKey() {
-        assertThatThrownBy(() -> ClusterKey.read(folder)).hasMessageContaining(folder + ": is no regular file; copy");
-        assertThatThrownBy(() -> ClusterKey.read(Path.of("/dev/zero"))).hasMessageContaining("is no regular file");
+        assertThatThrownBy(() -> ClusterKey.read(folder)).hasMessageContaining(folder + ": not a regular file; copy");
+        assertThatThrownBy(() -> ClusterKey.read(Path.of("/dev/zero"))).hasMessageContaining("not a regular file");
         assertThatThrownBy(() -> ClusterKey.read(folder.resolve("none"))).hasMessageContaining("no cluster key; run");
     }
 

@@ -132,7 +132,7 @@ public final class Demo {
         Map<String, String> milestones = new LinkedHashMap<>();
         milestones.put("its heartbeat is missed", "cmand .*epoch .*" + node + " failed");
         milestones.put("it is being fenced", "fenced .*(fencing node|fence) " + node);
-        milestones.put("it is known to be off, or started anew", "cmand .*" + node + " is (fenced|no victim any more)");
+        milestones.put("it is known to be off, or has restarted", "cmand .*" + node + " (is fenced|needs no fencing)");
         milestones.put("its locks are free, the service is taken over",
                 "rgmanager .*(Taking over|Starting stopped) service");
         milestones.put("the address is there", "rgmanager .*added " + SERVICE);

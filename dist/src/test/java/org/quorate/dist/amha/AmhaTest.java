@@ -162,8 +162,8 @@ class AmhaTest {
     void whoIsRefusedSomethingIsToldWhy() {
         Blade blade = amha.other();
         amha.begin("requests refused");
-        refused(blade, 252, "Service does not exist", "cluster.conf version \\d+ has no service:nosuch, but .*"
-                + Amha.SERVICE, "-e", "nosuch");
+        refused(blade, 252, "Service does not exist",
+                "cluster.conf version \\d+ has no service:nosuch; it has .*" + Amha.SERVICE, "-e", "nosuch");
         refused(blade, 248, "Invalid operation for resource", Amha.SERVICE + " cannot migrate: .*", "-M", Amha.SERVICE,
                 "-m", "amcluster1");
         assertThat(blade.run("clusvcadm", "-Z", Amha.SERVICE)).matches(Output::success, "freezes");

@@ -88,7 +88,7 @@ class OrdinaryDaysTest {
         machines.await("all have the file", () -> machines.all().stream()
                 .allMatch(m -> m.run("grep", "-c", "maintenance=\"1\"", "/etc/cluster/cluster.conf").success()));
         machines.await("the log names who is too old", () -> told("/var/log/cluster/rgmanager.log").stream()
-                .anyMatch(line -> line.contains("rgmanager on amcluster3 is too old to know of it")));
+                .anyMatch(line -> line.contains("rgmanager on amcluster3 is too old to support maintenance")));
         machines.sh(machines.machine(1), "clusvcadm -R web");
         assertThat(machines.owner()).isEqualTo(owner);
         assertThat(machines.twice()).as("never on two nodes").isEmpty();

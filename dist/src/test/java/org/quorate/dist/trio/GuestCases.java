@@ -54,8 +54,8 @@ interface GuestCases extends Cases {
         trio().blade(source).powerOff();
         trio().unshare("slow");
         startManager(third);
-        trio().await("its start is put off", () -> trio().at(third, "grep", "-q", "wait with the start on amcluster"
-                + third + ": vm:guest may have been sent to .*amcluster" + target, "/var/log/cluster/rgmanager.log")
+        trio().await("its start is put off", () -> trio().at(third, "grep", "-q", "postpone the start on amcluster"
+                + third + ": vm:guest may have migrated to .*amcluster" + target, "/var/log/cluster/rgmanager.log")
                 .success());
         assertThat(trio().where("guest:guest")).isEmpty();
         startManager(target);
@@ -79,7 +79,7 @@ interface GuestCases extends Cases {
         trio().blade(source).powerOff();
         trio().unshare("untold");
         trio().await("its start is put off", () -> trio().at(third, "clustat", "--why", "vm:guest").out()
-                .matches("(?s).*wait with the start on [^\n]*\n[^\n]*cannot tell.*"));
+                .matches("(?s).*postpone the start on [^\n]*\n[^\n]*cannot tell.*"));
         assertThat(trio().where("guest:guest")).containsExactly(target);
         trio().unshare("mute-am" + target);
         trio().awaitOn(target, "guest:guest");

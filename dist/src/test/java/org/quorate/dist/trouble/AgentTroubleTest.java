@@ -99,7 +99,7 @@ class AgentTroubleTest {
                 .containsPattern("service:grid +10\\.77\\.0\\.2 +started"));
         assertThat(agents(two).resolve("jobqueue.sh.runs")).hasContent("yes");
         String lacks = "jobqueue:q1 needs the resource agent jobqueue, which is not installed";
-        assertThat(one.logs()).contains("service:grid does not run on this node: " + lacks)
+        assertThat(one.logs()).contains("service:grid cannot run on this node: " + lacks)
                 .doesNotContain("Service service:grid started");
         assertThat(two.logs()).doesNotContain(lacks + ";");
 

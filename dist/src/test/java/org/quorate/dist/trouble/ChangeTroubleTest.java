@@ -81,7 +81,8 @@ class ChangeTroubleTest {
     void aNodeThatIsRestartedAloneAfterAChangeOfThePortComesBack() throws Exception {
         var update = one.run("ccs_tool", "update", write(file(2, "port=\"6809\"", 3)));
         assertThat(update.status()).as("%s", update).isZero();
-        assertThat(update.err()).contains("Not in use before all nodes have been stopped at the same time: port.");
+        assertThat(update.err()).contains(
+                "These settings take effect only after all nodes have been stopped at the same time: port.");
         three.run("cman_tool", "leave").well();
         await().atMost(LIMIT).until(() -> !three.lives("cmand"));
         join(three);
@@ -99,7 +100,7 @@ class ChangeTroubleTest {
                         "Refused without --force: the cluster would lose its quorum");
         var refused = one.run("ccs_tool", "update", more);
         assertThat(refused.status()).isEqualTo(1);
-        assertThat(refused.err()).contains("'cman_tool expected -e 2' and then 'ccs_tool rollback 1' undo it");
+        assertThat(refused.err()).contains("run 'cman_tool expected -e 2' and then 'ccs_tool rollback 1'");
         // Quorum goes with it, maybe before all have confirmed it: then the command cannot call it done.
         one.run("ccs_tool", "update", "--force", more).plain();
         assertThat(one.run("ccs_tool", "status").well().out()).contains("Version in force: 2");

@@ -42,7 +42,7 @@ class DaemonTroubleTest {
     void oneOfAKindThatEndsWithoutATrace() throws Exception {
         start();
         for (String daemon : List.of("ccsd", "cmand", "dlmd", "fenced", "rgmanager")) {
-            host.run(daemon).refused(3, daemon + " runs already, as process " + host.pid(daemon).orElseThrow());
+            host.run(daemon).refused(3, daemon + " is already running as process " + host.pid(daemon).orElseThrow());
         }
         assertThat(host.run("cman_tool", "join").refused(1).err()).contains("Node is already active");
         updates();

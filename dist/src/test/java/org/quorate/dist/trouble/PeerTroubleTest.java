@@ -79,7 +79,7 @@ class PeerTroubleTest {
         Files.delete(ours.conf());
         ours.run("ccsd").well();
         assertThat(ours.conf()).hasContent(Host.good("trouble", 7));
-        assertThat(ours.logs()).contains("version 7, which was in force last, is taken from the history");
+        assertThat(ours.logs()).contains("restoring the last active version, 7, from the history");
     }
 
     @Test

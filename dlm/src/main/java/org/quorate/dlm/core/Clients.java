@@ -78,7 +78,7 @@ final class Clients {
     void open(long id, long request, DlmRequest.OpenLockspace asked) {
         if (asked.name().isEmpty() || asked.name().length() > 64) {
             outbox.add(new LockEffect.Refuse(id, request, new Refused("EINVAL",
-                    "a lockspace has a name of 1 to 64 characters, not " + asked.name().length())));
+                    "a lockspace name must have 1 to 64 characters, not " + asked.name().length())));
             return;
         }
         boolean taken = clients.values().stream().anyMatch(client -> client.spaces.contains(asked.name()));

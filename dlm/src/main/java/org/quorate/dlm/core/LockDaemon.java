@@ -149,7 +149,7 @@ public final class LockDaemon {
     private void act(NodeId from, PeerMessage message) {
         switch (message) {
             case PeerMessage.Here _, PeerMessage.Report _, PeerMessage.Ready _ ->
-                throw new AssertionError("heard already: " + message);
+                throw new AssertionError("duplicate message: " + message);
             case PeerMessage.Lookup(var resource) -> directory.lookUp(resource, from).ifPresent(master ->
                     outbox.send(from, new PeerMessage.Master(resource, master)));
             case PeerMessage.Master(var resource, var master) -> {

@@ -175,10 +175,10 @@ final class RollCall {
 
     private String why(List<NodeName> names, boolean areSilent) {
         return areSilent
-                ? "no locks are granted, since dlmd of " + text(names) + " has not answered for "
-                        + length.multipliedBy(2).toSeconds() + " s while its node is heard"
-                : "no locks are granted, since dlmd of " + text(names) + " and others do not hear each other "
-                        + "while heartbeats pass; see whether a firewall holds back their TCP port";
+                ? "locking is blocked: dlmd of " + text(names) + " has not answered for "
+                        + length.multipliedBy(2).toSeconds() + " s, though its heartbeats arrive"
+                : "locking is blocked: dlmd of " + text(names) + " and its peers cannot reach each other, though"
+                        + " heartbeats arrive; check the firewall for dlmd's TCP port";
     }
 
     private static String text(List<NodeName> names) {

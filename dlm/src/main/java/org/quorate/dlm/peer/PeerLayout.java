@@ -202,7 +202,7 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
         try (var in = new DataInputStream(new ByteArrayInputStream(payload))) {
             return new SequencedMessage(in.readLong(), in.readLong(), message(in));
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException wrong) {
-            throw new MalformedFrameException("a message between dlmds that is none: " + wrong);
+            throw new MalformedFrameException("malformed message from another dlmd: " + wrong);
         }
     }
 
@@ -300,7 +300,7 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
         int count = in.readInt();
         // Each item has a byte at least: a count beyond that is a lie that must not cost memory.
         if (count < 0 || count > in.available()) {
-            throw new MalformedFrameException("a list of " + count + " items");
+            throw new MalformedFrameException("invalid list length: " + count);
         }
         var items = new ArrayList<T>(count);
         for (int i = 0; i < count; i++) {

@@ -131,7 +131,7 @@ final class PeerLink implements Closeable {
         connection = Optional.of(made);
         // First it says how much it has: only the rest is sent again, however often the line breaks.
         if (!confirmations.first.await(LONGEST_PAUSE_MILLIS * 4, TimeUnit.MILLISECONDS)) {
-            throw new IOException("it does not say what it has received");
+            throw new IOException("it sends no acknowledgement");
         }
         lock.lock();
         try {

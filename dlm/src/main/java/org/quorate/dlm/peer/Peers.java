@@ -76,7 +76,7 @@ public final class Peers implements Closeable {
 
     private FrameClient<SequencedMessage, Void, SequencedMessage.Received> dial(NodeId to,
             FrameClient.Listener<SequencedMessage.Received> listener) throws IOException {
-        var member = epoch.member(to).orElseThrow(() -> new IOException("node " + to + " is no member"));
+        var member = epoch.member(to).orElseThrow(() -> new IOException("node " + to + " is not a member"));
         if (member.addresses().isEmpty()) {
             throw new IOException("node " + to + " has no address");
         }
@@ -140,7 +140,7 @@ public final class Peers implements Closeable {
                     .filter(member -> member.name().name().equals(session.client().node())).findFirst();
             if (from.isEmpty() || !speaksFrom(from.get(), session.caller().user())) {
                 // Perhaps we shall hear of the epoch that it is in; then it will have tried again.
-                LOG.debug("{} at {} is no member (yet)", session.client().node(), session.caller().user());
+                LOG.debug("{} at {} is not a member (yet)", session.client().node(), session.caller().user());
                 session.close();
                 return;
             }

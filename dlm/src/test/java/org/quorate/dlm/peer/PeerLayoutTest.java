@@ -75,7 +75,7 @@ class PeerLayoutTest {
                 try {
                     assertThat(layout.read(bad)).isNotNull();
                 } catch (MalformedFrameException refused) {
-                    assertThat(refused).hasMessageContaining("none");
+                    assertThat(refused).hasMessageContaining("malformed");
                 }
             }
         }

@@ -139,8 +139,8 @@ public final class DeviceChecks implements Closeable {
         seen.add(node);
         synchronized (said) {
             if (said.put(node, "no method") == null) {
-                LOG.warn("cluster.conf has no way to cut off {}: should it fail, nothing that it runs is taken over"
-                        + " before it is back, or somebody runs fence_ack_manual {}", node, node);
+                LOG.warn("cluster.conf has no fence method for {}: if it fails, its services stay down until it rejoins"
+                        + " or you run fence_ack_manual {}", node, node);
             }
         }
     }
@@ -149,7 +149,7 @@ public final class DeviceChecks implements Closeable {
     private void say(NodeConfig node, Answer answer, Set<String> seen) {
         var key = node.name() + " " + answer.device().name();
         notes.accept("fence device " + answer.device().name() + " of " + node.name() + ": "
-                + (answer.isKnown() ? answer.state() + ", cuts it off within " + answer.cutsWithin().toMillis() + " ms"
+                + (answer.isKnown() ? answer.state() + ", can fence it within " + answer.cutsWithin().toMillis() + " ms"
                         : answer.why()));
         seen.add(key);
         String before;
@@ -165,9 +165,9 @@ public final class DeviceChecks implements Closeable {
                     LOG.info("fence device {} of {} works again", answer.device().name(), node.name());
                 }
             }
-            case UNKNOWN -> LOG.error("fence device {} does not work from here, {} could not be cut off by it: {};"
-                    + " fence_check tries it again", answer.device().name(), node.name(), answer.why());
-            case UNASKED -> LOG.info("fence device {} of {} cannot be tried without cutting off: {}",
+            case UNKNOWN -> LOG.error("fence device {} does not work from here and could not fence {}: {}; fix it and"
+                    + " run fence_check", answer.device().name(), node.name(), answer.why());
+            case UNASKED -> LOG.info("fence device {} of {} cannot be tested without fencing: {}",
                     answer.device().name(), node.name(), answer.why());
         }
     }

@@ -103,7 +103,8 @@ public final class MethodRuns implements Closeable {
         for (var method : nodes.methods(what.victim().name())) {
             var answers = check.ask(method);
             answers.stream().filter(answer -> !answer.isKnown()).forEach(answer ->
-                    LOG.info("the fence device of {} does not say whether it is off: {}", what.victim(), answer.why()));
+                    LOG.info("cannot get the power status of {} from its fence device: {}",
+                            what.victim(), answer.why()));
             switch (StatusCheck.together(answers)) {
                 case OFF -> {
                     return Power.OFF;

@@ -40,8 +40,8 @@ final class Overrides {
         } else if (victim.isEmpty() && view.node(name).isEmpty() && view.policy().node(name).isEmpty()) {
             todo.add(unknown(word.ask(), name));
         } else if (!view.epoch().quorate()) {
-            todo.add(new Refuse(word.ask(), "not-quorate", "this node has no quorum: nothing waits for " + name
-                    + " here", "say it on a node that has quorum",
+            todo.add(new Refuse(word.ask(), "not-quorate", "this node is not quorate and is not fencing " + name,
+                    "run the command on a quorate node",
                     victim.map(Victim::failedAt).orElse(Acknowledged.NO_FAILURE)));
         } else if (victim.isEmpty()) {
             todo.add(new Refuse(word.ask(), "not-victim", name + " does not have to be fenced", "",
@@ -60,8 +60,8 @@ final class Overrides {
     }
 
     private static Refuse later(long ask, NodeName name) {
-        return new Refuse(ask, "later-failure", name + " has failed after this was said of it",
-                "see that it is off now, then say it again");
+        return new Refuse(ask, "later-failure", name + " failed after this command was started",
+                "make sure that it is off now, then repeat the command");
     }
 
     /** Who said it is gone. */
@@ -100,7 +100,7 @@ final class Overrides {
         }
         return new Refuse(word.ask(), "not-tried", "no agent has failed to fence " + name + " yet",
                 view.isMaster() ? "" : view.master().map(view::nameOf)
-                        .map(master -> "it is tried at once where this is said on " + master).orElse(""),
+                        .map(master -> "to start the agent at once, run the command on " + master).orElse(""),
                 word.victim().failedAt());
     }
 }

@@ -45,8 +45,8 @@ public final class AgentFolder {
     /** Why no agent of a folder can be asked, in one line. */
     public static String unreadable(Path agents, IOException failure) {
         return "Error reading the agents in " + agents + ": " + switch (failure) {
-            case NoSuchFileException _ -> "there is no such folder";
-            case NotDirectoryException _ -> "it is no folder";
+            case NoSuchFileException _ -> "no such directory";
+            case NotDirectoryException _ -> "not a directory";
             case AccessDeniedException _ -> "permission denied";
             default -> failure.toString();
         };
@@ -82,13 +82,13 @@ public final class AgentFolder {
         try {
             return answer.get();
         } catch (ExecutionException failure) {
-            warnings.accept(name + " cannot be asked for its meta-data: " + failure.getCause().getMessage());
+            warnings.accept("cannot read the metadata of " + name + ": " + failure.getCause().getMessage());
             return Optional.empty();
         }
     }
 
     private List<Path> agents() throws IOException {
         return AgentFiles.in(folder,
-                file -> warnings.accept(file + " was put aside by a package manager and is no agent"));
+                file -> warnings.accept("ignoring " + file + ": it is a package manager's backup file"));
     }
 }

@@ -106,7 +106,7 @@ public final class AgentRuns {
             return ProcessBuilder.Redirect.appendTo(file.toFile());
         } catch (IOException unwritable) {
             // A service is worth more than what it says.
-            LOG.warn("{} cannot be written, so what goes there is lost: {}", file, unwritable.toString());
+            LOG.warn("cannot write {}, so agent output is lost: {}", file, unwritable.toString());
             return ProcessBuilder.Redirect.DISCARD;
         }
     }
@@ -125,7 +125,7 @@ public final class AgentRuns {
     private static int await(String what, ResourceAgentProcess process, Duration limit) throws InterruptedException {
         OptionalInt code = process.await(limit);
         if (code.isEmpty()) {
-            LOG.warn("{} takes longer than {} s: killed", what, limit.toSeconds());
+            LOG.warn("{} timed out after {} s: killed", what, limit.toSeconds());
         }
         return code.orElse(ResourceAgentProcess.FAILED);
     }

@@ -47,11 +47,11 @@ public final class OcfAgents {
             Optional<Element> root =
                     MetaDataText.parse(cache.of(agent, asked -> MetaDataQuery.ask(asked, folder.root())));
             if (root.isEmpty()) {
-                warnings.accept(name + " does not say what it can do: its meta-data are no XML");
+                warnings.accept("cannot read the metadata of " + name + ": not valid XML");
             }
             return root;
         } catch (IOException silent) {
-            warnings.accept(name + " does not say what it can do: " + silent.getMessage());
+            warnings.accept("cannot read the metadata of " + name + ": " + silent.getMessage());
             return Optional.empty();
         }
     }

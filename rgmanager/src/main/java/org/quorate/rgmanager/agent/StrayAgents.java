@@ -48,7 +48,7 @@ public final class StrayAgents {
      */
     public void end() throws InterruptedException {
         for (ProcessHandle agent : find()) {
-            LOG.warn("killing what the manager before this one ran: {} (process {})", commandOf(agent.pid()),
+            LOG.warn("killing an agent of the previous rgmanager: {} (process {})", commandOf(agent.pid()),
                     agent.pid());
             ProcessSession.of(agent).kill();
             awaitEnd(agent);
@@ -60,7 +60,7 @@ public final class StrayAgents {
             try {
                 agent.onExit().get(BETWEEN_COMPLAINTS.toSeconds(), TimeUnit.SECONDS);
             } catch (TimeoutException | ExecutionException hangs) {
-                LOG.error("process {} does not end though it was killed; no service is looked after before it has",
+                LOG.error("process {} was killed but has not exited; no service is managed until it does",
                         agent.pid());
             }
         }

@@ -181,7 +181,7 @@ final class DeferredPlacements {
     private boolean stopIfLeftAlone(ServiceName service, String why) {
         boolean alone = new Evaluation(context).isLeftAlone(service);
         if (alone) {
-            workers.of(service).accept(Job.ownForDependency(why + "; what it depends on does not run"));
+            workers.of(service).accept(Job.ownForDependency(why + "; its dependency is not running"));
         }
         return alone;
     }

@@ -84,8 +84,8 @@ final class Emergency {
     /** It takes too long. */
     void late(long number) {
         if (part.is(Phase.EMERGENCY) && number == count) {
-            context.put(new ServicesEffect.Reboot("services are still not stopped " + LIMIT.toSeconds()
-                    + " s after the cluster could not act any more"));
+            context.put(new ServicesEffect.Reboot(
+                    "services are still running " + LIMIT.toSeconds() + " s after the emergency stop began"));
         }
     }
 }

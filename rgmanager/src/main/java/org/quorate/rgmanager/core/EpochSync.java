@@ -96,7 +96,7 @@ public final class EpochSync {
         var missing = exchange.orElseThrow().missing();
         boolean mine = !spoken.isEmpty() && spoken.get(round % spoken.size()) == context.self();
         for (int node : missing) {
-            String line = "rgmanager on " + context.nameOf(node) + " has not said what runs there for "
+            String line = "rgmanager on " + context.nameOf(node) + " has not reported its services for "
                     + PeerCalls.SILENCE.multipliedBy(round + 1L).toSeconds() + " s";
             if (mine) {
                 context.put(new ServicesEffect.KillNode(context.nameOf(node), line));
@@ -155,7 +155,7 @@ public final class EpochSync {
         var stillHere = List.copyOf(adopted);
         adopted.clear();
         stillHere.forEach(s -> workers.of(s).accept(Job.own(STATUS, context.self(),
-                "this manager has just started")));
+                "rgmanager has just started")));
         // What was found to have ended needs a place as well, though the managers are the same.
         events.agreed(complete, !concluded.isEmpty());
         if (complete.isNews() || !concluded.isEmpty()) {

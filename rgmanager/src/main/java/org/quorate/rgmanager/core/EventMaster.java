@@ -93,7 +93,7 @@ final class EventMaster {
         queue.add(occurred);
         if (queue.size() > MOST) {
             queue.stream().filter(Item.Occurred.class::isInstance).findFirst().ifPresent(oldest -> {
-                context.say(Weight.WARNING, "more than " + MOST + " events wait: the oldest is forgotten");
+                context.say(Weight.WARNING, "more than " + MOST + " events are pending: dropping the oldest");
                 queue.remove(oldest);
             });
         }

@@ -122,7 +122,7 @@ final class EventRun {
             case Script.InFile _, Script.Inline _ -> {
                 talk = Optional.of(new Talk(numbers.getAsLong(), trigger, new ScriptCalls(context, rules, event)));
                 patience = trigger.limit();
-                context.say(Weight.EVENT, "event script " + trigger.name() + " is run: " + event.line());
+                context.say(Weight.EVENT, "running event script " + trigger.name() + ": " + event.line());
                 context.put(new ServicesEffect.RunScript(talk.get().number(), trigger.name(), trigger.script(),
                         ScriptVariables.of(event, context.self())));
                 watch(talk.get());
@@ -261,8 +261,8 @@ final class EventRun {
     void late(long number, long answeredThen) {
         if (talk(number).isPresent() && !inCall && answers == answeredThen) {
             var with = talk.get();
-            context.put(new ServicesEffect.EndScript(number, with.trigger().name(), "it has thought for "
-                    + with.trigger().limit().toSeconds() + " s; the next trigger goes on"));
+            context.put(new ServicesEffect.EndScript(number, with.trigger().name(),
+                    "timed out after " + with.trigger().limit().toSeconds() + " s; continuing with the next trigger"));
             over(with, 0);
         }
     }
@@ -272,7 +272,7 @@ final class EventRun {
         ended = OptionalInt.empty();
         if (exitCode != 0) {
             context.say(Weight.WARNING, "event script " + with.trigger().name() + " ended with status " + exitCode
-                    + (with.calls().isEnough() ? "" : "; the next trigger goes on"));
+                    + (with.calls().isEnough() ? "" : "; continuing with the next trigger"));
         }
         with.calls().userReturn().ifPresent(code -> {
             result = code;

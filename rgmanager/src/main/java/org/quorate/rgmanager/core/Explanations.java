@@ -55,7 +55,7 @@ final class Explanations {
         if (atRest && nowhere && maintained.isPresent()) {
             return "a node that can run it: " + new RefusalReasons(service, context).maintained(maintained.get());
         }
-        return atRest ? "clusvcadm -e " + service + ", or a member that comes or goes; it does not start by itself"
+        return atRest ? "clusvcadm -e " + service + ", or a membership change; it does not start by itself"
                 : "";
     }
 

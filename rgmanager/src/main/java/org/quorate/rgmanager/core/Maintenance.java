@@ -57,8 +57,8 @@ final class Maintenance {
         var now = old.isEmpty() ? List.<Integer>of()
                 : context.configuration().maintained().stream().filter(context::isOnline).toList();
         if (!now.isEmpty() && !now.equals(inVain)) {
-            context.say(Weight.WARNING, names(now) + " is in maintenance and gets services all the same: rgmanager on "
-                    + names(old) + " is too old to know of it; upgrade it");
+            context.say(Weight.WARNING, names(now) + " is in maintenance but still gets services: rgmanager on "
+                    + names(old) + " is too old to support maintenance; upgrade it");
         }
         inVain = now;
     }

@@ -84,9 +84,9 @@ final class ManagerLifecycle {
             var worker = workers.of(service);
             int owner = context.record(service).owner();
             if (worker.arrival().isHeld() && owner != context.self() && !context.isOnline(owner)) {
-                worker.accept(Job.own(INIT, 0, "this manager ends, and nobody looked for it here"));
+                worker.accept(Job.own(INIT, 0, "rgmanager is shutting down, and the VM may have migrated here"));
             } else if (owner == context.self() || worker.isBusy()) {
-                worker.accept(Job.own(STOP_EXITING, 0, "this manager ends"));
+                worker.accept(Job.own(STOP_EXITING, 0, "rgmanager is shutting down"));
             }
         }
         workers.each(Worker::lookAtLock);

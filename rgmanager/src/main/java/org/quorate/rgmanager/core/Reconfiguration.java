@@ -114,7 +114,7 @@ final class Reconfiguration {
         next = wanted.orElseThrow();
         wanted = Optional.empty();
         phase = Phase.DOWN;
-        context.say(Weight.EVENT, "configuration version " + next.version() + " is taken into use");
+        context.say(Weight.EVENT, "applying configuration version " + next.version());
         var old = context.configuration();
         var marks = new ServiceDelta(old, next);
         delta = Optional.of(marks);
@@ -127,13 +127,15 @@ final class Reconfiguration {
                 continue;
             } else if (leftFrozen(record)) {
                 workers.of(service).keepConfiguration();
-                context.say(Weight.WARNING, service + " is frozen: what runs of it stays as it is" + (next.has(service)
-                        ? "" : ", looked after by nobody until the configuration knows it again"));
+                context.say(Weight.WARNING, service + " is frozen: its resources are left unchanged"
+                        + (next.has(service)
+                        ? "" : " and unmanaged until it is back in cluster.conf"));
             } else {
                 switch (marks.down(service)) {
-                    case DISABLE -> await(service, DISABLE, "it went away or changed as a whole");
-                    case CONDITIONAL_STOP -> await(service, CONDITIONAL_STOP, "what changed in it is stopped");
-                    case LEAVE -> context.say(Weight.EVENT, service + " went away and is left running");
+                    case DISABLE -> await(service, DISABLE, "it was removed or replaced");
+                    case CONDITIONAL_STOP -> await(service, CONDITIONAL_STOP, "stopping its changed resources");
+                    case LEAVE -> context.say(Weight.EVENT,
+                            service + " was removed from cluster.conf and is left running");
                 }
             }
         }
@@ -180,7 +182,7 @@ final class Reconfiguration {
         }
         if (job.request() == CONDITIONAL_STOP && result != ServiceResult.SUCCESS) {
             // What is not stopped by the configuration that knows it would never be.
-            await(service, STOP, "a part of it could not be stopped");
+            await(service, STOP, "one of its resources could not be stopped");
             stoppedWhole.add(service);
             giveOut();
         } else {
@@ -241,7 +243,7 @@ final class Reconfiguration {
     private void grow(ServiceName service) {
         context.parts().reduce(service, stuck.getOrDefault(service, Collections.emptySortedSet()));
         if (context.parts().has(service, next.parts(service))) {
-            await(service, CONDITIONAL_START, "what changed in it is started");
+            await(service, CONDITIONAL_START, "starting its changed resources");
         } else {
             growing.add(service);
         }
@@ -289,7 +291,8 @@ final class Reconfiguration {
     private void place(List<ServiceName> services) {
         if (context.central()) {
             services.stream().map(context::record).filter(r -> r.is(STOPPED) && r.lastOwner() == context.self())
-                    .forEach(r -> write(r.name(), r, false, true, "it changed, and is stopped by what it was"));
+                    .forEach(r -> write(r.name(), r, false, true,
+                            "it changed and was stopped with its old definition"));
         } else if (!context.picture().locked() && !services.isEmpty()) {
             workers.entrust(Assignments.alone(context).places(services, "it is new in the configuration"));
         }
@@ -325,7 +328,7 @@ final class Reconfiguration {
         // One that went away altogether is new should it come again.
         boolean isThere = context.configuration().has(service);
         var stopped = context.record(service).in(STOPPED, isThere ? context.wallSeconds() : 0);
-        write(service, stopped, true, isThere, "it went away or changed as a whole, and is new should it come again");
+        write(service, stopped, true, isThere, "it was removed or replaced, so its state is reset");
     }
 
     private void write(ServiceName service, ServiceRecord record, boolean event, boolean forChange, String why) {

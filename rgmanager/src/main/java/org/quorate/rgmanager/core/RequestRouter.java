@@ -157,8 +157,8 @@ final class RequestRouter {
         }
         var remarks = new ArrayList<>(other.problems());
         if (context.holding()) {
-            remarks.addFirst("version " + context.configuration().version() + " of the configuration is being replaced"
-                    + " right now; this is what the other one would do to that version");
+            remarks.addFirst("configuration version " + context.configuration().version() + " is being replaced right"
+                    + " now; this preview compares with that version");
         }
         answer(client,
                 new RgReply.Effect(ChangePreview.of(context.configuration(), other, context::record, context.self()),
@@ -166,7 +166,8 @@ final class RequestRouter {
     }
 
     private RgReply notReady() {
-        return context.ending() ? new RgReply.Ended(ServiceResult.TRY_AGAIN, 0, "the manager on this node is ending")
+        return context.ending() ? new RgReply.Ended(ServiceResult.TRY_AGAIN, 0,
+                "rgmanager on this node is shutting down")
                 : new RgReply.Ended(ServiceResult.NO_QUORUM, 0, notAgreed());
     }
 
@@ -175,11 +176,11 @@ final class RequestRouter {
             return "the cluster is not quorate; see cman_tool status for the votes that it lacks";
         }
         if (context.members().takesPart()) {
-            return "the managers have not told each other what runs where yet; try again";
+            return "the rgmanagers are still exchanging service states; try again";
         }
         boolean unfenced = context.configuration().hasFenceDevice(context.self()) && !context.members().inFenceDomain();
-        return unfenced ? "this node is not in the fence domain; fence_tool join"
-                : "the manager on this node does not take part yet; try again";
+        return unfenced ? "this node is not in the fence domain; run fence_tool join"
+                : "rgmanager on this node has not joined yet; try again";
     }
 
     private List<ServiceRecord> records() {
@@ -245,7 +246,7 @@ final class RequestRouter {
 
     private String unknown(ServiceName service) {
         var known = records().stream().map(r -> r.name().text()).toList();
-        return "cluster.conf version " + context.configuration().version() + " has no " + service + ", but "
+        return "cluster.conf version " + context.configuration().version() + " has no " + service + "; it has "
                 + (known.isEmpty() ? "no services at all" : String.join(", ", known));
     }
 
@@ -308,8 +309,8 @@ final class RequestRouter {
     private void seeToWhatIsLeft(ServiceName service, PeerCalls.Key question) {
         boolean recovers = context.agreed() && !context.central() && context.record(service).is(RECOVERING);
         if (recovers && !peerCalls.isAwaited(question)) {
-            workers.of(service).accept(Job.own(RELOCATE, 0, context.nameOf(question.from())
-                    + ", which saw to its recovery, does not take part any more"));
+            workers.of(service).accept(Job.own(RELOCATE, 0,
+                    context.nameOf(question.from()) + " left while it was coordinating the recovery"));
         }
     }
 

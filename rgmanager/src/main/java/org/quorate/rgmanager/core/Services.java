@@ -207,7 +207,7 @@ public final class Services {
             case CLEANING, EMERGENCY, LEAVING, ENDED -> { /* it ends when that is over */ }
             case WAITING, JOINING -> {
                 if (workers.holdsAny()) {
-                    emergency.declare("this manager ends before it took part");
+                    emergency.declare("rgmanager is shutting down before it has joined");
                 } else {
                     part.end("nothing ran here");
                 }

@@ -74,7 +74,7 @@ final class StartupRecovery {
             cleaned();
         }
         for (var service : List.copyOf(toClean)) {
-            workers.of(service).accept(Job.own(INIT, 0, "nothing is to run that is not looked after"));
+            workers.of(service).accept(Job.own(INIT, 0, "stopping leftover resources at start-up"));
         }
     }
 
@@ -86,7 +86,7 @@ final class StartupRecovery {
 
     private void adopt(VersionedRecord written) {
         var service = written.record().name();
-        context.say(Weight.EVENT, "Service " + service + " still runs here; looking after it again");
+        context.say(Weight.EVENT, "Service " + service + " still runs here; adopting it");
         context.picture().merge(written);
         context.configuration().root(service).ifPresent(context.configuration().resources().tree()::adopt);
         workers.of(service).sending().mayHaveBegun();
@@ -117,8 +117,8 @@ final class StartupRecovery {
 
     private void sayUnknown(ServiceName service) {
         unknown.add(service);
-        context.say(Weight.HARM, "service " + service + " may still run here, and the configuration does not"
-                + " say how to stop it: its lock stays with this node until it is rebooted");
+        context.say(Weight.HARM, "service " + service + " may still run here but is not in the configuration, so it"
+                + " cannot be stopped; reboot this node to release its lock");
     }
 
     /** A service was stopped, should it have been left behind. */
@@ -127,9 +127,8 @@ final class StartupRecovery {
             return;
         }
         if (result != ServiceResult.SUCCESS && workers.of(service).lock().isHeld()) {
-            context.say(Weight.HARM, "what is left of service " + service
-                    + " could not be stopped; it stays here and is"
-                    + " looked after like what runs");
+            context.say(Weight.HARM, "leftover resources of service " + service + " could not be stopped; treating it"
+                    + " as running on this node");
             agreement.stillRuns(service);
         }
         if (toClean.isEmpty() && part.is(Phase.CLEANING)) {
@@ -144,7 +143,7 @@ final class StartupRecovery {
         boolean unprotected = context.members().isKnown() && !context.quorate();
         if (workers.holdsAny() && (part.endWhy().isPresent() || unprotected)) {
             part.enter(Phase.WAITING);
-            emergency.declare(part.endWhy().orElse("what still ran here is not protected without quorum"));
+            emergency.declare(part.endWhy().orElse("adopted services cannot keep running without quorum"));
         } else {
             part.waits();
         }

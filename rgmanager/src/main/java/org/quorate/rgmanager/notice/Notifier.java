@@ -52,7 +52,7 @@ public final class Notifier implements Closeable {
                 threads.computeIfAbsent(recipient, Notifier::thread)
                         .execute(() -> tell(recipient, notice.variables()));
             } catch (RejectedExecutionException full) {
-                LOG.warn("{} is not told any more, being {} notifications behind: {}", nameOf(recipient), MOST,
+                LOG.warn("{} is {} notifications behind; dropping: {}", nameOf(recipient), MOST,
                         notice.variables().get("event_text"));
             }
         }
@@ -77,8 +77,8 @@ public final class Notifier implements Closeable {
                 // By -t the addresses are text as well, and no option.
                 run(List.of(sendmail.get(), "-i", "-t"), Map.of(), EventMail.of(mail, variables), recipient.limit());
             } else {
-                LOG.warn("no mail to {}: {} is not there; install a mail transfer agent, or write program instead of"
-                        + " mail: {}", mail, SENDMAIL.getFirst(), variables.get("event_text"));
+                LOG.warn("cannot send mail to {}: {} does not exist; install a mail transfer agent, or use the program"
+                        + " attribute of <notify>: {}", mail, SENDMAIL.getFirst(), variables.get("event_text"));
             }
         });
     }
@@ -93,7 +93,7 @@ public final class Notifier implements Closeable {
         try {
             if (!Files.isExecutable(Path.of(name))) {
                 throw new IOException(Files.exists(Path.of(name)) ? "it is not executable; chmod +x it"
-                        : "it is not there");
+                        : "it does not exist");
             }
             var builder = new ProcessBuilder(words).redirectErrorStream(true);
             builder.environment().clear();
@@ -111,10 +111,11 @@ public final class Notifier implements Closeable {
             throws IOException, InterruptedException {
         try (var _ = child.process().getInputStream()) {
             Thread.ofVirtual().name("notify-log").start(() -> log(name, child.process()));
-            child.feed(input, gone -> LOG.debug("notification by {}: it does not read: {}", name, gone.getMessage()));
+            child.feed(input, gone -> LOG.debug("notification by {}: cannot write its input: {}",
+                    name, gone.getMessage()));
             var status = child.await(limit);
             if (status.isEmpty()) {
-                LOG.warn("notification by {}: killed, since it took longer than {} s", name, limit.toSeconds());
+                LOG.warn("notification by {}: timed out after {} s, killed", name, limit.toSeconds());
                 return;
             }
             if (status.getAsInt() != 0) {

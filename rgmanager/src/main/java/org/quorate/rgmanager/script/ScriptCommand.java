@@ -38,11 +38,11 @@ record ScriptCommand(List<String> words, Optional<Path> temporary) {
 
     private static ScriptCommand inFile(Path file) throws IOException {
         if (!Files.exists(file)) {
-            throw new IOException(file + " is not there");
+            throw new IOException(file + " does not exist");
         }
         if (file.toString().endsWith(".sl")) {
-            throw new IOException(file + " is written in S-Lang, which is not run here; docs/events.md says how to"
-                    + " carry it over");
+            throw new IOException(file + " is written in S-Lang, which is not supported; see"
+                    + " /usr/share/doc/quorate/events.md for how to port it");
         }
         if (!Files.isRegularFile(file) || !Files.isExecutable(file)) {
             throw new IOException(file + " is not executable; chmod +x it");

@@ -73,7 +73,7 @@ class FsStopTest {
         node.sh("! command -v fuser > /dev/null || mount --bind /dev/null $(readlink -f $(command -v fuser))");
         var pid = hold(holder);
         assertThat(agent("stop", "OCF_RESKEY_force_unmount", "1").output())
-                .contains("sends SIGTERM to process " + pid);
+                .contains("sending SIGTERM to process " + pid);
         assertThat(node.sh("cat /proc/mounts")).doesNotContain(device.name());
     }
 

@@ -138,7 +138,7 @@ class LvmAgentTest {
         Files.writeString(folder.resolve("lvm/sealed"), "");
         var outcome = lvm("stop", "");
         assertThat(outcome.status()).isEqualTo(1);
-        assertThat(outcome.output()).contains("vg is not active any more, but is still marked as this node's");
+        assertThat(outcome.output()).contains("vg is not active any more, but is still tagged for this node");
         assertThat(folder.resolve("reboots")).as("nobody told it to").doesNotExist();
         assertThat(node.agent("lvm", "stop", Map.of("vg_name", "vg", "self_fence", "1"), "QUORATE_NODE", "node1")
                 .status()).isEqualTo(1);

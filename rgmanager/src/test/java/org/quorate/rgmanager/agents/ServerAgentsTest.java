@@ -191,7 +191,7 @@ class ServerAgentsTest {
                 "startup_wait", "1");
         try {
             var started = node.agent("postgres-8", "start", attributes);
-            assertThat(started.output()).contains("is not ready after 1 s", "it still recovers");
+            assertThat(started.output()).contains("is not ready after 1 s", "is still recovering");
             assertThat(started.status()).isZero();
             assertThat(node.agent("postgres-8", "status", attributes, "OCF_CHECK_LEVEL", "10").status()).isZero();
         } finally {
@@ -394,7 +394,7 @@ class ServerAgentsTest {
         shell("make_folder && launch '' deaf", "web");
         var pid = node.processOf("stand-in");
         var outcome = shell("sleep 0.2; end_process 1 TERM && echo ended", "web");
-        assertThat(outcome).contains("is still there 1 s after SIGTERM", "ended");
+        assertThat(outcome).contains("is still running 1 s after SIGTERM", "ended");
         assertThat(node.sh("ps -eo pgid,stat | awk '$1 == " + pid + " && $2 !~ /^Z/'")).isEmpty();
     }
 

@@ -128,7 +128,7 @@ class SystemdAgentTest {
         var process = run("systemctl show --value -p MainPID slow").output().strip();
         var stop = agent("stop", "slow");
         assertThat(stop.status()).isEqualTo(1);
-        assertThat(stop.output()).contains("slow.service has been stopped, but processes of it are still there");
+        assertThat(stop.output()).contains("slow.service has been stopped, but its processes are still running");
         run("kill -KILL " + process);
         assertThat(agent("stop", "slow").status()).isZero();
     }

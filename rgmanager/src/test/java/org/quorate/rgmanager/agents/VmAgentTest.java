@@ -89,7 +89,7 @@ class VmAgentTest {
     void aFileThatDescribesAnotherGuestStartsNone() throws IOException {
         var file = Files.writeString(folder.resolve("web.xml"), "<domain><name>test 2</name></domain>").toString();
         assertThat(vm("start", "xmlfile", file)).isEqualTo(
-                new Outcome(1, "<err> [vm.sh] " + file + " does not describe a guest of the name test\n"));
+                new Outcome(1, "<err> [vm.sh] " + file + " does not define a VM named test\n"));
         assertThat(vm("start", "xmlfile", "/nowhere").output()).contains("cannot read /nowhere");
         assertThat(folder.resolve("virt/calls")).doesNotExist();
     }
@@ -187,7 +187,7 @@ class VmAgentTest {
     void aGuestThatRunsOnTheTargetHasGoneThereWhateverIsSaid() throws IOException {
         refuse("migrate", "error: client socket is closed");
         Files.writeString(folder.resolve("virt/there/state"), "running\n");
-        assertThat(migrate("migrate", "live").output()).contains("test runs on node2 all the same");
+        assertThat(migrate("migrate", "live").output()).contains("test runs on node2 despite the error");
         assertThat(migrate("migrate", "live").status()).isZero();
     }
 

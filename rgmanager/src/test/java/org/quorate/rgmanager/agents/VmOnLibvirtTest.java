@@ -71,7 +71,7 @@ class VmOnLibvirtTest {
         assertSuccess(vm(first, "start"));
         assertThat(vm(first, "start").output()).contains("tiny is running already");
         assertThat(vm(first, "status")).isEqualTo(new Outcome(0, ""));
-        assertThat(vm(first, "stop").output()).contains("tiny does not shut down; destroys it");
+        assertThat(vm(first, "stop").output()).contains("tiny did not shut down; destroying it");
         assertThat(vm(first, "status").status()).isEqualTo(7);
         assertThat(first.sh("virsh -q list --all")).isBlank();
     }

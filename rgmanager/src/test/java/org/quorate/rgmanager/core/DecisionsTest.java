@@ -60,8 +60,8 @@ class DecisionsTest {
     @Test
     void aFailoverIsExplainedOnAllNodesAlsoByTheOneThatFailed() {
         pass(10);
-        assertThat(lines(2, APP).getLast()).matches("start on n1: (members changed|n1 came and suits it better); n1"
-                + " best \\(priority 1 in failover domain d, the first that is online\\), n2 better \\(priority 2 in"
+        assertThat(lines(2, APP).getLast()).matches("start on n1: (members changed|n1 joined and is preferred); n1 best"
+                + " \\(priority 1 in failover domain d, the first that is online\\), n2 better \\(priority 2 in"
                 + " failover domain d, n1 has 1\\), n3 illegal \\(not in restricted failover domain d \\(n1, n2\\)\\)");
         world.crash(world.node(1));
         for (int i = 0; i < 100 && !lines(3, APP).getLast().startsWith("start on n2"); i++) {
@@ -72,9 +72,9 @@ class DecisionsTest {
                 .contains("n2 best (priority 2 in failover domain d, the first that is online)");
         pass(20);
         assertThat(lines(3, APP)).hasSizeGreaterThan(on3.size()).anyMatch(l -> l.equals(
-                "stop on n2: n1 came and suits it better"));
+                "stop on n2: n1 joined and is preferred"));
         assertThat(lines(1, APP)).isEqualTo(lines(2, APP)).isEqualTo(lines(3, APP));
-        assertThat(lines(1, APP).getLast()).startsWith("start on n1: n1 came and suits it better; ");
+        assertThat(lines(1, APP).getLast()).startsWith("start on n1: n1 joined and is preferred; ");
     }
 
     @Test
@@ -83,9 +83,9 @@ class DecisionsTest {
         world.node(1).wantsReboot = false;
         world.crash(world.node(1));
         pass(3);
-        assertThat(lines(2, APP)).anyMatch(l -> l.equals("wait with the start on n2: n1, where service:app ran,"
-                + " failed and is not fenced yet; see fence_tool ls, and if n1 is off for certain, fence_ack_manual"
-                + " n1"));
+        assertThat(lines(2, APP)).anyMatch(l -> l.equals("postpone the start on n2: n1, where service:app ran, failed"
+                + " and is not fenced yet; see fence_tool ls, or make sure that n1 is off and run"
+                + " fence_ack_manual n1"));
     }
 
     @Test
@@ -142,7 +142,7 @@ class DecisionsTest {
         assertThat(lines(1, WEB)).hasSize(2);
         assertThat(lines(1, WEB)).isEqualTo(lines(2, WEB));
         var unknown = act(3, ServiceRequest.ENABLE, ServiceName.parse("nosuch"));
-        assertThat(unknown.why()).isEqualTo("cluster.conf version 1 has no service:nosuch, but service:app,"
+        assertThat(unknown.why()).isEqualTo("cluster.conf version 1 has no service:nosuch; it has service:app,"
                 + " service:bound, service:later, service:web");
     }
 
@@ -155,7 +155,7 @@ class DecisionsTest {
         assertThat(lines(2, LATER).getLast()).startsWith("start on n3: enable asked for by clusvcadm on n3; n1 best (no"
                 + " failover domain)");
         assertThat(lines(2, WEB).getLast()).startsWith("start on n").contains(
-                ": service:later that it depends on runs; ");
+                ": its dependency service:later is running; ");
         act(1, ServiceRequest.FREEZE, LATER);
         assertThat(lines(2, LATER).getLast()).isEqualTo("freeze: freeze asked for by clusvcadm on n1");
         assertThat(act(2, ServiceRequest.RELOCATE, LATER).why()).isEqualTo(

@@ -106,7 +106,7 @@ class FrozenChangeTest {
         pass();
         assertThat(operations()).isEmpty();
         assertThat(world.node(1).running).containsKey(WEB);
-        assertThat(world.story).anyMatch(line -> line.contains("looked after by nobody until the configuration knows"));
+        assertThat(world.story).anyMatch(line -> line.contains("unmanaged until it is back in cluster.conf"));
     }
 
     @Test

@@ -178,8 +178,8 @@ class MaintenanceTest {
         world.startManager(world.node(1));
         pass(20);
         maintain(3);
-        assertThat(world.story).anyMatch(line -> line.contains("[3] n3 is in maintenance and gets services"
-                + " all the same: rgmanager on n1 is too old"));
+        assertThat(world.story).anyMatch(line -> line.contains(
+                "[3] n3 is in maintenance but still gets services: rgmanager on n1 is too old"));
         assertThat(owners()).containsOnlyKeys("a", "b", "c", "bound").containsValue(3);
         assertThat(owners().values()).containsOnly(3);
         world.old.clear();

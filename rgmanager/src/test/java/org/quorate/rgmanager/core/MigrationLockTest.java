@@ -75,11 +75,10 @@ class MigrationLockTest {
         loseAllWhoKnow();
         assertThat(runsOn()).containsExactly(target);
         assertThat(world.expecting(GUEST)).containsExactly(target);
-        assertThat(world.story).anyMatch(line -> line.endsWith("vm:guest may have been sent to n" + target
-                + " in a migration whose end is not known, and rgmanager does not take part there; start it there"));
+        assertThat(world.story).anyMatch(line -> line.endsWith(
+                "vm:guest may have migrated to n" + target + ", where rgmanager has not joined; start it there"));
         assertThat(act(third, ServiceRequest.ENABLE, 0)).isEqualTo(new RgReply.Ended(ServiceResult.TRY_AGAIN, 0,
-                "vm:guest may have been sent to n" + target + " in a migration whose end is not known, and rgmanager"
-                + " does not take part there; start it there"));
+                "vm:guest may have migrated to n" + target + ", where rgmanager has not joined; start it there"));
     }
 
     @Test

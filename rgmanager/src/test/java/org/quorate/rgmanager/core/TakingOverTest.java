@@ -96,7 +96,7 @@ class TakingOverTest {
         tell(new ServicesEvent.PatienceOver(7));
         assertThat(effects).filteredOn(ServicesEffect.Answer.class::isInstance).singleElement()
                 .isEqualTo(new ServicesEffect.Answer(7, new RgReply.Ended(ServiceResult.NO_QUORUM, 0,
-                        "the managers have not told each other what runs where yet; try again")));
+                        "the rgmanagers are still exchanging service states; try again")));
         assertThat(effects).noneMatch(e -> e instanceof ServicesEffect.Tell(_, GroupMessage.LockStarts _));
     }
 

@@ -208,7 +208,7 @@ public final class World {
         if (line.contains("is disabled though")) {
             configuration().services().stream().filter(s -> line.contains(s + " ")).forEach(this::cleanUp);
         }
-        node.wantsReboot |= line.endsWith("until it is rebooted");
+        node.wantsReboot |= line.endsWith("reboot this node to release its lock");
     }
 
     /** What a manager says that knows of no maintenance. */

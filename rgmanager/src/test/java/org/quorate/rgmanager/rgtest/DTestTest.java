@@ -181,8 +181,8 @@ class DTestTest {
                     new PrintStream(err, true, StandardCharsets.UTF_8))).isEqualTo(1);
         }
         assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("Error reading the agents in "
-                + folder.resolve("none") + ": there is no such folder\nError reading the agents in " + conf
-                + ": it is no folder\n");
+                + folder.resolve("none") + ": no such directory\nError reading the agents in " + conf
+                + ": not a directory\n");
     }
 
     @Test

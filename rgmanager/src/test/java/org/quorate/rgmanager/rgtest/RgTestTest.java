@@ -55,9 +55,9 @@ class RgTestTest {
                 conf("new", "<service name=\"web\"><app name=\"a\" fail=\"y\"/></service><guest name=\"g\"/>")))
                 .isZero();
         assertThat(output()).isEqualTo("""
-                service:web runs on, but for some of its resources
+                service:web keeps running, but some resources change
                   restart     app:a: fail changes from x to y
-                guest:g is new: it starts where its rules let it
+                guest:g is new: it starts where its policy allows
                 """);
         assertThat(folder.resolve("calls")).doesNotExist();
         assertThat(run("effect", conf("one", ""))).isEqualTo(255);
@@ -150,8 +150,8 @@ class RgTestTest {
         var program = new RgTest(folder.resolve("none"), new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
         assertThat(program.run(List.of("rules"))).isEqualTo(1);
-        assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("Running in rules mode.\n"
-                + "Error reading the agents in " + folder.resolve("none") + ": there is no such folder\n");
+        assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("Running in rules mode.\nError reading the"
+                + " agents in " + folder.resolve("none") + ": no such directory\n");
     }
 
     @Test

@@ -46,16 +46,16 @@ public record Admission(List<NodeReport> admitted, SortedMap<Peer, RejectedPeer>
             } else if (left.getOrDefault(node.name(), 0L) > node.incarnation()) {
                 // Should it fail, it would be taken for the start that left, and nobody would cut it off.
                 refused.put(node.peer(),
-                        new RejectedPeer(node, Remedy.NONE, 0, "an earlier start of it left at a later "
-                        + "time than its clock shows; set the clock and start it again"));
+                        new RejectedPeer(node, Remedy.NONE, 0,
+                        "its clock is behind the time of its previous start; set the clock and start it again"));
             } else if (holder != null) {
-                refused.put(node.peer(), new RejectedPeer(node, Remedy.NONE, 0, "node id " + node.id() + " is that of "
-                        + holder.name() + " at " + String.join(" ", holder.addresses())
-                        + " already; each node needs one of its own"));
+                refused.put(node.peer(), new RejectedPeer(node, Remedy.NONE, 0, "node id " + node.id()
+                        + " is already used by " + holder.name() + " at " + String.join(" ", holder.addresses())
+                        + "; give each node its own id"));
             } else if (victim != null && !victim.equals(node.name()) && !node.formed()) {
                 refused.put(node.peer(),
-                        new RejectedPeer(node, Remedy.FENCING, 0, "node id " + node.id() + " was that of "
-                        + victim + ", which has failed and is not fenced yet; fence it, or give this node another id"));
+                        new RejectedPeer(node, Remedy.FENCING, 0, "node id " + node.id() + " belonged to " + victim
+                        + ", which has failed and is not fenced yet; fence it, or give this node another id"));
             } else {
                 taken.put(node.id(), node);
             }
@@ -67,7 +67,7 @@ public record Admission(List<NodeReport> admitted, SortedMap<Peer, RejectedPeer>
         String differs = "its cluster.conf has version " + node.configVersion() + ", the cluster's has version "
                 + version;
         return node.configVersion() < version
-                ? new RejectedPeer(node, Remedy.READING, version, differs + ", which it is to read")
+                ? new RejectedPeer(node, Remedy.READING, version, differs + ", which it must load first")
                 : new RejectedPeer(node, Remedy.UPDATE, 0, differs + "; run 'ccs_tool update' on a member, or copy its "
                         + "cluster.conf");
     }

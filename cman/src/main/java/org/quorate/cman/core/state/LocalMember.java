@@ -174,8 +174,8 @@ public final class LocalMember {
                 "cluster.conf of version " + read.version() + " is in use"));
         epoch.members().stream()
                 .filter(m -> read.nodes().stream().noneMatch(n -> n.name().equals(m.name())))
-                .forEach(m -> effects.add(new Warn(m.name() + " is still a member, though cluster.conf does not have "
-                        + "it any more: should it fail, nobody can fence it; run 'cman_tool leave remove' there")));
+                .forEach(m -> effects.add(new Warn(m.name() + " is still a member but is no longer in cluster.conf, so"
+                        + " fencing it may fail; run 'cman_tool leave remove' there")));
         return effects;
     }
 
@@ -244,7 +244,7 @@ public final class LocalMember {
     private static MembershipEffect fenced(NodeId id, FailureRecord s) {
         return new TellSubscribers(new CmanEvent.NodeFenced(id, s.name(), s.settled(), s.how(),
                 s.by() > 0 ? new NodeId(s.by()) : id), s.how().equals("member")
-                        ? s.name() + " is no victim any more: it is a member and holds nothing"
+                        ? s.name() + " needs no fencing: it rejoined without state"
                         : s.name() + " is fenced (" + s.how() + ", by node " + s.by() + ")");
     }
 

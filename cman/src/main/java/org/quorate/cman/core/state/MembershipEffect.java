@@ -66,7 +66,7 @@ public sealed interface MembershipEffect {
     record ReadConfiguration(int version) implements MembershipEffect {
         @Override
         public String line() {
-            return "cluster.conf of version " + version + " is to be used";
+            return "loading cluster.conf version " + version;
         }
     }
 

@@ -42,9 +42,9 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next) 
         if (quorum.dissolves()) {
             dangers.add("the cluster would lose its quorum and stop all services: " + quorum.presentThen()
                     + " votes present, " + quorum.neededThen() + " needed, absent: "
-                    + String.join(", ", quorum.absent()) + "; start an absent node first. If it is done all "
-                    + "the same, 'cman_tool expected -e "
-                    + quorum.presentThen() + "' and then 'ccs_tool rollback " + now.version() + "' undo it");
+                    + String.join(", ", quorum.absent()) + "; start an absent node first. To undo a forced update, run"
+                    + " 'cman_tool expected -e " + quorum.presentThen() + "' and then 'ccs_tool rollback "
+                    + now.version() + "'");
         }
         return List.copyOf(dangers);
     }
@@ -67,8 +67,8 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next) 
         }
         var ring = RingSettings.differences(now, next);
         if (!ring.isEmpty()) {
-            notices.add("Not in use before all nodes have been stopped at the same time: " + String.join(", ", ring)
-                    + ". Until then a node that is restarted alone joins with the settings that the members use.");
+            notices.add("These settings take effect only after all nodes have been stopped at the same time: "
+                    + String.join(", ", ring) + ". Until then, a restarted node joins with the old settings.");
         }
         return List.copyOf(notices);
     }

@@ -100,6 +100,7 @@ class ClusterChangeTest {
         assertThat(RingSettings.differences(now, now)).isEmpty();
         assertThat(RingSettings.differences(now, next)).containsExactly("port", "multicast", "token");
         assertThat(new ClusterChange(epoch(List.of(), 1, 2, 3), now, next).notices()).singleElement().asString()
-                .startsWith("Not in use before all nodes have been stopped at the same time: port, multicast, token.");
+                .startsWith("These settings take effect only after all nodes have been stopped at the same time: port,"
+                        + " multicast, token.");
     }
 }

@@ -69,9 +69,8 @@ public sealed interface LockEffect {
             List<NodeId> victims) implements LockEffect {
         @Override
         public String line() {
-            return "epoch " + epoch + ": locks of nodes " + members + " are known, " + locks + " here, " + mastered
-                    + " resources mastered here; "
-                    + (!quorate ? "nothing is granted without quorum"
+            return "epoch " + epoch + ": recovered the locks of nodes " + members + ", " + locks + " here, " + mastered
+                    + " resources mastered here; " + (!quorate ? "nothing is granted without quorum"
                     : frozen == 0 ? "granting"
                     : "granting, but " + frozen + " resources wait until nodes " + victims + " are fenced");
         }
@@ -81,8 +80,8 @@ public sealed interface LockEffect {
     record Freed(NodeId node, int locks, int resources) implements LockEffect {
         @Override
         public String line() {
-            return "node " + node + " is fenced: " + locks + " locks of it are dropped here, "
-                    + resources + " resources grant again";
+            return "node " + node + " is fenced: dropped " + locks + " of its locks here, unblocked " + resources
+                    + " resources";
         }
     }
 

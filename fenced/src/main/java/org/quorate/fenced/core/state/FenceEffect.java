@@ -86,7 +86,7 @@ public sealed interface FenceEffect {
     record Remember(int cutUnheard) implements FenceEffect {
         @Override
         public String line() {
-            return "remembering that a node not heard before was cut off " + cutUnheard + " times";
+            return "recording that a peer not heard since start-up was fenced " + cutUnheard + " times";
         }
     }
 
@@ -267,8 +267,8 @@ public sealed interface FenceEffect {
     record Helpless(NodeName victim) implements FenceEffect {
         @Override
         public String line() {
-            return "cannot fence " + victim + ": cluster.conf has no method for it; what it held stays locked until it"
-                    + " is back or, once it is off for certain, somebody runs: fence_ack_manual " + victim;
+            return "cannot fence " + victim + ": cluster.conf has no method for it; its locks and services are blocked"
+                    + " until it rejoins; or make sure that it is off and run: fence_ack_manual " + victim;
         }
 
         @Override
@@ -318,7 +318,7 @@ public sealed interface FenceEffect {
     record Silent(NodeName member, Duration waited) implements FenceEffect {
         @Override
         public String line() {
-            return "fenced of " + member + " has said nothing for " + seconds(waited) + ": going on without it";
+            return "fenced on " + member + " has not answered for " + seconds(waited) + ": continuing without it";
         }
 
         @Override

@@ -7,45 +7,45 @@ public enum Reason {
     /** The cluster formed without it, or we came when it was a victim already. */
     UNSEEN("it is not known to be off"),
     /** A level did not work. */
-    METHOD_FAILED("the method before failed"),
+    METHOD_FAILED("the previous method failed"),
     /** No level worked. */
-    AGAIN("no method worked before"),
+    AGAIN("all methods have failed so far"),
 
     /** A delay's reason: nodes that start together do not join at the same moment. */
-    JOIN("a node has just joined, it may be about to"),
+    JOIN("a node has just joined, and it may be about to join too"),
     /** A delay's reason: after a time without quorum more may be coming. */
     QUORUM_REACHED("quorum was just reached, it may be about to join"),
     /** A delay's reason. */
     POST_FAIL("post_fail_delay"),
     /** A delay's reason: the other half goes first. */
-    RACE_SECOND("it may be alive and goes first, so that not both die"),
+    RACE_SECOND("it may be alive and has the first turn in the fence race"),
     /** A delay's reason: the halves may know different numbers of services. */
-    RACE_UNSURE("it may be alive, and who goes first changed just now"),
+    RACE_UNSURE("it may be alive, and the order of the fence race just changed"),
 
     /** A delay's reason: of two nodes, this one may be the one that was cut off. */
     STRANGER_ON("not heard since this node started, but its fence device says that it has power, so it may run the"
             + " services; if it is dead, run fence_node"),
     /** The same where nobody can tell. */
-    STRANGER_UNKNOWN("not heard since this node started, and its fence device does not tell whether it has power, so it"
-            + " may run the services; if it is dead, run fence_node"),
+    STRANGER_UNKNOWN("not heard since this node started, and its power status is unknown, so it may run the services;"
+            + " if it is dead, run fence_node"),
 
     /** An end's reason: a minority cuts nobody off. */
     QUORUM_LOST("quorum is lost"),
     /** An end's reason. */
     LEFT_DOMAIN("this node is not in the fence domain any more"),
     /** An end's reason. */
-    SETTLED("it is no victim any more"),
+    SETTLED("it no longer needs fencing"),
 
     /** Success. */
-    BY_AGENT("cut off by method"),
+    BY_AGENT("fenced by method"),
     /** Success without doing anything. */
     FOUND_OFF("its fence device says that it is off"),
     /** An administrator vouched for it. */
     BY_OVERRIDE("overridden by administrator intervention"),
     /** An administrator did it. */
-    BY_HAND("cut off by hand"),
+    BY_HAND("fenced manually"),
     /** Known already, said again in a new epoch. */
-    STILL_LISTED("cut off before, and still listed as a victim");
+    STILL_LISTED("already fenced, but still listed as a victim");
 
     private final String text;
 

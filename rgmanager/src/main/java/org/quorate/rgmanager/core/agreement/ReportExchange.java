@@ -110,12 +110,12 @@ public final class ReportExchange {
         for (var written : picture.all()) {
             var record = written.record();
             if (picture.isOver(written) && !record.is(FAILED)) {
-                lines.add(new Conclusion(record.name(), "stopped", "it ended when node " + record.owner()
-                        + " was started anew"));
+                lines.add(new Conclusion(record.name(), "stopped",
+                        "it ended when node " + record.owner() + " restarted"));
                 picture.conclude(record.name(), r -> stopped(r, wallSeconds));
             } else if (isOrphaned(record, isOff, decided) && !busy.contains(record.name())) {
-                lines.add(new Conclusion(record.name(), "stopped", "it was " + record.state().text()
-                        + " and nobody saw to it"));
+                lines.add(new Conclusion(record.name(), "stopped",
+                        "it was " + record.state().text() + " and no member was handling it"));
                 picture.conclude(record.name(), r -> stopped(r, wallSeconds));
             }
         }

@@ -46,12 +46,12 @@ public final class ScriptCalls {
     public EventStep call(String line) {
         var words = ScriptLine.of(line);
         if (words.isEmpty()) {
-            return wrong("an empty line is no call");
+            return wrong("empty function call");
         }
         try {
             return call(words.getFirst(), words.subList(1, words.size()), line);
         } catch (IllegalArgumentException | IndexOutOfBoundsException | NoSuchElementException misused) {
-            return wrong("cannot be called so: " + line);
+            return wrong("invalid arguments: " + line);
         }
     }
 

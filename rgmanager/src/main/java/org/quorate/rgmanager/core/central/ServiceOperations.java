@@ -75,7 +75,7 @@ final class ServiceOperations {
             case FAILURE, NO_NODE, EXCLUSIVE, DEPENDENCY, DEADLOCK ->
                     next(service, others, refusals.and(answer.result()), then);
             case ABORTED -> new EventStep.Say(Loudness.ALERT, "service " + service + " failed to stop cleanly on "
-                    + around.nameOf(node) + "; disable it once nothing of it runs there",
+                    + around.nameOf(node) + "; stop its resources there, then disable it",
                     () -> then.apply(ScriptCodes.FAIL));
             case FROZEN, TRY_AGAIN, NO_QUORUM, INVALID, PERMISSION -> then.apply(answer.result().code());
             // What became of it is not known: it may be started there.

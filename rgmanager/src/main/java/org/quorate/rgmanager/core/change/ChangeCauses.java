@@ -46,7 +46,8 @@ final class ChangeCauses {
     private String ofStop(TreeNode node) {
         var partner = now.resources().find(node.resource().type(), node.resource().name());
         if (partner.isEmpty()) {
-            return nameless(node.resource()) ? "resources of its type cannot be found again" : "it is gone";
+            return nameless(node.resource()) ? "resources of this type have no name to"
+                    + " match them by" : "it was removed";
         }
         return node.resource().marks().contains(Mark.NEEDSTOP) ? differences(node.resource(), partner.get())
                 : elsewhere(partner.get(), "it moves to ", "nothing uses it here any more");
@@ -55,7 +56,7 @@ final class ChangeCauses {
     private String ofStart(TreeNode node) {
         var partner = old.resources().find(node.resource().type(), node.resource().name());
         if (partner.isEmpty()) {
-            return nameless(node.resource()) ? "resources of its type cannot be found again" : "it is new";
+            return nameless(node.resource()) ? "resources of this type have no name to match them by" : "it is new";
         }
         return node.resource().marks().contains(Mark.NEEDSTART) ? differences(partner.get(), node.resource())
                 : elsewhere(partner.get(), "it comes from ", "it is used here now");

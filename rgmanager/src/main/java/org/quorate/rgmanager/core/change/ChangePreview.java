@@ -161,7 +161,7 @@ public final class ChangePreview {
     /** Who removes the cause of a failure expects it to start by itself. */
     private static String nextStart(ServiceRecord record) {
         boolean leftStopped = record.is(ServiceState.STOPPED) && record.transition() != 0;
-        return "its next start will be as the new one says"
+        return "its next start uses the new definition"
                 + (leftStopped ? "; clusvcadm -e " + record.name() + " starts it" : "");
     }
 
@@ -172,8 +172,8 @@ public final class ChangePreview {
         if (!comesUp(service)) {
             return "its autostart is off";
         }
-        return records.apply(service).is(ServiceState.DISABLED) ? "it is disabled no more, and starts"
-                : "it starts where its rules let it";
+        return records.apply(service).is(ServiceState.DISABLED) ? "it is enabled again and starts"
+                : "it starts where its policy allows";
     }
 
     private static Kind kind(List<ResourceChange> resourceChanges, boolean runs) {

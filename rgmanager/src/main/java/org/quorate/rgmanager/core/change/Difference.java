@@ -18,7 +18,7 @@ public record Difference(String line, boolean reconfigurable) {
         List<Difference> all = new ArrayList<>();
         for (ResourceAttribute before : old.attributes()) {
             now.attribute(before.name()).ifPresentOrElse(after -> of(before, after).ifPresent(all::add),
-                    () -> all.add(new Difference(before.name() + " (" + before.value() + ") is gone", false)));
+                    () -> all.add(new Difference(before.name() + " (" + before.value() + ") was removed", false)));
         }
         now.attributes().stream().filter(after -> old.attribute(after.name()).isEmpty())
                 .forEach(after -> all.add(new Difference(after.name() + " is new: " + after.value(), false)));
@@ -31,7 +31,7 @@ public record Difference(String line, boolean reconfigurable) {
                     : " is set to " + after.value() + " and not inherited any more"), false));
         }
         if (before.differsInKind(after)) {
-            return Optional.of(new Difference("the agent describes " + after.name() + " in another way", false));
+            return Optional.of(new Difference("the agent's metadata for " + after.name() + " changed", false));
         }
         return before.value().equals(after.value()) ? Optional.empty()
                 : Optional.of(new Difference(after.name() + " changes from " + shown(before) + " to " + shown(after),

@@ -102,7 +102,7 @@ public enum ScoreReason {
             case FORBIDDEN -> "not in restricted " + name + names(domain.get().nodes());
             case OUTSIDE -> "not in " + name + names(domain.get().nodes()) + ", of which "
                     + first.orElseThrow().name() + " is online";
-            case DOMAIN_AWAY -> "nobody of " + name + names(domain.get().nodes()) + " is online";
+            case DOMAIN_AWAY -> "no node of " + name + names(domain.get().nodes()) + " is online";
             case INSIDE -> "in " + name;
             case FIRST -> "priority " + priority(domain.get(), online.get(member)) + " in " + name
                     + ", the first that is online";

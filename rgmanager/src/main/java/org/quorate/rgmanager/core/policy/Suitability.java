@@ -22,8 +22,9 @@ public record Suitability(int node, String name, Presence presence, Score score,
         var online = around.online();
         var choice = new MemberChoice(around);
         String why = switch (presence) {
-            case ONLINE -> online.contains(node) ? choice.words(service, node, online) : "its rgmanager is ending";
-            case SILENT -> "its rgmanager does not take part";
+            case ONLINE -> online.contains(node) ? choice.words(service, node, online) : "its rgmanager is"
+                    + " shutting down";
+            case SILENT -> "its rgmanager has not joined";
             case VICTIM -> "it failed and is not fenced yet";
             case GONE -> "it is not a member";
         };

@@ -75,7 +75,7 @@ final class Checking {
         }
         if (status.recoverable()) {
             String failed = "its check failed: " + checked.why();
-            return new RequestStep.Decide("restart a part of it", failed, () -> repair(checked));
+            return new RequestStep.Decide("restart some resources", failed, () -> repair(checked));
         }
         return status.partial() ? partial(checked.why(), Answer::done) : Answer.done();
     }
@@ -83,7 +83,7 @@ final class Checking {
     private RequestStep repair(RequestStep.Outcome checked) {
         return new RequestStep.Operate(Operation.CONDITIONAL_STOP, stopped -> {
             if (stopped.failure()) {
-                return fail("its check failed: " + checked.why() + ", and the part could not be stopped: "
+                return fail("its check failed: " + checked.why() + ", and the resource could not be stopped: "
                         + stopped.why());
             }
             return checked.result().partial() || stopped.result().partial()

@@ -75,8 +75,8 @@ final class Migrating {
         var around = subject.around();
         var reasons = subject.reasons();
         if (!subject.policy().migratable()) {
-            return refuse(ServiceResult.INVALID, subject.name() + " cannot migrate: only a resource without children"
-                    + " whose agent declares it can; relocate it");
+            return refuse(ServiceResult.INVALID, subject.name() + " cannot migrate: that needs an agent with a migrate"
+                    + " action and no child resources; relocate it");
         }
         if (!around.isConfigured(target)) {
             return refuse(ServiceResult.INVALID, "cluster.conf has no node " + target);
@@ -97,13 +97,13 @@ final class Migrating {
         }
         if (record.owner() != around.self()) {
             return refuse(ServiceResult.NOT_HERE, reasons.isSo(record)
-                    + (record.owner() == 0 ? ", and only what is started can migrate" : ""));
+                    + (record.owner() == 0 ? ", and only a started service can migrate" : ""));
         }
         if (record.is(STARTING, STOPPING, RECOVERING, RECOVERABLE, MIGRATING)) {
             return refuse(ServiceResult.TRY_AGAIN, reasons.underWay(record));
         }
         if (!record.is(STARTED)) {
-            return refuse(ServiceResult.FAILURE, reasons.isSo(record) + ", and only what is started can migrate");
+            return refuse(ServiceResult.FAILURE, reasons.isSo(record) + ", and only a started service can migrate");
         }
         return record.frozen() ? refuse(ServiceResult.FROZEN, reasons.frozen()) : Optional.empty();
     }

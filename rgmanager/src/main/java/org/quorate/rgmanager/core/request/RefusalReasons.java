@@ -22,8 +22,8 @@ public record RefusalReasons(ServiceName service, ClusterState around) {
 
     String failed(ServiceRecord record) {
         return service + " is failed: it could not be stopped"
-                + (record.lastOwner() == 0 ? "" : " on " + around.nameOf(record.lastOwner())) + "; see that nothing of"
-                + " it runs there, then clusvcadm -d " + service;
+                + (record.lastOwner() == 0 ? "" : " on " + around.nameOf(record.lastOwner()))
+                + "; stop its resources there, then run clusvcadm -d " + service;
     }
 
     String disabled() {
@@ -41,19 +41,19 @@ public record RefusalReasons(ServiceName service, ClusterState around) {
     }
 
     String unattended(int owner) {
-        return service + " may run on " + around.nameOf(owner) + ", a member whose rgmanager does not take part;"
-                + " start rgmanager there";
+        return service + " may run on " + around.nameOf(owner) + ", a member whose rgmanager has not joined; start"
+                + " rgmanager there";
     }
 
     public String locked() {
-        return around.ending() ? "the manager on " + around.nameOf(around.self()) + " is ending"
+        return around.ending() ? "rgmanager on " + around.nameOf(around.self()) + " is shutting down"
                 : "starts are locked on all members; clusvcadm -u unlocks them";
     }
 
     public String notFenced(int owner) {
         String node = around.nameOf(owner);
-        return node + ", where " + service + " ran, failed and is not fenced yet; see fence_tool ls, and if " + node
-                + " is off for certain, fence_ack_manual " + node;
+        return node + ", where " + service + " ran, failed and is not fenced yet; see fence_tool ls, or make sure that "
+                + node + " is off and run fence_ack_manual " + node;
     }
 
     /** The agent here answered, but not whether it runs. */
@@ -65,10 +65,9 @@ public record RefusalReasons(ServiceName service, ClusterState around) {
     /** A guest that nobody who is there was sent may be where nobody can be asked. */
     public String mayHaveBeenSent() {
         String silent = around.silent().stream().map(around::nameOf).collect(Collectors.joining(" or "));
-        return silent.isEmpty() ? service + " may have been sent to another member, which cannot tell yet whether it"
-                + " runs there; its log says why"
-                : service + " may have been sent to " + silent + " in a migration whose end is not known, and rgmanager"
-                + " does not take part there; start it there";
+        return silent.isEmpty() ? service + " may have migrated to another member, which cannot tell yet whether it"
+                + " runs there; see that member's log"
+                : service + " may have migrated to " + silent + ", where rgmanager has not joined; start it there";
     }
 
     /** How all nodes suit it now, and what is in the way where. */
@@ -118,7 +117,7 @@ public record RefusalReasons(ServiceName service, ClusterState around) {
     public String away(int node) {
         return switch (around.presence(node)) {
             case ONLINE -> around.nameOf(node) + " is online";
-            case SILENT -> "rgmanager does not take part on " + around.nameOf(node) + "; start it there";
+            case SILENT -> "rgmanager has not joined on " + around.nameOf(node) + "; start it there";
             case VICTIM -> around.nameOf(node) + " failed and is not fenced yet";
             case GONE -> around.nameOf(node) + " is not a member of the cluster";
         };
@@ -130,14 +129,14 @@ public record RefusalReasons(ServiceName service, ClusterState around) {
 
     String didNotStop(String why) {
         return service + " could not be stopped on " + around.nameOf(around.self()) + because(why)
-                + "; see that nothing of it runs there, then clusvcadm -d " + service;
+                + "; stop its resources there, then run clusvcadm -d " + service;
     }
 
     /** Nobody else may start it before somebody has looked. */
     String staysFailed(String why) {
         String here = around.nameOf(around.self());
         return service + " stays failed: it could not be stopped on " + here + because(why)
-                + "; if nothing of it runs there for certain, clusvcadm -d " + service + " --stopped";
+                + "; make sure that its resources are stopped there, then run clusvcadm -d " + service + " --stopped";
     }
 
     private static String because(String why) {
@@ -146,8 +145,8 @@ public record RefusalReasons(ServiceName service, ClusterState around) {
 
     /** What is disabled could not be started here, and nobody else is asked. */
     String notPutElsewhere(List<String> refusals) {
-        return refusals.contains(disabled()) ? disabled() : nowhere(refusals)
-                + "; what is disabled is not put elsewhere by itself, choose a member with -m";
+        return refusals.contains(disabled()) ? disabled() : nowhere(refusals) + "; a disabled service is not moved"
+                + " automatically, so choose a member with -m";
     }
 
     /** Two things that went wrong one after the other. */
@@ -157,7 +156,7 @@ public record RefusalReasons(ServiceName service, ClusterState around) {
 
     /** Who was looked at for a place in vain. */
     String nowhere(List<String> refusals) {
-        return refusals.isEmpty() ? "no other member's rgmanager takes part"
+        return refusals.isEmpty() ? "no other member's rgmanager has joined"
                 : refusals.stream().collect(Collectors.joining("; "));
     }
 }

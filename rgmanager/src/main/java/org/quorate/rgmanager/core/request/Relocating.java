@@ -141,7 +141,7 @@ final class Relocating {
         return new RequestStep.Ask(target, how, answer -> switch (answer.result()) {
             case SUCCESS -> then.apply(new Answer(ServiceResult.SUCCESS, target, ""));
             case RUNNING -> then.apply(new Answer(ServiceResult.SUCCESS, subject.record().owner(),
-                    "somebody else started it"));
+                    "another member started it"));
             case NO_SERVICE -> timesLeft == 0 ? refused.apply(answer)
                     : new RequestStep.Pause(BEFORE_ASKING_AGAIN, () -> ask(target, how, timesLeft - 1, then, refused));
             case FAILURE, DEPENDENCY, DEADLOCK -> refused.apply(answer);

@@ -60,7 +60,7 @@ public final class RequestPlans {
             case CONDITIONAL_STOP -> conditional(subject, Operation.CONDITIONAL_STOP);
             case CONDITIONAL_START -> conditional(subject, Operation.CONDITIONAL_START);
             case EXITING, STATUS_INQUIRY, LOCK, UNLOCK, LOCK_QUERY, EXPECT -> Answer.because(ServiceResult.INVALID,
-                    request.words() + " is not asked for one service");
+                    request.words() + " does not apply to a single service");
         };
     }
 
@@ -119,7 +119,7 @@ public final class RequestPlans {
             return Answer.because(ServiceResult.NOT_HERE, reasons.isSo(record));
         }
         if (!record.partial()) {
-            return Answer.because(ServiceResult.RUNNING, reasons.isSo(record) + " with all its parts");
+            return Answer.because(ServiceResult.RUNNING, reasons.isSo(record) + " with all its resources");
         }
         return new RequestStep.Operate(Operation.CONVALESCE, repaired -> repaired.failure()
                 ? Answer.because(ServiceResult.FAILURE, reasons.didNotStart(repaired.why())) : whole());

@@ -120,7 +120,7 @@ record ServiceContext(ServiceName name, ClusterState around) {
     RequestStep reportFailure(Supplier<RequestStep> then) {
         String last = around.nameOf(record().lastOwner());
         return new RequestStep.Alert("#2: Service " + name + " returned failure code.  Last Owner: " + last,
-                "parts of it may still run there",
+                "some of its resources may still run there",
                 () -> new RequestStep.Alert("#4: Administrator intervention required.",
                         "disable " + name + " once they are stopped, then enable it", then));
     }

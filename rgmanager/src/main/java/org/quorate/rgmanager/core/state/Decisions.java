@@ -91,6 +91,7 @@ public final class Decisions {
             return Optional.of((asked == ServiceRequest.MIGRATE ? "migrate to " : "found on ")
                     + context.nameOf(after.owner()));
         }
-        return !before.partial() && after.partial() ? Optional.of("go on without a part") : Optional.empty();
+        return !before.partial() && after.partial() ? Optional.of(
+                "continue without a failed resource") : Optional.empty();
     }
 }

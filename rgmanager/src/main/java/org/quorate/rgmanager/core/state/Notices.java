@@ -60,7 +60,7 @@ public final class Notices {
         });
         present.forEach((node, joining) -> {
             if (!joining.equals(before.get(node))) {
-                node(node, true, true, " is there");
+                node(node, true, true, " joined");
             }
         });
     }

@@ -94,7 +94,7 @@ public final class PartLocks {
                 entry.users.addAll(unknown);
             }
         });
-        tidy("nothing here has it");
+        tidy("no service here uses it");
     }
 
     /**
@@ -130,7 +130,7 @@ public final class PartLocks {
         }
         if (!shared && entry.shared) {
             // Other nodes may have it. Once it is given up it is asked for again, alone.
-            drop(part, "it is to be had alone");
+            drop(part, "it is needed exclusively");
             return take(service, part, false);
         }
         if (shared) {
@@ -183,7 +183,7 @@ public final class PartLocks {
                 changed |= entry.users.remove(service);
             }
         });
-        tidy(service + " has it no more");
+        tidy(service + " no longer uses it");
     }
 
     /** Nothing of a service runs here. */
@@ -225,7 +225,7 @@ public final class PartLocks {
     public void refused(Part part, long number, String why) {
         asked(part, number).ifPresent(_ -> {
             entries.remove(part);
-            context.say(Weight.WARNING, "lock of " + part + " is not to be had: " + why);
+            context.say(Weight.WARNING, "cannot acquire the lock of " + part + ": " + why);
         });
     }
 

@@ -99,8 +99,8 @@ public final class PeerCalls {
             ask(to, ServiceRequest.STATUS_ELSEWHERE, NOBODYS, 0, false, "", _ -> { });
         } else if (waits && probe.since().until(context.now()).compareTo(SILENCE) >= 0) {
             context.put(new ServicesEffect.KillNode(context.nameOf(to), "rgmanager on " + context.nameOf(to)
-                    + " has answered nothing for " + probe.since().until(context.now()).toSeconds() + " s, and "
-                    + question.ask().request().words() + " of " + question.ask().service() + " waits for it"));
+                    + " has not answered for " + probe.since().until(context.now()).toSeconds() + " s, which blocks "
+                    + question.ask().request().words() + " of " + question.ask().service()));
         }
         context.wake(SILENCE, new ServicesEvent.AnswerLate(id));
     }

@@ -48,7 +48,7 @@ public sealed interface ServicesEffect {
     record TakeLock(ServiceName service, long number) implements ServicesEffect {
         @Override
         public String line() {
-            return "lock of " + service + " asked for";
+            return "lock of " + service + " requested";
         }
     }
 
@@ -56,7 +56,7 @@ public sealed interface ServicesEffect {
     record DropLock(ServiceName service, String why) implements ServicesEffect {
         @Override
         public String line() {
-            return "lock of " + service + " given up: " + why;
+            return "lock of " + service + " released: " + why;
         }
     }
 
@@ -67,7 +67,7 @@ public sealed interface ServicesEffect {
     record TakeArrival(ServiceName service, long number) implements ServicesEffect {
         @Override
         public String line() {
-            return "making ready for " + service;
+            return "preparing to receive " + service;
         }
     }
 
@@ -86,7 +86,7 @@ public sealed interface ServicesEffect {
     record TryArrival(ServiceName service, long number) implements ServicesEffect {
         @Override
         public String line() {
-            return "looking whether " + service + " may have been sent to a member";
+            return "checking whether " + service + " may have migrated to another member";
         }
     }
 
@@ -99,7 +99,7 @@ public sealed interface ServicesEffect {
     record TakePart(Part part, boolean shared, long number) implements ServicesEffect {
         @Override
         public String line() {
-            return "lock of " + part + " asked for";
+            return "lock of " + part + " requested";
         }
     }
 
@@ -115,7 +115,7 @@ public sealed interface ServicesEffect {
     record DropPart(Part part, String why) implements ServicesEffect {
         @Override
         public String line() {
-            return "lock of " + part + " given up: " + why;
+            return "lock of " + part + " released: " + why;
         }
     }
 
@@ -155,7 +155,7 @@ public sealed interface ServicesEffect {
     record EndScript(long number, String name, String why) implements ServicesEffect {
         @Override
         public String line() {
-            return "event script " + name + " is ended: " + why;
+            return "killing event script " + name + ": " + why;
         }
     }
 
@@ -252,7 +252,7 @@ public sealed interface ServicesEffect {
     record KillNode(String node, String why) implements ServicesEffect {
         @Override
         public String line() {
-            return node + " is to be fenced: " + why;
+            return node + " must be fenced: " + why;
         }
     }
 

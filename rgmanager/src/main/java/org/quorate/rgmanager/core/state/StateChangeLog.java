@@ -100,7 +100,8 @@ public final class StateChangeLog {
                     + (mine ? " started" : " is now running on member " + after.owner()));
         }
         if (!before.partial() && after.partial()) {
-            return Optional.of(new Say(Weight.WARNING, "Service " + after.name() + " runs without parts of it"));
+            return Optional.of(new Say(Weight.WARNING,
+                    "Service " + after.name() + " runs without some non-critical resources"));
         }
         return frozen(before, after);
     }

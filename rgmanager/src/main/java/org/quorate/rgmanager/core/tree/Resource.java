@@ -106,7 +106,7 @@ public final class Resource {
     public Optional<String> refusalOf(TreeNode use) {
         return refusal.or(() -> rule.groups().stream().flatMap(group -> group.of(this::property).stream())
                 .filter(_ -> uses.getFirst() != use).findFirst()
-                .map(own -> "its agent wants " + own + " to be unique, and "
+                .map(own -> "its agent requires " + own + " to be unique, and "
                         + rootOf(uses.getFirst()).resource().fullName() + " refers to it already; define another one"));
     }
 

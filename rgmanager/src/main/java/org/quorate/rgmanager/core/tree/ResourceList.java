@@ -83,8 +83,8 @@ public final class ResourceList {
 
     private void refuse(Resource resource, String values, List<Diagnostic> messages) {
         String why = "its " + values + " is already used by "
-                + resources.get(taken.get(key(resource, values))).fullName()
-                + ", and its agent wants it to be unique; change one of them";
+                + resources.get(taken.get(key(resource, values))).fullName() + ", and its agent requires it to be"
+                + " unique; change one of them";
         resource.refuse(why);
         messages.add(Diagnostic.output(resource.fullName() + " is refused: " + why));
     }

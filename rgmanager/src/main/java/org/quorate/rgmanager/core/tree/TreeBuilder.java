@@ -45,8 +45,8 @@ final class TreeBuilder {
         TreeBuilder builder = new TreeBuilder(rules, resources, keepsAbsent, messages);
         builder.undeclaredChildren(Optional.empty(), rm);
         builder.tree.roots().forEach(root -> AbsentAgent.below(root).ifPresent(why -> messages.add(Diagnostic.error(
-                root.resource().fullName() + " does not run on this node: " + why + "; install it, then restart "
-                        + "rgmanager here or bring a newer cluster.conf into force"))));
+                root.resource().fullName() + " cannot run on this node: " + why + "; install it, then restart rgmanager"
+                        + " here or update cluster.conf"))));
         return builder.tree;
     }
 

@@ -78,7 +78,7 @@ public record EventTriggers(List<EventTrigger> all, List<String> problems) {
             return switch (kind.get()) {
                 case "node" -> node(event, name);
                 case "service", "resource", "rg" -> Optional.of(service(event));
-                case "config", "reconfig" -> refuse(name, "is for changes of the configuration, which run no scripts");
+                case "config", "reconfig" -> refuse(name, "has the class config, which is not supported");
                 default -> refuse(name, "is for events of the unknown class " + kind.get());
             };
         }
@@ -86,8 +86,7 @@ public record EventTriggers(List<EventTrigger> all, List<String> problems) {
         private Optional<Subject> node(ConfigPath event, String name) {
             Optional<Integer> id = event.attribute("node_id").map(LeadingNumber::of);
             if (id.filter(i -> i < 1).isPresent()) {
-                return refuse(name, "is for node id " + event.attribute("node_id").orElseThrow()
-                        + ", which no node can have");
+                return refuse(name, "has the invalid node id " + event.attribute("node_id").orElseThrow());
             }
             Optional<String> node = event.attribute("node");
             if (id.isEmpty() && node.isPresent()) {
@@ -130,7 +129,7 @@ public record EventTriggers(List<EventTrigger> all, List<String> problems) {
         }
 
         private <T> Optional<T> refuse(String event, String why) {
-            problems.add("Event " + event + " " + why + "; it is passed over");
+            problems.add("Event " + event + " " + why + "; ignoring it");
             return Optional.empty();
         }
     }

@@ -32,7 +32,7 @@ public record Recipients(List<Recipient> all, List<String> problems) {
             var mail = written(place, "mail");
             String name = "for " + program.or(() -> mail).orElse("nobody");
             if (program.isEmpty() && mail.isEmpty()) {
-                problems.add("notify has neither program nor mail; it is passed over");
+                problems.add("notify has neither program nor mail; ignoring it");
                 continue;
             }
             int seconds = place.attribute("timeout").map(LeadingNumber::of).orElse(0);

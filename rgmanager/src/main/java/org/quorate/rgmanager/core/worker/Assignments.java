@@ -196,7 +196,7 @@ public final class Assignments {
             if (newcomer != record.owner() && better && room
                     && evaluation.considerMove(service, newcomer) instanceof Verdict.Queue(var request, int to)) {
                 best = Optional.of(new Assignment(service, request, record.owner(), to,
-                        context.nameOf(newcomer) + " came and suits it better"));
+                        context.nameOf(newcomer) + " joined and is preferred"));
             }
         }
         return best;
@@ -210,11 +210,11 @@ public final class Assignments {
             switch (evaluation.onService(service, other)) {
                 case Verdict.Queue(var request, int target) when request == ServiceRequest.STOP ->
                         assigned.add(new Assignment(service, request, context.self(), target,
-                                "what it depends on does not run"));
+                                "its dependency is not running"));
                 case Verdict.Queue _, Verdict.Disable _, Verdict.Leave _ -> follow(service, other, following);
             }
         }
-        assigned.addAll(places(following, other.name() + " that it depends on runs"));
+        assigned.addAll(places(following, "its dependency " + other.name() + " is running"));
         return assigned;
     }
 

@@ -78,11 +78,11 @@ public final class MigrationLock {
         asked = false;
         held = granted;
         if (!granted) {
-            context.put(new ServicesEffect.DropArrival(service, "it cannot come"));
+            context.put(new ServicesEffect.DropArrival(service, "the migration lock was refused"));
         }
         answerAll(granted ? new Answer(ServiceResult.SUCCESS, 0, "")
-                : new Answer(ServiceResult.TRY_AGAIN, 0, context.nameOf(context.self()) + " cannot make ready for "
-                        + service + ": " + why));
+                : new Answer(ServiceResult.TRY_AGAIN, 0,
+                        context.nameOf(context.self()) + " cannot prepare to receive " + service + ": " + why));
     }
 
     private void answerAll(Answer answer) {

@@ -45,7 +45,7 @@ public final class MigrationTargets {
     void noMore() {
         expecting.stream().filter(context::isOnline).toList().forEach(target -> {
             expecting.remove(target);
-            peerCalls.ask(target, ARRIVED, service, 0, false, "it is not being sent any more", answer -> {
+            peerCalls.ask(target, ARRIVED, service, 0, false, "its migration has ended", answer -> {
                 if (answer.result() != ServiceResult.NO && answer.result() != ServiceResult.YES) {
                     expecting.add(target);
                 }

@@ -25,8 +25,8 @@ public final class StartBlocker {
     /** One line, for a start that waits here. */
     String why() {
         return obstacle().or(() -> context.parts().awaited(service)
-                .map(part -> whyNot(part, true).orElse("another member still has " + part)))
-                .orElseGet(() -> "another member holds the lock of " + service + " and does something with it");
+                .map(part -> whyNot(part, true).orElse("another member still holds " + part)))
+                .orElseGet(() -> "another member holds the lock of " + service + " and is operating on it");
     }
 
     /** What any member can see that keeps the service, or a part of it, from starting. */
@@ -71,10 +71,10 @@ public final class StartBlocker {
         if (node == 0) {
             return Optional.empty();
         }
-        String has = part + " is still with " + other + " on " + context.nameOf(node);
+        String has = part + " is still held by " + other + " on " + context.nameOf(node);
         return Optional.of(switch (context.presence(node)) {
             case VICTIM -> has + "; " + notFenced(List.of(node));
-            case SILENT -> has + ", whose rgmanager does not take part; start it there";
+            case SILENT -> has + ", whose rgmanager has not joined; start it there";
             case ONLINE, GONE -> has + whatToDo(other);
         });
     }
@@ -87,7 +87,7 @@ public final class StartBlocker {
         if (record.is(FAILED)) {
             return ", which could not be stopped; clusvcadm -d " + other;
         }
-        return " by an older cluster.conf; if that lasts, clusvcadm "
+        return " under an older cluster.conf; if this persists, run clusvcadm "
                 + (context.configuration().has(other) ? "-R " : "-d ") + other;
     }
 
@@ -98,7 +98,7 @@ public final class StartBlocker {
 
     private String notFenced(List<Integer> victims) {
         String names = victims.stream().map(context::nameOf).collect(Collectors.joining(" and "));
-        return names + " failed and may still run it; see fence_tool ls, and if it is off for certain,"
+        return names + " failed and may still run it; see fence_tool ls, or make sure that it is off and run"
                 + " fence_ack_manual " + context.nameOf(victims.getFirst());
     }
 }

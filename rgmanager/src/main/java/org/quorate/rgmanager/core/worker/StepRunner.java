@@ -210,7 +210,7 @@ final class StepRunner {
     private Optional<RequestStep> await() {
         int owner = record().owner();
         if (context.presence(owner) == Presence.VICTIM) {
-            decisions.tellOnce(service, "wait with the start on " + context.nameOf(context.self()),
+            decisions.tellOnce(service, "postpone the start on " + context.nameOf(context.self()),
                     new RefusalReasons(service, context).notFenced(owner));
         }
         return Optional.empty();
@@ -279,7 +279,7 @@ final class StepRunner {
 
     private RequestStep putOff(RequestStep.Alone alone, String why) {
         putOff = true;
-        decisions.tellOnce(service, "wait with the start on " + context.nameOf(context.self()), why);
+        decisions.tellOnce(service, "postpone the start on " + context.nameOf(context.self()), why);
         return alone.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, why));
     }
 

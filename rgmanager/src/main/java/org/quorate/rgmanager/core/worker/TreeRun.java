@@ -96,8 +96,8 @@ final class TreeRun {
             heldUp = false;
             switch (step) {
                 case RunAgent agent when !othersHere(agent).isEmpty() -> {
-                    context.say(Weight.DETAIL, agent.line() + " of " + service + " is left out: "
-                            + othersHere(agent).getFirst() + " has it here");
+                    context.say(Weight.DETAIL, agent.line() + " of " + service + " is skipped: "
+                            + othersHere(agent).getFirst() + " uses the resource here");
                     int answer = agent.operation().equals("stop") ? 0 : AgentExit.NOT_RUNNING;
                     step = walk.on(new OperationEnded(agent.node(), answer), context.now());
                 }

@@ -116,7 +116,7 @@ public final class Worker {
     /** What it does, what waits, and whether the service's lock is held. */
     public String description() {
         return service + ": " + queue + (lock.isHeld() ? ", holds the lock" : "")
-                + (arrival().isHeld() ? ", may have come here" : "");
+                + (arrival().isHeld() ? ", may have migrated here" : "");
     }
 
     public boolean isIdle() {
@@ -187,7 +187,7 @@ public final class Worker {
             lock.dropUnlessHeld("the configuration changes first");
             runner.go(own.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, "the configuration is changing")));
         } else if (job.endsWaiting() && runner.waiting() instanceof WaitCondition.Lock(var own)) {
-            lock.dropUnlessHeld("it is not to start");
+            lock.dropUnlessHeld("its start was cancelled");
             runner.go(own.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, job.why())));
         }
     }
@@ -204,10 +204,11 @@ public final class Worker {
     private String inTheWay() {
         String here = context.nameOf(context.self());
         if (context.holding()) {
-            return here + " is taking a new configuration into use; try again when that is over";
+            return here + " is applying a new configuration; try again when that is over";
         }
         return queue.current().map(j -> j.request().words() + " of " + service + " is being carried out on " + here
-                + " (" + j.why() + "); try again when that is over").orElse("the manager on " + here + " is ending");
+                + " (" + j.why() + "); try again when that is over").orElse(
+                        "rgmanager on " + here + " is shutting down");
     }
 
     private void next() {
@@ -219,7 +220,7 @@ public final class Worker {
         }
         var begun = job.get();
         if (begun.isForDependency() && new MemberChoice(context).dependencyMet(service)) {
-            runner.go(new Answer(ServiceResult.ABORTED, 0, "what it depends on runs again"));
+            runner.go(new Answer(ServiceResult.ABORTED, 0, "its dependency is running again"));
             return;
         }
         if (begun.request() != STATUS) {
@@ -243,7 +244,7 @@ public final class Worker {
 
     private void rest() {
         if (permission.hasArrived()) {
-            arrival().drop("it is here, and its lock too");
+            arrival().drop("it has arrived and its lock is held here");
             // Nobody may know any more whom else it was sent to before.
             sending.mayHaveBegun();
         }
@@ -278,7 +279,7 @@ public final class Worker {
         boolean complete = runner.configuration().filter(by -> context.parts().take(service, by)).isPresent();
         if (complete && growing && !context.holding() && !record().frozen()) {
             growing = false;
-            accept(Job.own(CONDITIONAL_START, 0, "what is new in it is nowhere else any more"));
+            accept(Job.own(CONDITIONAL_START, 0, "its new resources have stopped elsewhere"));
         }
     }
 
@@ -287,7 +288,7 @@ public final class Worker {
         boolean due = arrival().isHeld() && context.agreed() && record().is(DISABLED) && !context.ending();
         if (due && !swept) {
             swept = true;
-            accept(Job.own(INIT, 0, "it is disabled, and may have come here"));
+            accept(Job.own(INIT, 0, "it is disabled, and may have migrated here"));
         }
         swept &= due;
     }
@@ -316,7 +317,7 @@ public final class Worker {
             context.tell(new GroupMessage.Write(record(), context.picture().version(service) + 1, false, true,
                     List.of()));
         } else if (free) {
-            accept(Job.own(START, 0, "it was put off"));
+            accept(Job.own(START, 0, "its start was postponed"));
         } else {
             startLater(as.get());
         }
@@ -331,7 +332,7 @@ public final class Worker {
     public void checkDue() {
         checkSet = false;
         if (isIdle()) {
-            accept(Job.own(STATUS, 0, "it is time"));
+            accept(Job.own(STATUS, 0, "a status check is due"));
         }
     }
 
@@ -370,7 +371,7 @@ public final class Worker {
 
     public void refused(long asking, String why) {
         if (lock.refused(asking) && runner.waiting() instanceof WaitCondition.Lock(var own)) {
-            String line = "lock of " + service + " is not to be had: " + why;
+            String line = "cannot acquire the lock of " + service + ": " + why;
             context.say(Weight.WARNING, line);
             runner.go(own.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, line)));
         }
@@ -386,7 +387,7 @@ public final class Worker {
         }
         var start = new StartBlocker(service, context);
         if (start.lasts() || queue.current().map(Job::isOwn).orElse(false)) {
-            new Decisions(context).tellOnce(service, "wait with the start on " + context.nameOf(context.self()),
+            new Decisions(context).tellOnce(service, "postpone the start on " + context.nameOf(context.self()),
                     start.why());
             var answer = new Answer(context.members().anyVictim() ? ServiceResult.FENCING : ServiceResult.TRY_AGAIN, 0,
                     start.why() + "; " + service + " starts as soon as that is over");
@@ -394,7 +395,7 @@ public final class Worker {
             permission.lookLater();
             return;
         }
-        lock.drop("somebody holds it for too long");
+        lock.drop("timed out waiting for it");
         runner.go(own.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, start.why()
                 + "; try again when clustat shows that it is over")));
     }

@@ -34,38 +34,38 @@ class ChangePreviewTest {
         # old | new | lines | because
           <service name='a'/> | <service name='a'/> | service:a is left alone | nothing changed
           <service name='a' recovery='relocate'/> | <service name='a'/> \
-            | service:a runs on and is told of its new values + reconfigure service:a: recovery changes from relocate \
+            | service:a keeps running with the new values + reconfigure service:a: recovery changes from relocate \
               to restart | it can be told
           <service name='a' nfslock='1'/> | <service name='a'/> | service:a restarts: nfslock changes from 1 to 0; it \
-              starts where its rules let it | it cannot be told
+              starts where its policy allows | it cannot be told
           <service name='a' recovery='x' nfslock='1'/> | <service name='a'/> | service:a restarts: nfslock changes \
-              from 1 to 0; it starts where its rules let it | only what decides is named
-          <service name='a' domain='d'/> | <service name='a'/> | service:a restarts: domain (d) is gone; it starts \
-              where its rules let it | an attribute that goes is no new value
-          <service name='a'/> | <service name='b'/> | service:a stops and is gone: it is not in the new configuration \
-              + service:b is new: it starts where its rules let it | one goes, one comes
-          <guest name='a'/> | <service name='b'/> | guest:a is gone and runs on, looked after by nobody: it is not in \
-              the new configuration + service:b is new: it starts where its rules let it | guests are left alone
+              from 1 to 0; it starts where its policy allows | only what decides is named
+          <service name='a' domain='d'/> | <service name='a'/> | service:a restarts: domain (d) was removed; it starts \
+              where its policy allows | an attribute that goes is no new value
+          <service name='a'/> | <service name='b'/> | service:a stops and is removed: it is not in the new \
+              configuration + service:b is new: it starts where its policy allows | one goes, one comes
+          <guest name='a'/> | <service name='b'/> | guest:a is removed but keeps running, unmanaged: it is not in \
+              the new configuration + service:b is new: it starts where its policy allows | guests are left alone
           <service name='a'><client name='c' target='*'><shared name='s'/></client><shared name='t'/></service> \
             | <service name='a'><client name='c' target='x'><shared name='s'/></client><shared name='t'/></service> \
-            | service:a runs on, but for some of its resources + restart client:c/shared:s: it is below client:c + \
+            | service:a keeps running, but some resources change + restart client:c/shared:s: it is below client:c + \
               restart client:c: target changes from * to x | what is below a changed one restarts with it
           <service name='a'><client name='c' target='*' path='/p'/></service> \
             | <service name='a'><client name='c' target='*'/></service> \
-            | service:a runs on, but for some of its resources + restart client:c: path is inherited now | a value \
+            | service:a keeps running, but some resources change + restart client:c: path is inherited now | a value \
               that is not given any more
           <service name='a'><shared name='s'/><shared name='t'/></service> \
             | <service name='a'><shared name='s'><shared name='t'/></shared></service> \
-            | service:a runs on, but for some of its resources + stop shared:t: it moves to service:a/shared:s + \
+            | service:a keeps running, but some resources change + stop shared:t: it moves to service:a/shared:s + \
               start shared:s/shared:t: it comes from service:a | one that moves
           <resources><shared name='s'/></resources><service name='a'><shared ref='s'/></service> \
             | <resources><shared name='s'/></resources><service name='a'/> \
-            | service:a runs on, but for some of its resources + stop shared:s: nothing uses it here any more \
+            | service:a keeps running, but some resources change + stop shared:s: nothing uses it here any more \
             | one that is defined still
           <resources><service name='a'/></resources><service ref='a'/> | <resources><service name='a'/></resources> \
-            | service:a stops and is gone: it is not in the new configuration | a service that is a mere resource now
+            | service:a stops and is removed: it is not in the new configuration | a service that is a mere resource now
           <resources><service name='a'/></resources> | <resources><service name='a'/></resources><service ref='a'/> \
-            | service:a is new: it starts where its rules let it | a resource that is a service now
+            | service:a is new: it starts where its policy allows | a resource that is a service now
         """)
     void aChangeIsTold(String old, String now, String lines, String because) {
         assertThat(lines(ChangePreview.ifAllRan(configuration(old), configuration(now)))).as(because)
@@ -76,17 +76,17 @@ class ChangePreviewTest {
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
         # old | new | state | owner | frozen | line
           <service name='a' nfslock='1'/> | <service name='a'/> | STARTED | 2 | false | service:a on n2 restarts: \
-              nfslock changes from 1 to 0; it starts where its rules let it
+              nfslock changes from 1 to 0; it starts where its policy allows
           <service name='a' nfslock='1'/> | <service name='a'/> | STARTED | 2 | true | service:a on n2 is left alone: \
               it is frozen
-          <service name='a'/> | <service name='b'/> | STARTED | 2 | true | service:a on n2 is gone and runs on, looked \
-              after by nobody: it is frozen
+          <service name='a'/> | <service name='b'/> | STARTED | 2 | true | service:a on n2 is removed but keeps \
+              running, unmanaged: it is frozen
           <service name='a' nfslock='1'/> | <service name='a'/> | DISABLED | 0 | false | service:a (not running) \
-              restarts: nfslock changes from 1 to 0; it is disabled no more, and starts
+              restarts: nfslock changes from 1 to 0; it is enabled again and starts
           <service name='a' nfslock='1'/> | <service name='a'/> | FAILED | 0 | false | service:a (not running) \
               stops: nfslock changes from 1 to 0; it stays failed
           <service name='a' recovery='x'/> | <service name='a'/> | STOPPED | 0 | false \
-            | service:a (not running) is left alone: its next start will be as the new one says; \
+            | service:a (not running) is left alone: its next start uses the new definition; \
               clusvcadm -e service:a starts it
           <service name='a'/> | <service name='a'/> | STOPPED | 0 | false | service:a (not running) is left alone
         """)
@@ -113,8 +113,8 @@ class ChangePreviewTest {
                 Fixture.configuration(1, "<service name='a' autostart='0'/><service name='b' autostart='0'/>"),
                 Fixture.configuration(1, "<service name='a' autostart='0' exclusive='1'/><service name='c'/>"))))
                 .containsExactly("service:a stops: exclusive changes from 0 to 1; its autostart is off",
-                        "service:b stops and is gone: it is not in the new configuration",
-                        "service:c is new: it starts where its rules let it");
+                        "service:b stops and is removed: it is not in the new configuration",
+                        "service:c is new: it starts where its policy allows");
     }
 
     @Test

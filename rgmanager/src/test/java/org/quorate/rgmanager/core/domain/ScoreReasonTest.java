@@ -38,7 +38,7 @@ class ScoreReasonTest {
           -      | 12     | 0       | 2      | NO_DOMAIN       | no failover domain
           ur     | 123    | 0       | 3      | FORBIDDEN       | not in restricted DOMAIN (n1, n2)
           u      | 13     | 0       | 3      | OUTSIDE         | not in DOMAIN (n1, n2), of which n1 is online
-          u      | 3      | 0       | 3      | DOMAIN_AWAY     | nobody of DOMAIN (n1, n2) is online
+          u      | 3      | 0       | 3      | DOMAIN_AWAY     | no node of DOMAIN (n1, n2) is online
           u      | 12     | 0       | 2      | INSIDE          | in DOMAIN
           o      | 12     | 0       | 1      | FIRST           | priority 1 in DOMAIN, the first that is online
           o      | 23     | 0       | 2      | FIRST           | priority 2 in DOMAIN, the first that is online

@@ -142,8 +142,8 @@ class OcfRuleTest {
                 + "<service name='web'><ocf provider='heartbeat' type='IPaddr2' name='second' ip='10.0.0.9'/>"
                 + "<ocf provider='heartbeat' type='IPaddr2' name='third' ip='10.0.0.8' nic='eth0'/></service>");
         assertThat(configuration.messages()).extracting(Diagnostic::text)
-                .containsExactly("ocf:second is refused: its ip "
-                + "\"10.0.0.9\" is already used by ocf:first, and its agent wants it to be unique; change one of them");
+                .containsExactly("ocf:second is refused: its ip \"10.0.0.9\" is already used by ocf:first, and its"
+                + " agent requires it to be unique; change one of them");
         assertThat(configuration.tree().roots().getFirst().children()).extracting(TreeNode::resource)
                 .extracting(r -> r.name() + " " + r.refusal().isPresent())
                 .containsExactly("second true", "third false");
@@ -160,8 +160,8 @@ class OcfRuleTest {
                 + "<service name='web'><ocf ref='vip'/></service><service name='mail'><ocf ref='vip'/></service>");
         var uses = configuration.resources().find("ocf", "vip").orElseThrow().uses();
         assertThat(uses).extracting(use -> use.resource().refusalOf(use)).containsExactly(Optional.empty(),
-                Optional.of("its agent wants ip \"10.0.0.9\" to be unique, and service:web refers to it already; "
-                        + "define another one"));
+                Optional.of("its agent requires ip \"10.0.0.9\" to be unique, and service:web refers to it already;"
+                        + " define another one"));
     }
 
     @Test

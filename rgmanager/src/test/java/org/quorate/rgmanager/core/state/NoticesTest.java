@@ -42,13 +42,13 @@ class NoticesTest {
     @ValueSource(strings = {"", "central_processing=\"1\""})
     void aFailoverIsToldOnceInOrder(String attributes) {
         begin(attributes, "<notify program='/bin/told'/>");
-        assertThat(world.notices).containsOnlyOnce("n1 is there", "n2 is there", "n3 is there",
+        assertThat(world.notices).containsOnlyOnce("n1 joined", "n2 joined", "n3 joined",
                 "service:web is started on n2");
         world.notices.clear();
         world.crash(world.node(2));
         pass(40);
         assertThat(world.notices).containsOnlyOnce("n2 failed", "n2 is fenced", "service:web is started on n3",
-                "n2 is there");
+                "n2 joined");
         assertThat(world.notices).containsSubsequence("n2 failed", "service:web is started on n3");
     }
 
@@ -63,7 +63,7 @@ class NoticesTest {
         world.crashManager(world.node(3));
         world.startManager(world.node(3));
         pass(20);
-        assertThat(world.notices).containsOnlyOnce("n3 runs no services any more: its rgmanager ended", "n3 is there");
+        assertThat(world.notices).containsOnlyOnce("n3 runs no services any more: its rgmanager ended", "n3 joined");
     }
 
     @ParameterizedTest(name = "{0}")

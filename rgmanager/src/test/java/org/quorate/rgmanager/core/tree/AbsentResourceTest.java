@@ -38,7 +38,7 @@ class AbsentResourceTest {
         var kept = read(below, Defaults.FOR_INLINE);
         var root = kept.tree().roots().getFirst();
         assertThat(root.lacking().orElse("-")).as(because).startsWith(lacking);
-        assertThat(kept.messages().stream().anyMatch(m -> m.odd() && m.text().contains("does not run on this node")))
+        assertThat(kept.messages().stream().anyMatch(m -> m.odd() && m.text().contains("cannot run on this node")))
                 .isEqualTo(!lacking.equals("-"));
         assertThat(read(below, Defaults.FOR_ALL).tree().roots().getFirst().lacking()).as("rg_test leaves it out")
                 .isEmpty();

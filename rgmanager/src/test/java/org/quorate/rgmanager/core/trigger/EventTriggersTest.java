@@ -54,7 +54,7 @@ class EventTriggersTest {
         <event name="a"/>                                     | neither a file nor a script
         <event name="a" file="/f" priority="0"/>              | priority 0
         <event name="a" file="/f" priority="101"/>            | priority 101
-        <event name="a" file="/f" class="config"/>            | run no scripts
+        <event name="a" file="/f" class="config"/>            | is not supported
         <event name="a" file="/f" class="weather"/>           | unknown class weather
         <event name="a" file="/f" class="node" node="three"/> | not in clusternodes
         """)
