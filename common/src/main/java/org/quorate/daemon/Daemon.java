@@ -36,7 +36,7 @@ public final class Daemon {
               -f           stay in the foreground, and log on standard error too
               -D           the same, with debug messages
               -V           print the version
-              -h, --help   print this text
+              -h, --help   print this help
             """;
     private static final int LONGEST_START_SECONDS = 60;
     private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);

@@ -23,12 +23,12 @@ import org.quorate.fenced.core.state.FencePolicy;
 record FencedOptions(Optional<Duration> postJoinDelay, Optional<Duration> postFailDelay,
         Optional<Duration> overrideTime, Optional<String> overridePath) {
     static final String HELP = """
-              -j <s>       wait so long for nodes after another has joined; -1: for ever
-              -F <s>       wait so long for a node after it failed; -1: for ever
-              -R <s>       pause between two rounds over all methods, at least 3
-              -O <path>    pipe by which the fence_ack_manual of fence-agents speaks
-              -L, -q, -g <n>, -r <dir>   taken and of no effect
-              -c, -s       refused: cluster.conf says it, <fence_daemon clean_start="1"/> instead of -c
+              -j <s>       delay before fencing after a node joins; -1: forever
+              -F <s>       delay before fencing a failed node; -1: forever
+              -R <s>       delay between rounds of all methods, at least 3
+              -O <path>    override pipe for the fence_ack_manual of fence-agents
+              -L, -q, -g <n>, -r <dir>   accepted for compatibility, ignored
+              -c, -s       not supported; instead of -c, set <fence_daemon clean_start="1"/> in cluster.conf
             """;
 
     private static final Duration LEAST_PAUSE = Duration.ofSeconds(3);

@@ -13,9 +13,9 @@ import org.quorate.daemon.StartFailure;
  */
 record RgmanagerOptions(boolean debug, boolean noWatchdog, boolean noInit) {
     static final String HELP = """
-              -d, -w       never reboot the node; nor is it with -D
-              -N           do not stop at first what may be left behind
-              -q           taken and of no effect
+              -d, -w       never reboot the node (implied by -D)
+              -N           do not stop leftover resources at start
+              -q           accepted for compatibility, ignored
             """;
 
     static RgmanagerOptions of(List<String> arguments) throws StartFailure {

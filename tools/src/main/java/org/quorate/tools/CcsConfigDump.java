@@ -22,9 +22,9 @@ public final class CcsConfigDump {
               ccs_config_dump [options]
 
             Options:
-              -r            the configuration in force alone, not the file's where no ccsd runs
-              -h, --help    this text
-              -V            version
+              -r            print only the active configuration; do not fall back to the file
+              -h, --help    print this help
+              -V            print the version
             """;
 
     private final Paths paths;

@@ -24,17 +24,17 @@ public final class CcsSync {
             Usage:
               ccs_sync [options] [host...]
 
-            Brings cluster.conf into force on all members or on none, as 'ccs_tool update' does. A file that is in
-            force already is left alone.
+            Activates cluster.conf on all members or none, like 'ccs_tool update'.
+            Does nothing if the file is already active.
 
             Options:
-              -f <file>           this file; default /etc/cluster/cluster.conf
+              -f <file>           the file to activate; default /etc/cluster/cluster.conf
               -i                  raise its config_version first
-              -w                  warnings are failures
-              -c <folder>, -p <port>   accepted and ignored: ccsd brings it to the others
-              -h, -V              this text, version
+              -w                  treat warnings as errors
+              -c <dir>, -p <port> accepted for compatibility, ignored
+              -h, -V              print this help, print the version
 
-            Hosts are only looked up in the file: all members get it, or none does.
+            Hosts are checked against the file, but do not limit which members get it.
 
             Exit status: 0 success, 1 any failure.
             """;

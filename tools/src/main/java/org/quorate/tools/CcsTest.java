@@ -27,12 +27,12 @@ public final class CcsTest {
 
             Commands:
               connect [force] [block] [<cluster name>]   connect; needs quorum unless forced
-              disconnect <desc>                          end a connection
-              get <desc> <xpath>                         the first value, or the next when asked again
-              get_list <desc> <xpath>                    the same, telling the end of the list
-              set <desc> <path> <value>                  always refused: files are changed by ccs_tool
-              get_state <desc>                           path and query before
-              set_state <desc> <path>                    path for queries that do not begin with a slash
+              disconnect <desc>                          close a connection
+              get <desc> <xpath>                         print the first match; repeat for the next
+              get_list <desc> <xpath>                    the same, but report the end of the list
+              set <desc> <path> <value>                  always refused; use ccs_tool to change the file
+              get_state <desc>                           print the current path and the previous query
+              set_state <desc> <path>                    set the path for relative queries
 
             Exit status: 0 success, 1 any failure.
             """;

@@ -26,22 +26,22 @@ public final class CcsTool {
               ccs_tool [-h | -V | -verbose] <command> [command options]
 
             Commands:
-              help                 this text
-              update <xml file>    bring a newer configuration into force on all members, or on none;
-                                   with --dry-run only show who would take it and what would change,
-                                   with --force also where it harms the cluster that runs
-              rollback <version>   bring an earlier configuration into force again, under a new version;
+              help                 print this help
+              update <xml file>    activate a newer configuration on all members or none;
+                                   --dry-run only shows what would change and who would accept it,
+                                   --force allows changes that could harm the running cluster
+              rollback <version>   activate an earlier configuration under a new version number;
                                    --dry-run and --force as above
-              status               show what each node has on the disk, in force and agreed on
-              history [-d]         show which configurations were in force here, since when, by whom; -d: with diffs
-              diff <a> [<b>]       show what differs between two of them; active, disk or a file will do, too
-              genkey [file]        make the cluster key; default /etc/cluster/authkey
-              query [-n] <xpath>...  values of the configuration in force, or of the file where no ccsd runs
+              status               show each node's on-disk, active and agreed version
+              history [-d]         list this node's configurations with time and author; -d adds diffs
+              diff <a> [<b>]       compare configurations: a version number, active, disk or a file
+              genkey [file]        create the cluster key; default /etc/cluster/authkey
+              query [-n] <xpath>...  print values of the active configuration, or of the file without ccsd
 
-            Commands that show or change a file, leaving all else in it as it was written (-h shows their options):
-              create               a new file to go on from
-              set, unset           change or remove one attribute of anything, by its XPath
-              maintenance          keep a node free of services, or let it have some again
+            Commands that list or edit a file, preserving its layout (-h shows their options):
+              create               write a skeleton file
+              set, unset           change or remove one attribute, selected by XPath
+              maintenance          on: move services off a node and keep it empty; off: allow them again
               lsnode, addnode, delnode, addnodeids
               lsfence, addfence, delfence
               lsservice, addservice, delservice

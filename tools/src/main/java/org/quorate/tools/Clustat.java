@@ -32,19 +32,19 @@ public final class Clustat {
             clustat [-i <sec>] [-I] [-l] [-m <member>] [-s <service>] [-Q] [-f] [-v] [-x] [-h]
             clustat [--json] [--why <service>]
 
-            -i <sec>      Show again every so many seconds
+            -i <sec>      Refresh every <sec> seconds
             -I            Show this node's id, then exit
-            -l            Show services at length
+            -l            Show services in the long format
             -m <member>   Show this member; exit with its state: 0 online, 1 offline
             -s <service>  Show this service; exit with its state: 0 running
             -Q            Exit with 0 if the cluster is quorate, with 1 if it is not
-            -f            Fast: as ever, there is nothing to wait for
+            -f            Accepted for compatibility, ignored
             -v            Show the version, then exit
-            -h, --help    Show this, then exit
+            -h, --help    Show this help, then exit
             -x            Show as XML
             --json        Show as JSON
             --why <service>
-                          Show why this service is where it is: how each node suits it, the policy, and the
+                          Explain this service's placement: each node's score, the policy, and the
                           last ten decisions about it
             """;
 

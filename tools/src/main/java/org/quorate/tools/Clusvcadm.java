@@ -34,22 +34,22 @@ public final class Clusvcadm {
     private static final String HELP = """
             Usage:
               clusvcadm -e <service> [-m <member>]  Enable a service, here or on a member
-              clusvcadm -e <service> -F             Enable it where its failover domain likes it best
+              clusvcadm -e <service> -F             Enable it on the node that its failover domain prefers
               clusvcadm -d <service>                Disable it: stop it, and keep it stopped
-              clusvcadm -d <service> --stopped      The same for one that has failed and cannot be stopped: you have
-                                                    seen to it that nothing of it runs where it failed
-              clusvcadm -s <service>                Stop it until something changes
-              clusvcadm -R <service>                Restart it where it is
+              clusvcadm -d <service> --stopped      Disable a failed service that cannot be stopped; first make
+                                                    sure that none of its resources is still active
+              clusvcadm -s <service>                Stop it until the next change in the cluster
+              clusvcadm -R <service>                Restart it on the same node
               clusvcadm -r <service> [-m <member>]  Relocate it
               clusvcadm -M <service> -m <member>    Migrate it while it runs
-              clusvcadm -Z <service>                Freeze it: leave it alone
+              clusvcadm -Z <service>                Freeze it: no checks, starts or stops
               clusvcadm -U <service>                Unfreeze it
-              clusvcadm -c <service>                Convalesce: start failed parts that are not critical
+              clusvcadm -c <service>                Convalesce: restart failed non-critical resources
               clusvcadm -l | -u | -S                Lock starts, unlock them, show whether they are locked
               clusvcadm -n <member> ...             The same as -m
-              clusvcadm -q ...                      Say nothing
+              clusvcadm -q ...                      Print nothing on standard output
               clusvcadm -v                          Show the version
-              clusvcadm -h | --help                 Show this
+              clusvcadm -h | --help                 Show this help
             """;
 
     private static final char HELPED = 'H';

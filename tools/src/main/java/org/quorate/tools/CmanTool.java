@@ -34,39 +34,39 @@ public final class CmanTool {
             cman_tool <join|leave|kill|expected|votes|version|wait|status|nodes|services|debug> [options]
 
             Options:
-              -h, --help       print this text
+              -h, --help       print this help
               -V               print the program's version
 
             join               start the membership daemon and join the cluster
-              -w, -q           wait until this node is a member, until the cluster is quorate
-              -t <seconds>     wait no longer than that; exit status 2 then
+              -w, -q           wait for membership (-w) or quorum (-q)
+              -t <seconds>     limit the wait; exit with 2 on timeout
               -v <votes>       votes of this node
               -e <votes>       expected votes
               -2               two-node mode (with -e 1)
               -n, -o <name>    name of this node in cluster.conf
               -m <address>     multicast address
               -p <port>        UDP port
-              -X               do not look for ccsd before
+              -X               do not check that ccsd is running
               -N <id>, -c <cluster>, -k <file>, -d[<mask>], -D[<policy>], -A, -P, -z, -i <x>, -C <x>
-                               taken and of no effect
+                               accepted for compatibility, ignored
             leave [remove] [force]
-              remove           the others expect this node's votes no longer
+              remove           subtract this node's votes from the expected votes
               force            leave even if a program still needs the cluster
               -w, -t           wait until it has left
             kill               -n <name> [-n <name>...]
             expected           -e <votes>
-                               without quorum: go on without the absent nodes, which must be off
+                               set the expected votes; to regain quorum this way, the absent nodes must be off
             votes              -v <votes> [-n <name>]
             wait               [-q] [-t <seconds>]
             status             print the state of the cluster
             nodes              print the nodes
-              -a, -f           with addresses, with the last fencing
-              -n <name>        only these
+              -a, -f           add addresses (-a) or the last fencing (-f)
+              -n <name>        print only these nodes
               -F <columns>     id,name,type,addr,votes,exp,state
             services           print the groups of this node's daemons
-            debug              refused: cluster.conf has it, <logging debug="on"/>
+            debug              not supported; set <logging debug="on"/> in cluster.conf
             version            print the versions of cman and of cluster.conf
-              -r               bring the cluster.conf of this node into use on all members
+              -r               activate this node's cluster.conf on all members
               -r <version>     tell all members that this version is in use now
               -S               with -r: the file has been distributed already
 

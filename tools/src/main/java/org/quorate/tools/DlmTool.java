@@ -29,18 +29,18 @@ public final class DlmTool {
 
             Actions:
               ls               Show the lockspaces that are open on this node
-              lockdump         Show the locks of this node, a line each
+              lockdump         Show the locks of this node, one per line
               lockdebug        Show the queues of each resource that this node uses or masters
               dump             Print the end of dlmd's log
 
             Options:
               -n               Show all nodes in ls
-              -M               Show locks of other nodes that this one masters in lockdump, too
-              -s, -v, -w       Taken and of no effect
+              -M               In lockdump, include other nodes' locks that this node masters
+              -s, -v, -w       Accepted for compatibility, ignored
               -h, --help       Print this help, then exit
               -V               Print program version information, then exit
 
-            Exit status: 0 success, 1 dlmd does not run, no such lockspace, or wrong usage.
+            Exit status: 0 success, 1 dlmd is not running, no such lockspace, or usage error.
             """;
 
     private final Paths paths;

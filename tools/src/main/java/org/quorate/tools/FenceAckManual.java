@@ -20,14 +20,14 @@ public final class FenceAckManual {
     private static final String HELP = """
             Usage: fence_ack_manual [-O] [-n] <nodename>
 
-              -n <nodename>  the node that is off: powered down, or cut off from all that nodes share
-              -O             do not ask
-              -h, --help     this text
-              -V             version
+              -n <nodename>  the node that is powered off, or disconnected from everything shared
+              -O             do not ask for confirmation
+              -h, --help     print this help
+              -V             print the version
 
-            Overrides fencing of a node that no agent can cut off. It counts for the failure that the cluster knows
-            of now, once an agent has failed or hangs; for a later one it has to be said again.
-            Saying so of a node that still runs can damage data.
+            Confirms that a node is off when fencing fails. It takes effect once an agent has failed or hangs,
+            and applies only to the current failure.
+            If the node is still running, this can corrupt data.
             """;
 
     /** {@code -h} ends with 1, as it always did. */

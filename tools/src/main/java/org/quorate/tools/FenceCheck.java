@@ -26,15 +26,15 @@ public final class FenceCheck {
 
             Asks the fence devices of all nodes for their state, to see whether fencing would work.
 
-              -d             write no log file
-              -v             say what is asked
-              -e             say what agents were told and answered when they fail
-              -f             also where this node does not fence, has no quorum, or somebody is being fenced
-              -h, --help     this text
-              -V             version
+              -d             do not write the log file
+              -v             print each query
+              -e             print the parameters and output of failing agents
+              -f             run on any node, even without quorum or during fencing
+              -h, --help     print this help
+              -V             print the version
 
-            Exit status: 0 all work, 1 wrong usage or failure, 2 cmand does not run, 3 this node is not the one to
-            check, 4 another check runs, 5 a device does not work.
+            Exit status: 0 all work, 1 usage error or failure, 2 cmand is not running, 3 not the fencing node
+            or fencing in progress, 4 another check is running, 5 a device does not work.
             """;
     private static final int NO_CMAN = 2;
     private static final int NOT_HERE = 3;

@@ -29,13 +29,13 @@ public final class FenceNode {
             fence_node [options] <nodename>
 
             Options:
-              -U              unfence: let the node back in (default: this node)
-              -S              status: exit 0 if the node has power, 2 if not, 1 if nobody can tell
-              -m <method>     this method only, by its name or its number
-              -v, -vv         show each agent's result, and what it was told, without passwords
-              -O              also where no cluster runs
-              -h, --help      this text
-              -V              version
+              -U              unfence: restore the node's access (default: this node)
+              -S              status: exit 0 if the node has power, 2 if not, 1 if unknown
+              -m <method>     use only this method, given by name or number
+              -v, -vv         show each agent's result; -vv adds its parameters, without passwords
+              -O              run even if cmand is not running
+              -h, --help      print this help
+              -V              print the version
 
             Exit status: 0 success, 1 failure, 2 nothing is configured for the node.
             """;

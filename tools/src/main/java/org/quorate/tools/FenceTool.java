@@ -26,17 +26,17 @@ public final class FenceTool {
               join             Join the default fence domain
               leave            Leave the default fence domain
               ls               List nodes status
-              dump             Print what fenced decided lately, and why
+              dump             Print fenced's recent decisions and their reasons
 
             Options:
               -n               Show all nodes in ls
-              -t <seconds>     Retry the connection to cman for so long (default 0)
-              -w [<seconds>]   Wait for join or leave to complete (default 0: no wait, -1: for ever);
-                               without a number as long as -t says (default 300, 0: for ever)
+              -t <seconds>     Time limit for connecting to cman (default 0)
+              -w [<seconds>]   Wait for join or leave to complete (default 0: no wait, -1: forever);
+                               without a number, use the limit of -t (default 300, 0: forever)
               -q <seconds>     Delay join until the cluster has quorum (default 0)
               -m <seconds>     Delay join until all nodes are members (default 0)
               -Q               Fail if the cluster has no quorum
-              -D               Taken and of no effect
+              -D               Accepted for compatibility, ignored
               -h, --help       Print this help, then exit
               -V               Print program version information, then exit
             """;

@@ -30,18 +30,18 @@ public final class GroupTool {
             Actions:
               ls                   Show all groups and their members
               ls <level> <name>    Show one: 0 default is the fence domain, 1 and a name a lockspace
-              dump                 Print the end of cmand's log, which decides about members
+              dump                 Print the end of cmand's log
               dump fence           The same as fence_tool dump
               dump dlm             The same as dlm_tool dump
 
             Options:
-              -v                   Show the event of a group that is not settled, too
+              -v                   Also show each group's pending event
               -g <0|1>             1: one table (default); 0: what fence_tool ls and dlm_tool ls print
               -n                   Show all nodes, with -g 0
               -h, --help           Print this help, then exit
               -V                   Print program version information, then exit
 
-            Exit status: 0 success, 1 no such group or wrong usage, 255 cmand does not run.
+            Exit status: 0 success, 1 no such group or usage error, 255 cmand is not running.
             """;
     private static final int NOT_THERE = 255;
 

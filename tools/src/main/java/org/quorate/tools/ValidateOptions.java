@@ -23,19 +23,19 @@ record ValidateOptions(Action action, Optional<String> file, boolean running, Op
             Usage:
               ccs_config_validate [options]
 
-            Tells everything that is wrong with a cluster.conf, each as FILE:LINE:COLUMN: error|warning: what; remedy.
-            Errors refuse the file, warnings do not.
+            Prints each problem in a cluster.conf as FILE:LINE:COLUMN: error|warning: what; remedy.
+            Errors make the file invalid; warnings do not.
 
             Options:
               -f, --file <file>   validate this file; default /etc/cluster/cluster.conf
               -l <file>           the same
-              -r                  validate the configuration in force
+              -r                  validate the active configuration
               -R <version>        require a config_version greater than this
               -v                  show each step, and notices
-              -q                  say nothing of a valid file
+              -q                  print nothing if the file is valid
               --json              print the findings as JSON
-              -t <file>, -o, -n, -u, -C <loader>   accepted and ignored: nothing is stored, no schema is fetched
-              -h, -V              this text, version
+              -t <file>, -o, -n, -u, -C <loader>   accepted for compatibility, ignored
+              -h, -V              print this help, print the version
 
             Exit status: 0 valid, 1 not well-formed, 3 not valid, 253 no version found, 254 not newer, 255 usage or
             nothing to validate.

@@ -60,7 +60,7 @@ final class Description {
     static String help() {
         StringBuilder help = new StringBuilder("""
                 Usage: fence_bladecenter [options], or name=value lines on standard input
-                Switches the power of a blade by the command line of its chassis's management module.
+                Controls a blade's power through the command line of the chassis management module.
 
                 """);
         for (Parameter p : PARAMETERS) {

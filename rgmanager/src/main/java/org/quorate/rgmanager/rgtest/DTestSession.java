@@ -13,14 +13,14 @@ final class DTestSession {
             nodes                       show all nodes
             online [id...]              set or show the nodes that are online
             res [service]               show services
-            start <service> <id> [test] start a service; with test, show what that would take
+            start <service> <id> [test] start a service; with test, only show the operations needed
             stop <service>...           stop services
             disable <service>...        stop services and leave them stopped
             dep                         show dependencies
             domains                     show failover domains
             reslist                     show resources
-            check                       say whether all rules are kept
-            calc                        find the operations that restore order
+            check                       check whether all rules are satisfied
+            calc                        find the operations that satisfy the rules
             apply                       carry them out
             state                       show what runs where
             mem                         show how much memory is used

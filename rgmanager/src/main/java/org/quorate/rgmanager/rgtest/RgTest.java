@@ -33,20 +33,20 @@ public final class RgTest {
     private static final String HELP = """
             usage: rg_test [agent_path] <args..>
 
-              rules                                        show what the agents say about themselves
+              rules                                        show the agents' metadata
               test <config>                                show resources, tree, failover domains, event triggers
               test <config> start|stop|status <type> <name>
-                                                           run the agents, really
-              test <config> migrate <type> <name> <target> likewise
+                                                           run the real agents, without cluster locks
+              test <config> migrate <type> <name> <target> run a real migration
               noop <config> start|stop|status <type> <name>
-                                                           say what would be run, and run nothing
+                                                           show the agent calls without running them
               delta <config1> <config2>                    show what a change of configuration would do
-              effect <config1> <config2>                   say it in a few words, and why: if all services ran, which
-                                                           would restart
+              effect <config1> <config2>                   summarise which services would restart and why,
+                                                           assuming that all are running
 
             agent_path   where the resource agents are; default /usr/share/cluster
 
-            Exit status: 0 success, 1 wrong usage or unreadable configuration, 255 an operation failed;
+            Exit status: 0 success, 1 usage error or unreadable configuration, 255 an operation failed;
             after a failed status check 1 (failure), 2 (can be repaired in place), 4 (partial), or-ed.
             """;
 

@@ -17,8 +17,8 @@ final class AttributeEdits {
     static void add(Map<String, Edits.Edit> edits) {
         edits.put("set", Edits.Edit.changes("<xpath> <value>", 2, AttributeEdits::set)
                 .explained(PATH + """
-                        An attribute that its element does not have is added. A value may be empty; one that begins
-                        with a dash comes behind the word --.""")
+                        A missing attribute is added. The value may be empty. If it begins
+                        with a dash, put -- before it.""")
                 .andUpdatesOrNot());
         edits.put("unset", Edits.Edit.changes("<xpath>", 1, AttributeEdits::unset).explained(PATH).andUpdatesOrNot());
         edits.put(MAINTENANCE, Edits.Edit.changes("<node> on|off", 2, AttributeEdits::maintain)

@@ -223,11 +223,11 @@ public final class Edits {
     private static String usage(String name, Edit edit) {
         String files = """
                   -c, --configfile <file>   the file to change; default /etc/cluster/cluster.conf
-                  -o, --outputfile <file>   where to write; default the same, - is standard output""";
+                  -o, --outputfile <file>   the output file; default the same file, - for standard output""";
         String force = """
-                  -C, --no_ccs              change the file only; ccs_tool update comes after it
-                      --dry-run             say what it would do, and change nothing
-                      --force               also where it harms the cluster that runs""";
+                  -C, --no_ccs              change the file only; run ccs_tool update afterwards
+                      --dry-run             show the effect without changing anything
+                      --force               allow changes that could harm the running cluster""";
         return "Usage: ccs_tool " + name + " " + edit.usage() + edit.more()
                 + (edit.writes() ? below(files) : "")
                 + (edit.updates() ? below(force) : "");

@@ -27,20 +27,20 @@ final class NodeEdits {
                 + "[-i <interface>] [-m <multicast>] <node> [<option>=<value>]...", 1, nodes::add)
                 .with("n:v:a:f:i:m:", "nodeid=n", "votes=v", "altname=a", "fence_type=f", "interface=i", "multicast=m")
                 .explained("""
-                          -n, --nodeid <number>     one that no other node has
+                          -n, --nodeid <number>     a unique node id
                           -v, --votes <number>      default 1
                           -a, --altname <name>      the node's name in the second ring
-                          -f, --fence_type <name>   a fence device of lsfence; options are for it, as port=4
-                          -i, --interface <name>    for multicast
-                          -m, --multicast <address> for multicast""")
+                          -f, --fence_type <name>   its fence device (see lsfence), with options such as port=4
+                          -i, --interface <name>    the multicast interface
+                          -m, --multicast <address> the multicast address""")
                 .andUpdates());
         edits.put("delnode", Edits.Edit.changes("<node>", 1, nodes::delete).andUpdates());
         edits.put("addnodeids", Edits.Edit.changes("[-n <first id>] [-m <multicast address>] [-v]", 0, nodes::addIds)
                 .with("n:m:v", "nodeid=n", "multicast=m")
                 .explained("""
-                          -n, --nodeid <number>     where to begin; default 1
-                          -m, --multicast <address> of the cluster
-                          -v                        say which node has which"""));
+                          -n, --nodeid <number>     the first id to assign; default 1
+                          -m, --multicast <address> the cluster's multicast address
+                          -v                        print the assigned ids"""));
     }
 
     private void list(ConfFile file, EditOptions options) throws Refusal {

@@ -20,12 +20,12 @@ final class ResourceEdits {
         ResourceEdits resources = new ResourceEdits(out);
         edits.put("lsscript", Edits.Edit.shows(resources::listScripts));
         edits.put("addscript", Edits.Edit.changes("<name> <path>", 2, ResourceEdits::addScript).explained("""
-                  The script is there on each node and knows start, stop and status, as those of /etc/init.d do."""));
+                  The script must exist on each node and support start, stop and status, like an init script."""));
         edits.put("delscript", Edits.Edit.changes("<name>", 1,
                 (file, options) -> delete(file, options, "script", "name", "Script")));
         edits.put("lsip", Edits.Edit.shows(resources::listAddresses));
         edits.put("addip", Edits.Edit.changes("<address>", 1, ResourceEdits::addAddress).explained("""
-                  The address may have its network's length, as 192.0.2.10/24; it is taken from a node that has lost
+                  The address may have a prefix length, as in 192.0.2.10/24. The resource fails if the node loses
                   its link."""));
         edits.put("delip", Edits.Edit.changes("<address>", 1,
                 (file, options) -> delete(file, options, "ip", "address", "IP")));
@@ -34,10 +34,10 @@ final class ResourceEdits {
                 + "<mount point>", 3, ResourceEdits::addFileSystem)
                 .with("t:p:kus", "type=t", "options=p", "force_fsck=k", "force_unmount=u", "self_fence=s")
                 .explained("""
-                          -t, --type <type>         of the file system on the device; default ext3
-                          -p, --options <options>   for mount -o, as noatime,discard
+                          -t, --type <type>         the file system type; default ext3
+                          -p, --options <options>   mount options, such as noatime,discard
                           -k, --force_fsck          check the file system before it is mounted
-                          -u, --force_unmount       kill whoever uses it when it is to be unmounted
+                          -u, --force_unmount       kill processes that prevent unmounting
                           -s, --self_fence          reboot the node if it cannot be unmounted"""));
         edits.put("delfs", Edits.Edit.changes("<name>", 1,
                 (file, options) -> delete(file, options, "fs", "name", "fs")));

@@ -28,18 +28,18 @@ final class ServiceEdits {
                 .explained("""
                           -a, --autostart <0|1>     start it when the cluster has formed; default 1
                           -d, --domain <name>       the failover domain that it runs in; default all nodes
-                          -x, --exclusive <0|1>     no other service runs beside it; default 0
+                          -x, --exclusive <0|1>     allow no other service on its node; default 0
                           -r, --recovery <policy>   restart, relocate, disable or restart-disable; default relocate
-                          -f, --fs <name>           a file system of lsfs, which is mounted first
-                          -s, --script <name>       a script of lsscript
-                          -i, --ip <address>        an address of lsip"""));
+                          -f, --fs <name>           a file system listed by lsfs, which is mounted first
+                          -s, --script <name>       a script listed by lsscript
+                          -i, --ip <address>        an address listed by lsip"""));
         edits.put("delservice", Edits.Edit.changes("<name>", 1, ServiceEdits::delete));
         edits.put("lsfdomains", Edits.Edit.shows(services::listDomains));
         edits.put("addfdomain", Edits.Edit.changes("[-p] [-r] <name> <node>...", 2, ServiceEdits::addDomain)
                 .with("pr", "ordered=p", "restricted=r")
                 .explained("""
-                          -p, --ordered             the first node that is up is preferred, in the order given
-                          -r, --restricted          its services run on no other node"""));
+                          -p, --ordered             prefer the nodes in the order given
+                          -r, --restricted          run services only on these nodes"""));
         edits.put("delfdomain", Edits.Edit.changes("<name>", 1, ServiceEdits::deleteDomain));
     }
 
