@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 
 /** All that cluster.conf may hold. */
 public final class Schema {
-    private static final ElementRule CLUSTER = ElementRule.of("cluster", Occurs.ONCE, "all", "the whole file", """
-            name | text | - | required cluster | of the cluster, at most 15 bytes
-            config_version | 1 to 2147483647 | - | required now | grows with every change
-            alias | text | name | old never | display name of old tools
+    private static final ElementRule CLUSTER = ElementRule.of("cluster", Occurs.ONCE, "all", "the root element", """
+            name | text | - | required cluster | cluster name, at most 15 bytes
+            config_version | 1 to 2147483647 | - | required now | must increase with every change
+            alias | text | name | old never | display name for old tools
             """,
             MembershipSections.cman(), MembershipSections.uidgid(), MembershipSections.totem(),
             MembershipSections.quorumd(), ServiceSections.fenceDaemon(), ServiceSections.fenceXvmd(),
@@ -27,21 +27,21 @@ public final class Schema {
     private static final Map<String, ResourceType> BY_NAME = byName();
 
     private static final List<AttributeRule> OF_ANY_RESOURCE = AttributeRule.table("""
-            ref | text | - | - | uses the shared resource of that name; instead of all parameters
-            __independent_subtree | word 0 1 2 yes non-critical | 0 | live | a failure restarts or stops it alone
-            __enforce_timeouts | truth | 0 | live | an action over its time is a failure
+            ref | text | - | - | name of a shared resource to use; replaces all parameters
+            __independent_subtree | word 0 1 2 yes non-critical | 0 | live | a failure restarts or stops only it
+            __enforce_timeouts | truth | 0 | live | fail an action as soon as it exceeds its timeout
             __max_failures | int | 0 | live | failures tolerated within __failure_expire_time
-            __failure_expire_time | time | 0 | live | after which one is forgotten
+            __failure_expire_time | time | 0 | live | time until a failure is forgotten
             __max_restarts | int | 0 | live | restarts of an independent subtree within __restart_expire_time
-            __restart_expire_time | time | 0 | live | after which one is forgotten
+            __restart_expire_time | time | 0 | live | time until a restart is forgotten
             """, Live.RESOURCE);
 
     private static final ElementRule ACTION = ElementRule.of("action", Occurs.ANY, "rgmanager",
-            "other times for one action of a resource", """
+            "overrides the interval or timeout of an action", """
             name | text | - | required now | start, stop, status, monitor, ...
-            depth | number or * | 0 | now | which depth of it; * for all
-            interval | time | of the agent | now | how often
-            timeout | time | of the agent | now | how long it may take
+            depth | number or * | 0 | now | check depth that this applies to; * for all
+            interval | time | of the agent | now | time between checks
+            timeout | time | of the agent | now | time limit for the action
             """);
 
     private Schema() {}

@@ -18,7 +18,7 @@ public final class SchemaGrammar {
         SchemaGrammar made = new SchemaGrammar();
         made.grammar.append("""
                 <?xml version="1.0" encoding="UTF-8"?>
-                <!-- Made of the schema of cluster.conf; do not edit. -->
+                <!-- Generated from the schema of cluster.conf; do not edit. -->
                 <grammar xmlns="http://relaxng.org/ns/structure/1.0"
                          datatypeLibrary="http://www.w3.org/2001/XMLSchema-datatypes">
                 """);

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /** The schema as the manual page cluster.conf(5), in the macros of man(7). */
 public final class SchemaManual {
     private static final String HEAD = """
-            .\\" Made of the schema of cluster.conf; do not edit.
+            .\\" Generated from the schema of cluster.conf; do not edit.
             .TH CLUSTER.CONF 5 2026-11-22 Quorate "Configuration files"
             .SH NAME
             cluster.conf \\- the configuration of the cluster
@@ -16,33 +16,33 @@ public final class SchemaManual {
             .I /etc/cluster/cluster.conf
             .SH DESCRIPTION
             One XML 1.0 file, the same on every node,
-            of the form that RHCS of RHEL 4 to 6 used.
+            in the format of RHCS on RHEL 4 to 6.
             Its root element is
             .BR cluster ;
-            all data is in attributes, but for the text of
+            all data is in attributes, except for the text of
             .BR event .
             .PP
             Raise
             .B config_version
-            with every change, let
-            .BR ccs_config_validate (8)
-            look at it, then
+            with every change and check the file with
+            .BR ccs_config_validate (8).
+            Then
             .B ccs_tool update /etc/cluster/cluster.conf
-            brings it into force on all members or on none.
+            activates it on all members or none.
             .PP
             For each attribute this page says which values it takes,
-            what holds where it is absent, and when a changed one takes effect:
+            its default, and when a change takes effect:
             at once when a newer version is activated,
             after a restart of the daemon that reads it,
             after a cluster restart (all nodes stopped and started),
             at the next join of the fence domain, or by a restart of the resource.
-            What is called old is accepted for compatibility; most of it has no effect, and says so.
+            Attributes marked old are accepted for compatibility. Most of them have no effect.
             """;
     private static final String TAIL = """
             .SH LIMITS
             A file has at most 16 MiB, a million elements and attributes, and 100 levels.
             A value has at most 65536 characters.
-            A DOCTYPE is refused unread.
+            A DOCTYPE is not allowed.
             .SH EXAMPLES
             .nf
             <cluster name="web" config_version="1">
@@ -72,7 +72,7 @@ public final class SchemaManual {
             the file
             .TP
             .I /usr/share/doc/quorate/cluster.rng
-            a RELAX NG schema of it, for editors
+            a RELAX NG schema for editors
             .SH SEE ALSO
             .BR ccs_tool (8),
             .BR ccs_config_validate (8),
@@ -106,12 +106,12 @@ public final class SchemaManual {
         };
         line(".SS " + escaped(full));
         text(sentence(rule.meaning()));
-        text("It stands " + occurs + (rule.reader().equals("-") ? "; nobody reads it."
+        text("Occurs " + occurs + (rule.reader().equals("-") ? "; ignored."
                 : "; read by " + (rule.reader().equals("all") ? "all daemons" : rule.reader()) + "."));
         rule.attributes().forEach(this::attribute);
         if (rule.open()) {
             line(".PP");
-            line("Any other attribute is handed to the fence agent as it is.");
+            line("Other attributes are passed to the fence agent unchanged.");
         }
         String below = full.equals("cluster") ? "" : full;
         rule.children().forEach(child -> element(child, below));
@@ -119,21 +119,21 @@ public final class SchemaManual {
 
     private void resources() {
         line(".SH RESOURCES");
-        line("Below");
+        line("Shared resources are defined in the");
         line(".B resources");
-        line("they are defined once; below");
+        line("element. Inside");
         line(".B service");
         line("and");
         line(".B vm");
-        line("they stand in place, or as");
+        line("elements, define a resource inline or refer to a shared one with");
         line(".B <TYPE ref=\\(dqKEY\\(dq/>.");
-        line("What is inside another starts after it and stops before it.");
-        line("Any of them may have:");
+        line("A nested resource starts after its parent and stops before it.");
+        line("Every resource accepts these attributes:");
         Schema.ofAnyResource().forEach(this::attribute);
         line(".PP");
-        line("and child elements");
+        line("It also accepts child elements named");
         line(".BR action ,");
-        line("which change the times of one action:");
+        line("which override an action's interval or timeout:");
         Schema.action().attributes().forEach(this::attribute);
         Schema.types().forEach(this::type);
     }
@@ -141,13 +141,13 @@ public final class SchemaManual {
     private void type(ResourceType type) {
         line(".SS " + escaped(type.name()));
         if (type.once()) {
-            line("One of its kind can be used once.");
+            line("Each resource of this type can be used only once.");
         }
         if (!type.forbidden().isEmpty()) {
-            text("Not directly below it: " + String.join(", ", type.forbidden()) + ".");
+            text("Forbidden children: " + String.join(", ", type.forbidden()) + ".");
         }
         if (!type.children().isEmpty()) {
-            text("Started and stopped by levels below it: " + type.children().stream()
+            text("Children (start/stop level): " + type.children().stream()
                     .map(child -> child.type() + " " + child.start() + "/" + child.stop())
                     .collect(Collectors.joining(", ")) + ".");
         }

@@ -11,13 +11,13 @@ public final class SchemaPage {
             # cluster.conf
 
             `/etc/cluster/cluster.conf`, the same on every node: XML 1.0, one root element `cluster`, all data in
-            attributes. This page is made of the schema that `ccs_config_validate` checks against; a test keeps it
+            attributes. This page comes from the schema that `ccs_config_validate` checks against; a test keeps it
             current.
 
             A changed attribute takes effect *at once* when a newer version is activated, after a *restart* of the
             daemon that reads it, after a *cluster restart* (all nodes stopped and started), or at the *next join* of
             the fence domain. Marks: **r** required, **u** unique, **k** key of the resource (references repeat it),
-            *new* newer than RHCS 3.0.12, *old* only accepted.
+            *new* newer than RHCS 3.0.12, *old* accepted for compatibility.
 
             """;
 
@@ -56,22 +56,22 @@ public final class SchemaPage {
 
     private void element(ElementRule rule, String path) {
         String full = path.isEmpty() ? rule.name() : path + "/" + rule.name();
-        String reader = rule.reader().equals("-") ? "read by nobody" : "read by " + rule.reader();
+        String reader = rule.reader().equals("-") ? "ignored" : "read by " + rule.reader();
         page.append("## `").append(full).append("`\n\n").append(sentence(rule.meaning())).append(" (")
                 .append(reader).append(")\n\n");
         table(rule.attributes());
         if (rule.open()) {
-            page.append("Any other attribute is handed to the fence agent as it is.\n\n");
+            page.append("Other attributes are passed to the fence agent unchanged.\n\n");
         }
         String below = full.equals("cluster") ? "" : full;
         rule.children().forEach(child -> element(child, below));
     }
 
     private void resources() {
-        page.append("## Resources\n\nBelow `resources` they are defined once; below `service` and `vm` they stand in "
-                + "place or as `<TYPE ref=\"KEY\"/>`.\nAny of them may have:\n\n");
+        page.append("## Resources\n\nDefine a resource inside a `service` or `vm`, or define it in `resources` and"
+                + " refer to it as `<TYPE ref=\"KEY\"/>`.\nEvery resource accepts these attributes:\n\n");
         table(Schema.ofAnyResource());
-        page.append("and child elements `action`, which change the times of one action:\n\n");
+        page.append("A child element `action` overrides an action's interval or timeout:\n\n");
         table(Schema.action().attributes());
         Schema.types().forEach(this::type);
     }
@@ -79,8 +79,8 @@ public final class SchemaPage {
     private void type(ResourceType type) {
         page.append("### `").append(type.name()).append("`\n\n");
         Stream<String> notes = Stream.of(
-                type.once() ? "Used at most once." : "",
-                type.forbidden().isEmpty() ? "" : "Forbidden below it: " + quoted(type.forbidden()) + ".",
+                type.once() ? "Each resource of this type can be used only once." : "",
+                type.forbidden().isEmpty() ? "" : "Forbidden children: " + quoted(type.forbidden()) + ".",
                 type.children().isEmpty() ? "" : "Children (start/stop level): " + type.children().stream()
                         .map(child -> "`" + child.type() + "` " + child.start() + "/" + child.stop())
                         .collect(Collectors.joining(", ")) + ".");
@@ -88,7 +88,7 @@ public final class SchemaPage {
         page.append(folded(line)).append(line.isEmpty() ? "" : "\n\n");
         table(type.parameters());
         if (type.open()) {
-            page.append("Any other attribute is handed to the agent as it is, `parameter_type` as its `type`.\n\n");
+            page.append("Other attributes are passed to the agent. Write its `type` as `parameter_type`.\n\n");
         }
     }
 

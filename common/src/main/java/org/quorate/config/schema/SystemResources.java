@@ -13,83 +13,83 @@ final class SystemResources {
 
     private static ResourceType service() {
         return ResourceType.of("service", """
-                name | text | - | primary required unique | key; service:NAME is at most 63 bytes
+                name | text | - | primary required unique | service name; service:NAME is at most 63 bytes
                 domain | text | - | live | failover domain
-                autostart | truth | 1 | live | start when quorum forms; yes means off
-                exclusive | truth | 0 | live | alone on its node; yes or a number above 0
-                nfslock | truth | 0 | - | give up and reclaim NFS locks around failover; inherited below
-                nfs_client_cache | int | 0 | - | cache the export list (1)
-                recovery | word restart relocate disable restart-disable | restart | live | when it fails
-                depend | text | - | - | service:NAME (or vm:NAME) that must run
-                depend_mode | word hard soft | hard | - | hard: stopped with it, soft: looked at when starting
-                max_restarts | int | 0 | - | restarts in place tolerated before relocating (0: no counting)
+                autostart | truth | 1 | live | start when quorum forms; only 0 and no switch it off
+                exclusive | truth | 0 | live | allow no other service on its node; yes or a number above 0
+                nfslock | truth | 0 | - | release and reclaim NFS locks on failover; inherited by children
+                nfs_client_cache | int | 0 | - | 1 caches the export list
+                recovery | word restart relocate disable restart-disable | restart | live | what to do when it fails
+                depend | text | - | - | service:NAME or vm:NAME that this service requires
+                depend_mode | word hard soft | hard | - | hard: stop when the dependency stops; soft: check at start
+                max_restarts | int | 0 | - | local restarts allowed before relocating; 0 is no limit
                 restart_expire_time | time | 0 | - | time after which a restart is forgotten
                 priority | int | 0 | - | start order; central processing only
-                hardrecovery | truth | 0 | live | reboot the node when stop fails (3.0.12 only)
+                hardrecovery | truth | 0 | live | accepted for compatibility with RHCS 3.0.12, ignored
                 """).usedOnce().over("lvm 1/9", "fs 2/8", "clusterfs 3/7", "netfs 4/6", "nfsexport 5/5",
                         "nfsclient 6/4", "ip 7/2", "smb 8/3", "script 9/1");
     }
 
     private static ResourceType vm() {
         return ResourceType.of("vm", """
-                name | text | - | primary | key; name of the guest
+                name | text | - | primary | name of the VM in libvirt
                 domain | text | - | live | failover domain
-                autostart | truth | 1 | live | as service
-                exclusive | truth | 0 | live | as service
-                recovery | word restart relocate disable restart-disable | - | live | as service
-                migration_mapping | text | - | live | member:target,... other host names to migrate through
-                use_virsh | int | - | - | 1 or empty: virsh; 0, the old xm, is refused
-                xmlfile | text | - | - | libvirt description of the guest
-                migrate | word live pause | live | - | whether the guest runs on while it moves
+                autostart | truth | 1 | live | same as for service
+                exclusive | truth | 0 | live | same as for service
+                recovery | word restart relocate disable restart-disable | - | live | same as for service
+                migration_mapping | text | - | live | alternative host names for migration, as member:target,...
+                use_virsh | int | - | - | must be 1 or empty; xm (0) is not supported
+                xmlfile | text | - | - | file with the VM's libvirt definition
+                migrate | word live pause | live | - | whether the VM keeps running during migration
                 migrate_options | text | - | newer | extra options for a live migration
                 tunnelled | text | - | newer | send migration data through the libvirt connection
-                path | text | - | - | search path of guest files, colon-separated
+                path | text | - | - | directories with VM definitions, separated by colons
                 snapshot | text | - | - | directory for the saved image, the same for all nodes
-                depend | text | - | - | as service
-                depend_mode | word hard soft | hard | - | as service
-                max_restarts | int | 0 | live | as service
-                restart_expire_time | time | 0 | live | as service
-                status_program | text | - | live | extra check inside or beside the guest
+                depend | text | - | - | same as for service
+                depend_mode | word hard soft | hard | - | same as for service
+                max_restarts | int | 0 | live | same as for service
+                restart_expire_time | time | 0 | live | same as for service
+                status_program | text | - | live | additional command that checks the VM
                 hypervisor | word auto qemu xen | auto | - | kind of hypervisor
-                hypervisor_uri | text | auto | - | libvirt connection; auto
-                migration_uri | text | auto | - | libvirt migration target; auto
-                no_kill | truth | false | newer | do not destroy the guest when shutting it down times out
-                hardrecovery | truth | 0 | live | 3.0.12 only
+                hypervisor_uri | text | auto | - | URI of the libvirt connection
+                migration_uri | text | auto | - | URI of the migration target
+                no_kill | truth | false | newer | do not destroy the VM if its shutdown times out
+                hardrecovery | truth | 0 | live | accepted for compatibility with RHCS 3.0.12, ignored
                 """).usedOnce();
     }
 
     private static ResourceType ip() {
         return ResourceType.of("ip", """
-                address | address | - | primary unique | key; IPv4 or IPv6, optionally /prefix
-                family | text | - | - | inet or inet6; else the address itself tells
+                address | address | - | primary unique | IPv4 or IPv6 address, with an optional /prefix
+                family | text | - | - | inet or inet6; by default derived from the address
                 monitor_link | truth | 1 | - | fail when the link is down; only 0 and no switch it off
                 nfslock | truth | - | from:service/@nfslock | NFS lock workaround, taken from the service
                 sleeptime | text | - | - | seconds to wait after removing the address
-                disable_rdisc | truth | - | newer | do not touch routes by router discovery
+                disable_rdisc | truth | - | newer | do not update routes by router discovery
                 prefer_interface | text | - | newer | interface to use when several fit
                 """).usedOnce().never("nfsclient", "nfsexport");
     }
 
     private static ResourceType script() {
         return ResourceType.of("script", """
-                name | text | - | primary unique | key
+                name | text | - | primary unique | resource name
                 file | text | - | required unique | init script called with start, stop, status
-                service_name | text | - | from:service/@name | filled with the name of the enclosing service
+                service_name | text | - | from:service/@name | name of the enclosing service
                 """);
     }
 
     private static ResourceType fs() {
         return ResourceType.of("fs", """
-                name | text | - | primary | key
-                mountpoint | text | - | required unique | directory
+                name | text | - | primary | resource name
+                mountpoint | text | - | required unique | directory to mount on
                 device | text | - | required unique | block device, LABEL= or UUID=
                 fstype | text | - | - | file system type
-                force_unmount | truth | - | - | kill users of the mount so that unmounting works
+                force_unmount | truth | - | - | kill processes that prevent unmounting
                 quick_status | truth | - | - | cheap status checks
                 self_fence | truth | - | - | reboot this node if stopping fails
                 nfslock | truth | - | from:nfslock | NFS lock workaround, taken from the service
                 nfsrestart | truth | - | newer | restart NFS daemons when unmounting fails
-                fsid | text | - | - | NFS file system id, taken from or given to children
+                fsid | text | - | - | NFS file system id, inherited by children
                 force_fsck | truth | - | - | check the file system before mounting
                 options | text | - | - | mount options
                 use_findmnt | truth | - | newer | use findmnt to look for mounts
@@ -98,13 +98,13 @@ final class SystemResources {
 
     private static ResourceType clusterFs() {
         return ResourceType.of("clusterfs", """
-                name | text | - | primary | key
-                mountpoint | text | - | required unique | directory
+                name | text | - | primary | resource name
+                mountpoint | text | - | required unique | directory to mount on
                 device | text | - | required unique | block device, LABEL= or UUID=
                 fstype | text | - | - | file system type
-                force_unmount | truth | - | - | kill users of the mount so that unmounting works
+                force_unmount | truth | - | - | kill processes that prevent unmounting
                 self_fence | truth | - | - | reboot this node if stopping fails
-                fsid | text | - | - | NFS file system id, taken from or given to children
+                fsid | text | - | - | NFS file system id, inherited by children
                 nfslock | truth | - | from:service/@nfslock | NFS lock workaround, taken from the service
                 nfsrestart | truth | - | newer | restart NFS daemons when unmounting fails
                 options | text | - | - | mount options
@@ -114,13 +114,13 @@ final class SystemResources {
 
     private static ResourceType netFs() {
         return ResourceType.of("netfs", """
-                name | text | - | primary | key
-                mountpoint | text | - | required unique | directory
+                name | text | - | primary | resource name
+                mountpoint | text | - | required unique | directory to mount on
                 host | text | - | required | server
                 export | text | - | required | exported path or share
                 fstype | text | nfs | - | file system type
                 no_unmount | truth | - | - | leave mounted on stop
-                force_unmount | truth | - | - | kill users of the mount so that unmounting works
+                force_unmount | truth | - | - | kill processes that prevent unmounting
                 self_fence | truth | - | newer | reboot this node if stopping fails
                 options | text | - | - | mount options
                 use_findmnt | truth | - | newer | use findmnt to look for mounts
@@ -129,39 +129,39 @@ final class SystemResources {
 
     private static ResourceType bindMount() {
         return ResourceType.of("bind-mount", """
-                name | text | - | primary unique | key
-                mountpoint | text | - | required unique | where to
+                name | text | - | primary unique | resource name
+                mountpoint | text | - | required unique | directory to mount on
                 source | text | - | required | directory to bind
-                force_unmount | truth | - | - | kill users of the mount so that unmounting works
+                force_unmount | truth | - | - | kill processes that prevent unmounting
                 """).never("nfsexport");
     }
 
     private static ResourceType nfsExport() {
         return ResourceType.of("nfsexport", """
-                name | text | - | primary | key
-                device | text | - | from:device | inherited
+                name | text | - | primary | resource name
+                device | text | - | from:device | device of the enclosing file system
                 path | text | - | from:mountpoint | inherited mount point
-                fsid | text | - | from:fsid | NFS file system id, taken from or given to children
+                fsid | text | - | from:fsid | NFS file system id, inherited by children
                 """).never("nfsexport");
     }
 
     private static ResourceType nfsClient() {
         return ResourceType.of("nfsclient", """
-                name | text | - | primary unique | key
+                name | text | - | primary unique | resource name
                 target | text | - | required | host, wildcard, network or netgroup
                 path | text | - | from:path | exported directory, inherited
-                svcname | text | - | from:service/@name | inherited
-                fsid | text | - | from:fsid | inherited
+                svcname | text | - | from:service/@name | name of the enclosing service
+                fsid | text | - | from:fsid | NFS file system id
                 options | text | - | - | export options
                 allow_recover | truth | - | - | re-export in place when missing
-                service_name | text | - | from:service/@name | filled with the name of the enclosing service
+                service_name | text | - | from:service/@name | name of the enclosing service
                 use_cache | int | - | from:service/@nfs_client_cache | inherited nfs_client_cache
                 """);
     }
 
     private static ResourceType nfsServer() {
         return ResourceType.of("nfsserver", """
-                name | text | - | primary | key
+                name | text | - | primary | resource name
                 path | text | - | from:mountpoint | exported directory, inherited
                 nfspath | text | .clumanager/nfs | - | where recovery state lives, relative to path
                 statdport | int | - | newer | port of rpc.statd
@@ -171,7 +171,7 @@ final class SystemResources {
 
     private static ResourceType lvm() {
         return ResourceType.of("lvm", """
-                name | text | - | primary | key
+                name | text | - | primary | resource name
                 vg_name | text | - | required | volume group
                 lv_name | text | - | - | logical volume; without it the whole group
                 self_fence | truth | - | - | reboot this node if stopping fails
@@ -181,22 +181,22 @@ final class SystemResources {
 
     private static ResourceType ocf() {
         return ResourceType.of("ocf", """
-                name | text | - | primary unique newer | key; the agent's instance
-                provider | text | - | required newer | folder of the agent below /usr/lib/ocf/resource.d: heartbeat, ...
+                name | text | - | primary unique newer | resource name, passed to the agent as its instance
+                provider | text | - | required newer | directory in /usr/lib/ocf/resource.d, such as heartbeat
                 type | text | - | required newer | the agent: IPaddr2, Filesystem, ...
                 """).anyMore();
     }
 
     private static ResourceType systemd() {
         return ResourceType.of("systemd", """
-                name | text | - | primary unique newer | key
-                unit | text | - | required unique newer | a unit that nothing else starts, as nginx.service
+                name | text | - | primary unique newer | resource name
+                unit | text | - | required unique newer | a unit that is not enabled, such as nginx.service
                 """);
     }
 
     private static ResourceType drbd() {
         return ResourceType.of("drbd", """
-                name | text | - | primary unique | key
+                name | text | - | primary unique | resource name
                 resource | text | - | required unique | DRBD resource name
                 """).usedOnce();
     }
