@@ -241,6 +241,10 @@ final class Reconfiguration {
 
     /** What is new in a service that runs here may still be a part of another one elsewhere. Nobody waits for that. */
     private void grow(ServiceName service) {
+        if (workers.of(service).keptConfiguration().isPresent()) {
+            // It was frozen during an earlier update: it runs, and keeps its locks, by the configuration of then.
+            return;
+        }
         context.parts().reduce(service, stuck.getOrDefault(service, Collections.emptySortedSet()));
         if (context.parts().has(service, next.parts(service))) {
             await(service, CONDITIONAL_START, "starting its changed resources");

@@ -4,8 +4,11 @@ import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
@@ -81,6 +84,16 @@ final class RunPermission {
         return lock.isHeld() && !context.holding() && context.quorate()
                 && context.presence(context.record(service).owner()) != Presence.VICTIM && !mayBeWithAVictim()
                 && takeParts();
+    }
+
+    /**
+     * The refusal of a start if cluster.conf no longer has the service. Its old definition is kept only to stop it:
+     * its resources may belong to other services by now.
+     */
+    Optional<Answer> unconfigured() {
+        return context.configuration().has(service) ? Optional.empty()
+                : Optional.of(new Answer(ServiceResult.NO_SERVICE, 0, "cluster.conf version "
+                        + context.configuration().version() + " does not have " + service + " any more"));
     }
 
     private boolean takeParts() {

@@ -174,6 +174,8 @@ final class StepRunner {
                 context.report(Weight.HARM, line, more);
                 yield Optional.of(then.get());
             }
+            case RequestStep.Own own when permission.unconfigured().isPresent() ->
+                    permission.unconfigured().map(own.otherwise());
             case RequestStep.Own own -> {
                 permission.ask();
                 waiting = new WaitCondition.Lock(own);

@@ -357,9 +357,7 @@ public final class Worker {
             // Its owner may have been started anew: that its service ended with it is settled by the agreement only.
             return;
         }
-        var refused = context.configuration().has(service) ? own.refused().get()
-                : Optional.of(new Answer(ServiceResult.NO_SERVICE, 0, "cluster.conf version "
-                        + context.configuration().version() + " does not have " + service + " any more"));
+        var refused = permission.unconfigured().or(own.refused());
         if (refused.isPresent()) {
             lock.dropIfNotMine();
             lock.dropUnlessHeld("it is not needed any more");
