@@ -87,7 +87,8 @@ public final class Cmand {
         follower.begin(ConfigurationLink.follow(context.paths(), config, (newer, replaced) -> {
             Logs.use(newer.logging().of("cmand"));
             lookUps.follow(newer);
-            newer.node(node.node().id()).ifPresent(same ->
+            // By name first: the newer file may give this node's id to another one.
+            newer.node(node.node().name()).or(() -> newer.node(node.node().id())).ifPresent(same ->
                     loop.tell(new MembershipEvent.ConfigurationRead(overrides.settings(newer, same), replaced)));
         }));
         // Not before: loading classes takes seconds of processor time that others need more.

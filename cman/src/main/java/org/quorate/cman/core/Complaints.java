@@ -61,6 +61,11 @@ final class Complaints {
                 .orElseThrow();
     }
 
+    /** Whether any member complains of this one. */
+    static boolean anyOf(Peer peer, SortedMap<Peer, List<Complaint>> said) {
+        return said.values().stream().flatMap(List::stream).anyMatch(complaint -> complaint.of().equals(peer));
+    }
+
     /** Whether all others complain of all of these. */
     static boolean allComplain(Peer self, List<Peer> of, SortedMap<Peer, List<Complaint>> said) {
         return said.entrySet().stream()

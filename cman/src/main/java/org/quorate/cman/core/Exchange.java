@@ -108,6 +108,10 @@ final class Exchange {
         }
         boolean changed = false;
         for (var complaint : Complaints.resolve(said)) {
+            // The first to miss several peers looks deaf until the others miss them too; only they can tell.
+            if (complaint.of().equals(mine.node().peer()) && !Complaints.anyOf(complaint.of(), said)) {
+                continue;
+            }
             changed |= without.putIfAbsent(complaint.of(), complaint) == null;
         }
         return changed;

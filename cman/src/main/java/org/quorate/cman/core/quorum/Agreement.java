@@ -49,6 +49,7 @@ public record Agreement(
         if (votes.quorum().reached() && !waits && !isInformed(nodes) && !settings.cleanStart()) {
             failAbsent(nodes, settings, knowledge, number);
         }
+        knowledge.renumberVictims(nodes, number);
         return new Agreement(number, nodes, admission, sides, votes, version(nodes), knowledge, whole, waits);
     }
 

@@ -4,11 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.cman.core.message.FailureRecord;
+import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.NodeReport.Start;
 
 /**
@@ -34,6 +37,22 @@ public final class FailureRecords {
     void change(NodeId id, NodeName name, UnaryOperator<FailureRecord> how) {
         var known = standings.get(name);
         standings.put(name, how.apply(known == null ? FailureRecord.unknown(id, name) : known));
+    }
+
+    /**
+     * Gives an unused id to each victim that has the id of a member. This happens after a forced renumbering, when
+     * cluster.conf gives an absent node the id that a member still runs under. Daemons know locks and services by id,
+     * so fencing the victim would release what the member holds.
+     */
+    void renumberVictims(List<NodeReport> members, long epoch) {
+        var ofMembers = new TreeSet<>(members.stream().map(NodeReport::id).toList());
+        for (var record : all()) {
+            if (record.victim() && ofMembers.contains(record.id())) {
+                var unused = Stream.iterate(1, number -> number + 1).map(NodeId::new)
+                        .filter(id -> !ofMembers.contains(id) && victim(id).isEmpty()).findFirst().orElseThrow();
+                change(unused, record.name(), known -> known.renumbered(unused, epoch));
+            }
+        }
     }
 
     public Optional<FailureRecord> of(NodeName name) {
