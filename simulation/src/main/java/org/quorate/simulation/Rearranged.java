@@ -51,7 +51,7 @@ public final class Rearranged {
                 .eventually(new EveryServiceRuns());
     }
 
-    private static String read(String fixture) {
+    static String read(String fixture) {
         try (var in = Rearranged.class.getResourceAsStream(fixture)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
@@ -112,7 +112,7 @@ public final class Rearranged {
     }
 
     /** In the end somebody does what rgmanager says of services that are still in the way and have no name any more. */
-    private static void seeToOldNames(Site site, Rearrangement arrangement) {
+    static void seeToOldNames(Site site, Rearrangement arrangement) {
         var end = Moment.START.plus(Duration.ofMinutes(Scenario.MINUTES)).plus(TIDYING);
         site.world().time().at(end, () -> tidy(site, arrangement));
     }

@@ -3,11 +3,14 @@ package org.quorate.simulation;
 import java.time.Duration;
 import java.util.List;
 import org.quorate.config.ClusterConfig;
+import org.quorate.simulation.configuration.LiveUpdates;
 import org.quorate.simulation.daemon.ServiceLocks;
 import org.quorate.simulation.draft.RandomConfiguration;
+import org.quorate.simulation.draft.Rearrangement;
 import org.quorate.simulation.fault.Commands;
 import org.quorate.simulation.fault.Degradations;
 import org.quorate.simulation.fault.Fault;
+import org.quorate.simulation.fault.FaultContext;
 import org.quorate.simulation.fault.Faults;
 import org.quorate.simulation.invariant.CutOffByMore;
 import org.quorate.simulation.invariant.FencedBeforeRecovered;
@@ -24,6 +27,7 @@ import org.quorate.simulation.policy.AdministrativeHolds;
 import org.quorate.simulation.policy.EveryServiceWhereItsPolicySays;
 import org.quorate.simulation.policy.NothingElseRuns;
 import org.quorate.simulation.world.Chance;
+import org.quorate.time.Moment;
 
 /** The simulation that a seed alone stands for: everything that can go wrong, everything that must hold. */
 public final class Scenario {
@@ -102,6 +106,24 @@ public final class Scenario {
         var fixture = fixture(seed);
         return complete(Simulation.of(seed, fixture).replayedBy(seed + " --commanded"), fixture.startsWith("two"))
                 .faults(Commands.all());
+    }
+
+    /** ccsd runs beside all other daemons and distributes changes of nodes, votes and services during the faults. */
+    public static Simulation updated(long seed) {
+        var chance = Chance.of(~seed);
+        var services = new Rearrangement(chance,
+                Rearranged.read(chance.oneOf(List.of("four-nodes.conf", "five-nodes.conf"))));
+        var updates = new LiveUpdates(services, chance.branch());
+        return complete(Simulation.of(seed, seed + " --updated", services.document()), false)
+                .with(site -> {
+                    var time = Duration.ofMinutes(MINUTES);
+                    updates.install(site, time);
+                    new Fault("update", Duration.ofSeconds(8), _ -> updates.edit())
+                            .begin(new FaultContext(site, chance.branch(), Moment.START.plus(time)));
+                    Rearranged.seeToOldNames(site, services);
+                })
+                .faults(new Fault("ccsd crash", Duration.ofSeconds(40), _ -> updates.killCcsd()))
+                .always(_ -> updates.broken()).eventually(_ -> updates.missing());
     }
 
     private static Fault edits(RandomConfiguration configuration) {

@@ -44,6 +44,11 @@ final class ScenarioOptions {
         select(given, Rearranged::of);
     }
 
+    @Option(names = "--updated", description = "ccsd distributes changes of nodes, votes and services.")
+    void updated(boolean given) {
+        select(given, Scenario::updated);
+    }
+
     private void select(boolean given, LongFunction<Simulation> scenario) {
         if (given) {
             selected = scenario;

@@ -16,6 +16,11 @@ class RearrangedTest {
                 .filter(message -> !message.isEmpty()).toList()).as("seeds that fail").isEmpty();
     }
 
+    @Test
+    void doesNotRestartARemovedServiceWhoseCheckFailsAfterUnfreezing() {
+        assertThat(failure(5_000_292)).isEmpty();
+    }
+
     private static String failure(long seed) {
         try {
             Rearranged.of(seed).run(Duration.ofMinutes(Scenario.MINUTES));

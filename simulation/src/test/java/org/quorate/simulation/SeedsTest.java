@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.quorate.simulation.lasting.Defect;
 
 /**
  * Whole clusters from many seeds, of the configurations that come with the simulator and of others.
@@ -34,9 +33,7 @@ class SeedsTest {
 
     @Test
     void theOthersGoOnWhateverStaysBrokenOnAMinority() {
-        var kinds = List.of(Defect.DEAD, Defect.FROZEN, Defect.CUT_OFF, Defect.CMAND_HANGS, Defect.FENCED_HANGS,
-                Defect.DLMD_HANGS, Defect.SLOW);
-        assertThat(failures(60, seed -> Scenario.lasting(seed, kinds))).as("seeds that fail with --lasting").isEmpty();
+        assertThat(failures(100, Scenario::lasting)).as("seeds that fail with --lasting").isEmpty();
     }
 
     @Test
@@ -47,6 +44,21 @@ class SeedsTest {
     @Test
     void noSeedBreaksAnInvariantWhateverPeopleSayAboutVotes() {
         assertThat(failures(60, Scenario::commanded)).as("seeds that fail with --commanded").isEmpty();
+    }
+
+    @Test
+    void noSeedBreaksAnInvariantWhileCcsdDistributesChangesOfNodesAndServices() {
+        assertThat(failures(60, Scenario::updated)).as("seeds that fail with --updated").isEmpty();
+    }
+
+    @Test
+    void fencingARenumberedNodeReleasesNoLockOfAMember() {
+        assertThat(failure(Scenario.updated(5_000_110))).isEmpty();
+    }
+
+    @Test
+    void theFirstNodeToMissTwoOthersStaysAMember() {
+        assertThat(failure(Scenario.lasting(5_000_066))).isEmpty();
     }
 
     private static List<String> failures(int many, LongFunction<Simulation> scenario) {

@@ -115,6 +115,17 @@ class UpdatedServicesTest {
         assertThat(lines.subList(0, thawed)).noneMatch(line -> line.contains("node2 rgmanager service:dbx: ["));
     }
 
+    @Test
+    void aServiceThatMissedAnUpdateWhileFrozenKeepsItsLocksThroughTheNext() {
+        assertThat(run(Simulation.of(1, "three-nodes.conf").with(site -> {
+            var time = site.world().time();
+            time.after(Duration.ofSeconds(50), () -> ask(site, ServiceRequest.FREEZE, DB, 0));
+            time.after(Duration.ofSeconds(55), () -> site.update(version(2, addressGoesToWeb())));
+            time.after(Duration.ofSeconds(65), () -> ask(site, ServiceRequest.UNFREEZE, DB, 0));
+            time.after(Duration.ofSeconds(70), () -> site.update(version(3, addressGoesToWeb())));
+        }), Duration.ofSeconds(90))).isEmpty();
+    }
+
     /** SIGSTOP, a lost disk: the manager of node 3 says nothing any more, and then node 2 fails. */
     @Test
     void aManagerThatHangsHoldsUpTheOthersForALimitedTime() {

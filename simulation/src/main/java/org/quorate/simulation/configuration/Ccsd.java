@@ -89,6 +89,18 @@ final class Ccsd {
             process.end();
             return;
         }
+        askOthers(heard -> start(local.get(), heard));
+    }
+
+    /** Looks for a newer cluster.conf for a cmand that is not admitted. */
+    void search() {
+        askOthers(heard -> core.filter(_ -> !epoch().quorate())
+                .flatMap(ready -> StartRule.toFollow(written, ready.basis(), heard))
+                .ifPresent(newer -> on(new CcsdEvent.Offered(take(newer.candidate()), newer.node(), newer.candidate(),
+                        newer.basis(), true))));
+    }
+
+    private void askOthers(Consumer<List<Heard>> then) {
         var heard = new ArrayList<Heard>();
         for (var other : node.cluster().nodes()) {
             if (other != node) {
@@ -97,7 +109,7 @@ final class Ccsd {
                         answer -> answer.ifPresent(heard::add));
             }
         }
-        process.at(node.node().now().plus(SEARCH), () -> guarded(() -> start(local.get(), heard)));
+        process.at(node.node().now().plus(SEARCH), () -> guarded(() -> then.accept(heard)));
     }
 
     private void start(Found local, List<Heard> heard) {

@@ -14,7 +14,7 @@ import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.world.FileDisk;
 import org.quorate.simulation.world.Machine;
 
-/** A machine on which only ccsd and cmand run, both started again whenever they end. */
+/** A machine with a ccsd, which is started again whenever it ends, and with cmand alone or all other daemons. */
 public final class ConfigurationNode {
     private static final Duration RESTART = Duration.ofSeconds(3);
     private static final Duration BOOT = Duration.ofSeconds(1);
@@ -112,7 +112,7 @@ public final class ConfigurationNode {
     }
 
     Optional<Cmand> cmand() {
-        return cmand.filter(daemon -> daemon.process().isAlive());
+        return cmand.filter(daemon -> daemon.process().isAlive()).or(node::cmand);
     }
 
     SimulatedNode node() {
@@ -127,6 +127,14 @@ public final class ConfigurationNode {
         var init = machine().start("init");
         init.at(node.now().plus(BOOT), this::startCcsd);
         init.at(node.now().plus(BOOT).plus(CMAND_BEHIND), this::startCmand);
+    }
+
+    /** Boots with all daemons, which follow the cluster.conf of this node's ccsd. */
+    void bootAll() {
+        var init = machine().start("init");
+        init.at(node.now().plus(BOOT), this::startCcsd);
+        init.at(node.now().plus(BOOT).plus(CMAND_BEHIND), node::boot);
+        node.searchesConfigurationBy(() -> living().ifPresent(Ccsd::search));
     }
 
     private void startCcsd() {

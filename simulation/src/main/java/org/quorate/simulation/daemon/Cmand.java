@@ -65,20 +65,27 @@ public final class Cmand implements GroupMember.Listener {
         var machine = node.machine();
         long incarnation = node.now().nanos() + 1;
         var peer = new Peer(machine + "/" + incarnation);
-        var config = node.site().config();
+        var config = node.config();
         var seen = (StoredCounters) machine.disk().getOrDefault(EPOCH, StoredCounters.NOTHING);
         core = new Membership(new LocalIdentity(peer, machine.id(), machine.name(), incarnation, config.name(),
                 config.cman().clusterId().value(), List.of(), List.of(), node.wallMillis(), seen),
-                settings(config, machine.id()));
+                settings(config));
         node.site().world().happened(new WorldEvent.CmandStarted(machine.id(), incarnation));
         process.whenEnded(() -> node.site().world().happened(new WorldEvent.CmandEnded(machine.id())));
         member = node.site().group().join(process, peer.address(), this);
     }
 
-    private static Settings settings(ClusterConfig config, NodeId self) {
+    /** Reads the cluster.conf that is in force on its node then. */
+    void reconfigure(Duration later) {
+        process.at(node.now().plus(later), () -> node.config().node(node.machine().name().name())
+                .ifPresent(_ -> on(new MembershipEvent.ConfigurationRead(settings(node.config()), false))));
+    }
+
+    private Settings settings(ClusterConfig config) {
+        var self = config.node(node.machine().name().name()).orElseThrow();
         var nodes = config.nodes().stream().map(one ->
                 new Settings.ConfiguredNode(new NodeId(one.id()), new NodeName(one.name()), one.votes())).toList();
-        return new Settings(config.version(), nodes, config.node(self.number()).orElseThrow().votes(),
+        return new Settings(config.version(), nodes, self.votes(),
                 config.cman().expectedVotes(), config.cman().twoNode(), config.fence().cleanStart(),
                 config.cman().shutdownTimeout(), config.cman().quorumDevPoll(), Settings.EXCHANGE_RETRY,
                 Settings.silence(config.totem().token()), config.cman().waitForAll());
@@ -197,9 +204,10 @@ public final class Cmand implements GroupMember.Listener {
                 }
             }
             case MembershipEffect.RememberEpoch(var numbers) -> node.machine().disk().put(EPOCH, numbers);
-            case MembershipEffect.ReadConfiguration _ -> process.at(node.now().plus(Duration.ofMillis(10)),
-                    () -> on(new MembershipEvent.ConfigurationRead(
-                            settings(node.site().config(), node.machine().id()), false)));
+            case MembershipEffect.ReadConfiguration _ -> {
+                node.searchConfiguration();
+                reconfigure(Duration.ofMillis(10));
+            }
             case MembershipEffect.Warn _ -> { }
         }
     }

@@ -40,7 +40,7 @@ final class Fenced {
     Fenced(SimulatedNode node, SimulatedProcess process) {
         this.node = node;
         this.process = process;
-        core = new FenceDomain(node.machine().id(), policy(node.site().config()));
+        core = new FenceDomain(node.machine().id(), policy(node.config()));
         cman = node.cmand().orElseThrow().connect(process, this::heard, () -> {
             node.say("fenced", "lost cmand");
             process.end();
@@ -51,6 +51,11 @@ final class Fenced {
         process.at(node.now(), () -> on(new FenceEvent.JoinAsked(++asks)));
         node.site().config().nodes().stream().map(one -> new NodeId(one.id()))
                 .filter(id -> !id.equals(node.machine().id())).forEach(this::check);
+    }
+
+    /** Reads the cluster.conf that is in force on its node then. */
+    void reconfigure(Duration later) {
+        process.at(node.now().plus(later), () -> on(new FenceEvent.PolicyRead(policy(node.config()))));
     }
 
     private void awaitQuiet() {
@@ -146,17 +151,19 @@ final class Fenced {
                 if (!epoch.quorate()) {
                     throw new AssertionError(node.machine() + " cuts off " + run.victim() + " without quorum");
                 }
-                node.site().world().fencing(node.machine().id(), run.node());
-                agents.put(run.attempt(), node.site().fences().run(process, run.node(), devices(run),
+                var target = node.site().machineOf(run.victim());
+                node.site().world().fencing(node.machine().id(), target);
+                agents.put(run.attempt(), node.site().fences().run(process, target, devices(run),
                         (success, result) -> {
                             agents.remove(run.attempt());
                             on(new FenceEvent.MethodEnded(run.attempt(), success, result));
                         }));
             }
-            case FenceEffect.AskPower ask -> node.site().fences().ask(process, ask.node(),
+            case FenceEffect.AskPower ask -> node.site().fences().ask(process, node.site().machineOf(ask.victim()),
                     power -> on(new FenceEvent.PowerTold(ask.attempt(), power)));
             case FenceEffect.ReportOff(var silent) -> cman.tell(new CmanRequest.ReportOff(silent.name()));
-            case FenceEffect.SwitchOn(var victim, _) -> node.site().fences().switchOn(process, victim);
+            case FenceEffect.SwitchOn(_, var victim) ->
+                    node.site().fences().switchOn(process, node.site().machineOf(victim));
             case FenceEffect.Remember(var times) -> node.machine().disk().put(MEMORY, times);
             case FenceEffect.StopMethod stop -> {
                 var agent = agents.remove(stop.attempt());

@@ -43,7 +43,7 @@ public final class Rgmanager {
         this.node = node;
         this.process = process;
         var left = left();
-        var before = left.map(one -> node.site().version(one.configuration())).orElse(node.site().present());
+        var before = left.map(one -> node.site().version(one.configuration())).orElse(node.serviceConfig());
         core = new Services(node.machine().id().number(), node.site().servicesOf(before),
                 node.now(), node.wallMillis() / 1000);
         locks = new ServiceLocks(node, node.dlmd().orElseThrow().connect(process, _ -> { },
@@ -74,7 +74,7 @@ public final class Rgmanager {
         locks.open(held -> on(new ServicesEvent.Began(
                 left.map(ServicesEffect.Remember::running).orElse(List.of()), left.map(this::kept).orElse(Map.of()),
                 held.services(), held.arrivals(), held.parts(), true)));
-        if (before.version() != node.site().present().version()) {
+        if (before.version() != node.serviceConfig().version()) {
             reconfigure(Duration.ZERO);
         }
         cman.tell(new CmanRequest.Subscribe(true));
@@ -95,7 +95,7 @@ public final class Rgmanager {
     /** It is told of the cluster.conf that is in force then. */
     void reconfigure(Duration later) {
         process.at(node.now().plus(later), () -> on(new ServicesEvent.Configured(
-                node.site().servicesOf(node.site().present()))));
+                node.site().servicesOf(node.serviceConfig()))));
     }
 
     /** What it would show just now; nothing while the managers have not agreed. */
@@ -163,6 +163,17 @@ public final class Rgmanager {
         }
     }
 
+    /** A lock that is released too early is a fault, whether or not another node happens to wait for it. */
+    private void requireStopped(Part part) {
+        var resources = node.site().resources();
+        var id = node.machine().id();
+        resources.services(id).stream().flatMap(service -> resources.resources(id, service).stream())
+                .filter(one -> !node.site().isShared(one) && node.site().partsOf(one).contains(part))
+                .findFirst().ifPresent(one -> {
+                    throw new AssertionError(node.machine() + " releases the lock of " + one + ", which runs there");
+                });
+    }
+
     private void carryOut(ServicesEffect effect) {
         switch (effect) {
             case ServicesEffect.JoinGroup _ -> cman.tell(new CmanRequest.JoinGroup(ManagerMembers.GROUP, false));
@@ -174,7 +185,10 @@ public final class Rgmanager {
             case ServicesEffect.DropLock(var service, _) -> locks.drop(service);
             case ServicesEffect.TakePart(var part, var shared, var number) -> locks.takePart(part, shared, number);
             case ServicesEffect.SharePart(var part) -> locks.sharePart(part);
-            case ServicesEffect.DropPart(var part, _) -> locks.dropPart(part);
+            case ServicesEffect.DropPart(var part, _) -> {
+                requireStopped(part);
+                locks.dropPart(part);
+            }
             case ServicesEffect.TakeArrival(var guest, var number) -> locks.takeArrival(guest, number);
             case ServicesEffect.DropArrival(var guest, _) -> locks.dropArrival(guest);
             case ServicesEffect.TryArrival(var guest, var number) -> locks.tryArrival(guest, number);

@@ -3,6 +3,7 @@ package org.quorate.simulation.daemon;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.time.Moment;
@@ -22,6 +23,9 @@ public final class SimulatedNode {
     private Optional<Fenced> fenced = Optional.empty();
     private Optional<Dlmd> dlmd = Optional.empty();
     private Optional<Rgmanager> rgmanager = Optional.empty();
+    /** The cluster.conf of this node's ccsd; empty in runs without ccsd, where the site's counts. */
+    private Optional<ClusterConfig> distributed = Optional.empty();
+    private Runnable configurationSearch = () -> { };
     private boolean stopping;
     private Duration ahead = Duration.ZERO;
 
@@ -38,6 +42,40 @@ public final class SimulatedNode {
     /** Whether all its daemons run and none is stopped. */
     public boolean isComplete() {
         return machine.isOn() && running("cmand") && running("fenced") && running("dlmd") && running("rgmanager");
+    }
+
+    /** The cluster.conf from which its daemons take nodes, votes and fencing. */
+    public ClusterConfig config() {
+        return distributed.orElse(site.config());
+    }
+
+    /** The cluster.conf from which its resource manager takes the services. */
+    ClusterConfig serviceConfig() {
+        return distributed.orElse(site.present());
+    }
+
+    /** Its ccsd has brought a cluster.conf into force; each daemon reads it a little later. */
+    public void configure(ClusterConfig next) {
+        boolean known = next.version() == config().version();
+        distributed = Optional.of(next);
+        if (known) {
+            return;
+        }
+        if (site.version(next.version()) == null) {
+            site.record(next);
+        }
+        cmand().ifPresent(one -> one.reconfigure(site.chance().between(Duration.ZERO, SLOWEST_START)));
+        fenced().ifPresent(one -> one.reconfigure(site.chance().between(Duration.ZERO, SLOWEST_START)));
+        rgmanager().ifPresent(one -> one.reconfigure(site.chance().between(Duration.ZERO, SLOWEST_START)));
+    }
+
+    /** Sets how cmand has ccsd look for a newer cluster.conf. */
+    public void searchesConfigurationBy(Runnable search) {
+        configurationSearch = search;
+    }
+
+    void searchConfiguration() {
+        configurationSearch.run();
     }
 
     private boolean running(String daemon) {
@@ -63,7 +101,8 @@ public final class SimulatedNode {
         return fenced.filter(one -> one.process().isAlive());
     }
 
-    Optional<Cmand> cmand() {
+    /** The living cmand. */
+    public Optional<Cmand> cmand() {
         return cmand.filter(one -> one.process().isAlive());
     }
 
@@ -83,7 +122,8 @@ public final class SimulatedNode {
         return site.world().time().now();
     }
 
-    void boot() {
+    /** Starts cmand and the daemons that need it. */
+    public void boot() {
         stopping = false;
         var init = machine.start("init");
         var when = now().plus(site.chance().between(QUICKEST_BOOT, SLOWEST_BOOT));
@@ -97,6 +137,11 @@ public final class SimulatedNode {
     private void startCmand() {
         if (machine.runDirectory().containsKey(Cmand.STATE)) {
             say("cmand", "not started: an earlier cmand ended while this node held state; reboot it");
+            return;
+        }
+        // A simulated machine keeps its id for life, whichever the file gives it.
+        if (config().node(machine.name().name()).isEmpty()) {
+            say("cmand", "not started: cluster.conf does not have this node");
             return;
         }
         cmand = Optional.of(new Cmand(this, machine.start("cmand")));

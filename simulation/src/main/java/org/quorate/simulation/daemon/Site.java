@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -12,6 +13,8 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.ClusterConfig;
+import org.quorate.rgmanager.core.part.Part;
+import org.quorate.rgmanager.core.part.PartNames;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.TreeNode;
@@ -42,6 +45,8 @@ public final class Site {
     private final List<Object> payloads = new ArrayList<>();
     private final SortedMap<Integer, ClusterConfig> versions = new TreeMap<>();
     private final SortedSet<String> shared = new TreeSet<>();
+    /** By resource, the things on a machine that it is in every cluster.conf so far. */
+    private final SortedMap<String, SortedSet<Part>> parts = new TreeMap<>();
 
     /** The machines of a configuration, all off. */
     public Site(World world, ClusterConfig config, ResourceRules rules) {
@@ -69,7 +74,7 @@ public final class Site {
         return world;
     }
 
-    /** cluster.conf as it was first: what it says of nodes does not change. */
+    /** The first cluster.conf, which names all machines. */
     public ClusterConfig config() {
         return config;
     }
@@ -99,12 +104,17 @@ public final class Site {
 
     /** Another cluster.conf is in force; what says so reaches each resource manager when it likes. */
     public void update(ClusterConfig next) {
+        record(next);
+        nodes.values().forEach(node -> node.rgmanager().ifPresent(manager ->
+                manager.reconfigure(chance.between(Duration.ofMillis(10), SLOWEST_UPDATE))));
+    }
+
+    /** Notes that a cluster.conf is in force on some node; tells no daemon. */
+    void record(ClusterConfig next) {
         versions.put(next.version(), next);
         addShared(next);
         world.trace().say("cluster.conf", "version " + next.version() + " is in force");
         world.happened(new WorldEvent.ConfigurationChanged(next.version()));
-        nodes.values().forEach(node -> node.rgmanager().ifPresent(manager ->
-                manager.reconfigure(chance.between(Duration.ofMillis(10), SLOWEST_UPDATE))));
     }
 
     private void addShared(ClusterConfig version) {
@@ -116,7 +126,8 @@ public final class Site {
         }
     }
 
-    private static void addNames(TreeNode node, SortedSet<String> names) {
+    private void addNames(TreeNode node, SortedSet<String> names) {
+        parts.computeIfAbsent(node.resource().fullName(), _ -> PartNames.of(node)).retainAll(PartNames.of(node));
         names.add(node.resource().fullName());
         node.children().forEach(child -> addNames(child, names));
     }
@@ -124,6 +135,11 @@ public final class Site {
     /** Whether a cluster.conf that there was gives a resource to several services, so that each may run it. */
     public boolean isShared(String resource) {
         return shared.contains(resource);
+    }
+
+    /** The locks that protect a resource; none for a virtual machine, which migrates ahead of its locks. */
+    Set<Part> partsOf(String resource) {
+        return resource.startsWith("vm:") ? Set.of() : parts.get(resource);
     }
 
     /** Who hears whom. */
@@ -151,12 +167,18 @@ public final class Site {
         return List.copyOf(nodes.values());
     }
 
+    /** The machine that the fence devices of that node switch, whatever id cluster.conf gives it now. */
+    NodeId machineOf(NodeName name) {
+        return new NodeId(config.node(name.name()).orElseThrow().id());
+    }
+
     /** The node of that id. */
     public SimulatedNode node(NodeId id) {
         return nodes.get(id);
     }
 
-    Group group() {
+    /** The group transport of the cmands. */
+    public Group group() {
         return group;
     }
 

@@ -40,7 +40,7 @@ public final class CutOffByMore implements Invariant {
         world.whenFencing((by, victim) -> {
             int its = votesWith(victim, false);
             int ours = votesWith(by, true);
-            if (ours < its && !overruled.has(present.getOrDefault(by, Epoch.NONE))) {
+            if (ours < its && !isJoining(victim, by) && !overruled.has(present.getOrDefault(by, Epoch.NONE))) {
                 broken = Optional.of("node " + by + ", together with " + ours + " votes, cuts off node " + victim
                         + ", which is together with " + its);
             }
@@ -57,6 +57,12 @@ public final class CutOffByMore implements Invariant {
             leave(node);
         }
         return broken;
+    }
+
+    /** Whether the victim is in a later epoch with the other node, which has yet to hear the end of that exchange. */
+    private boolean isJoining(NodeId victim, NodeId other) {
+        var its = present.getOrDefault(victim, Epoch.NONE);
+        return its.has(other) && its.number() > present.getOrDefault(other, Epoch.NONE).number();
     }
 
     private void leave(NodeId node) {

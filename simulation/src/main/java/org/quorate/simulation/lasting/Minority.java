@@ -23,6 +23,7 @@ public final class Minority {
 
     /** They break now. */
     public void breakDown(Site site) {
+        site.group().judgeSilenceLocally();
         var whole = new ArrayList<>(site.nodes());
         int most = site.config().cman().twoNode() ? 1 : (whole.size() - 1) / 2;
         int many = chance.between(1, Math.max(1, most));
@@ -30,6 +31,10 @@ public final class Minority {
             var node = chance.oneOf(whole);
             whole.remove(node);
             var defect = chance.oneOf(kinds);
+            if (defect == Defect.NO_LOCK_TRAFFIC && site.nodes().size() == 2) {
+                // A firewall between two nodes looks the same from both, and the higher id has to go.
+                node = site.nodes().getLast();
+            }
             broken.put(node.machine().id(), defect);
             defect.begin(site, node, chance);
         }

@@ -19,6 +19,7 @@ public final class Group {
     private final Chance chance;
     private final Duration token;
     private final TreeMap<String, GroupMember> members = new TreeMap<>();
+    private boolean spreadsSilence = true;
 
     /** A group without members that takes a silent one for gone after the token timeout. */
     public Group(World world, Links links, Duration token) {
@@ -26,6 +27,19 @@ public final class Group {
         this.links = links;
         this.token = token;
         chance = world.chance().branch();
+    }
+
+    /**
+     * From now on each member judges silence by itself, as cmand's heartbeats do. Otherwise members believe each
+     * other's suspicions, which yields more conflicting views than the real transport: good for testing safety, but a
+     * deaf member could then remove healthy ones.
+     */
+    public void judgeSilenceLocally() {
+        spreadsSilence = false;
+    }
+
+    boolean spreadsSilence() {
+        return spreadsSilence;
     }
 
     /** Lets a process take part. */

@@ -117,8 +117,22 @@ public final class GroupMember {
     private void suspectIfSilent(String member) {
         if (!member.equals(address) && !suspects.contains(member)
                 && heard.get(member).at().plus(group.token()).isBefore(now())) {
-            suspect(member);
+            if (group.spreadsSilence()) {
+                suspect(member);
+            } else if (isSilentFor(member, group.token().multipliedBy(3).dividedBy(2)) || !othersAreAboutToFail()) {
+                suspects.add(member);
+            }
         }
+    }
+
+    /** cmand's heartbeats declare members failed together that fell silent together. */
+    private boolean othersAreAboutToFail() {
+        return view.orElseThrow().members().stream().anyMatch(one -> heard.containsKey(one) && !one.equals(address)
+                && isSilentFor(one, group.token().dividedBy(2)) && !isSilentFor(one, group.token()));
+    }
+
+    private boolean isSilentFor(String member, Duration time) {
+        return heard.get(member).at().plus(time).isBefore(now());
     }
 
     private void tellIfQuiet(String member) {
