@@ -1,6 +1,8 @@
 package org.quorate.cman.group;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -85,6 +87,22 @@ final class Heartbeats extends FailureDetection {
             whenQuiet.accept(member);
         }
         return silence.lasts(TimeUnit.MILLISECONDS.toNanos(timeout));
+    }
+
+    @Override
+    protected void suspect(List<Address> suspects) {
+        if (!waitsForMore(silences.values(), TimeUnit.MILLISECONDS.toNanos(timeout))) {
+            super.suspect(suspects);
+        }
+    }
+
+    /**
+     * Members that fell silent together fail together, at most half a token timeout late. A coordinator that has gone
+     * deaf would otherwise remove healthy members one by one, and the rest, who still hear it, would follow.
+     */
+    static boolean waitsForMore(Collection<Silence> silences, long tokenNanos) {
+        return silences.stream().anyMatch(one -> one.lasts(tokenNanos / 2) && !one.lasts(tokenNanos))
+                && silences.stream().noneMatch(one -> one.lasts(tokenNanos + tokenNanos / 2));
     }
 
     @Override

@@ -7,8 +7,11 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.blocks.cs.Connection;
@@ -49,6 +52,9 @@ final class SocketRing extends FD_SOCK2 {
     private final Set<Address> reached = ConcurrentHashMap.newKeySet();
     /** Members whose ring port cannot be reached though they live; the log names each once. */
     private final Set<Address> unreachable = ConcurrentHashMap.newKeySet();
+    /** Changes the connection to the next member, one change after the other. */
+    private final Executor connector =
+            Executors.newSingleThreadExecutor(Thread.ofVirtual().name("ring-connector").factory());
 
     SocketRing(GroupSettings settings) {
         id = ClassConfigurator.getProtocolId(FD_SOCK2.class);
@@ -63,6 +69,21 @@ final class SocketRing extends FD_SOCK2 {
     @Override
     protected int[] computeBindPorts(int udpPort) {
         return udpPort == port ? new int[] {port + PORTS_ABOVE} : super.computeBindPorts(udpPort);
+    }
+
+    /** JGroups connects in the thread that installs the view, which a silent neighbour would hold up for a token. */
+    @Override
+    protected void connectToNextPingDest(Address suspected) {
+        connector.execute(() -> {
+            if (!shutting_down) {
+                super.connectToNextPingDest(suspected);
+            }
+        });
+    }
+
+    @Override
+    protected void closeConnectionToPingDest() {
+        connector.execute(super::closeConnectionToPingDest);
     }
 
     @Override
@@ -184,6 +205,9 @@ final class SocketRing extends FD_SOCK2 {
             }
             return false;
         }
+        if (!reachesOthersThan(member)) {
+            return false;
+        }
         // Its heartbeats may have ended meanwhile: then there is no more to say.
         if (members.contains(member)) {
             LOG.warn("{} answers on no TCP port and counts as failed, even if its heartbeats arrive; check the firewall"
@@ -191,6 +215,14 @@ final class SocketRing extends FD_SOCK2 {
                     OTHER_PORTS);
         }
         return true;
+    }
+
+    /** A node that reaches nobody by TCP is the broken one and accuses nobody. Of two members the older decides. */
+    private boolean reachesOthersThan(Address member) {
+        var others = members.getMembers().stream().filter(one -> !one.equals(member) && !one.equals(local_addr))
+                .map(this::physical).filter(Objects::nonNull).toList();
+        return others.isEmpty() ? members.isCoord(local_addr) : others.stream().anyMatch(at ->
+                ProcessCheck.answersOnAny(at.getIpAddress(), OTHER_PORTS, token.dividedBy(OTHER_PORTS.size())));
     }
 
     private void watchAgain(Address member) {

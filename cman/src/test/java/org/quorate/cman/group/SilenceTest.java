@@ -3,12 +3,31 @@ package org.quorate.cman.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How long a member may be silent, with a token timeout of 1000 ms that is looked at each 50 ms. */
 class SilenceTest {
     private final long began = System.nanoTime();
     private final Heartbeats.Silence silence = new Heartbeats.Silence(began);
+
+    @ParameterizedTest(name = "{3}")
+    @CsvSource(delimiter = '|', textBlock = """
+        1000 |   90 | false | the other member is heard
+        1000 |  930 | true  | the other member fell silent one beat later
+        1070 | 1000 | false | both have been silent for the token timeout
+        1500 |  600 | false | the wait ends after half a token timeout
+        """)
+    void membersThatFallSilentTogetherFailTogether(long one, long other, boolean waits, String because) {
+        var silences = Stream.of(one, other).map(lasted -> {
+            var each = new Heartbeats.Silence(0);
+            each.look(lasted, lasted);
+            return each;
+        }).toList();
+        assertThat(Heartbeats.waitsForMore(silences, 1000)).as(because).isEqualTo(waits);
+    }
 
     @Test
     void lastsAsLongAsTheToken() {

@@ -84,7 +84,8 @@ public final class Site implements AutoCloseable {
     /** The command that runs a class of this program in a JVM of its own. */
     static List<String> java(Class<?> main, String... words) {
         return Stream.concat(Stream.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx32m", "-cp", System.getProperty("java.class.path"),
+                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Xmx32m",
+                "-cp", System.getProperty("java.class.path"),
                 main.getName()), Stream.of(words)).toList();
     }
 
