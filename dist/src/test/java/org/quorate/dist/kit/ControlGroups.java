@@ -32,7 +32,7 @@ final class ControlGroups {
 
     /** The kernel keeps empty groups until they are removed. */
     static void remove() {
-        run("find quorate-am? -depth -type d -exec rmdir {} +");
+        run("find quorate-*[0-9] -depth -type d -exec rmdir {} +");
     }
 
     private static boolean run(String command) {

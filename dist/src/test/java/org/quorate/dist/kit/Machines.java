@@ -63,6 +63,15 @@ public final class Machines implements AutoCloseable {
         return new Machines(Sites.installed(folder, Build.HOME.resolve("dist/src/test/site/systemd"), 2), true);
     }
 
+    /** Boots two machines without Quorate from {@code disks/disk}, whose {@code /etc/boot} starts systemd. */
+    public static Machines bootBareWithSystemd(Path folder, Path disks) throws IOException {
+        Needs.tree();
+        Needs.programs("/usr/lib/systemd/systemd");
+        ControlGroups.require();
+        return new Machines(Sites.build(new Site.Plan(Build.HOME, Files.createDirectories(folder.resolve("none")),
+                disks, 2, folder.resolve("claim"), false)), true);
+    }
+
     /** The first machine that is not this one. */
     public Blade other(Blade machine) {
         return all().stream().filter(one -> !one.equals(machine)).findFirst().orElseThrow();
