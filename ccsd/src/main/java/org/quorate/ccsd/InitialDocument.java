@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where a starting ccsd has its first configuration from: the file, unless it is somebody's unfinished work or an
+ * The first configuration of a starting ccsd: the file, unless it is somebody's unfinished work or an
  * outdated copy, where what the cluster agreed on last counts; without a file, that or the last one of this node's
  * history; where there is none either, a node on the network that has the same cluster key.
  *

@@ -26,7 +26,7 @@ import org.quorate.wire.server.Session;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What programs of this node ask. */
+/** The handler of requests from programs on this node. */
 final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
     private static final Logger LOG = LoggerFactory.getLogger(LocalRequests.class);
 

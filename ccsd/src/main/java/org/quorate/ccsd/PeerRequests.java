@@ -13,7 +13,7 @@ import org.quorate.wire.Refused;
 import org.quorate.wire.server.FrameServer.Handler;
 import org.quorate.wire.server.Session;
 
-/** What the ccsds of other nodes ask, which have proved the cluster key. */
+/** The handler of requests from other nodes' ccsds, which have proved the cluster key. */
 final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEvent> {
     private final CcsdLoop loop;
     private final LocalRequests programs;

@@ -16,7 +16,7 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.Session;
 
-/** Who is connected to {@code rgmanager.sock}, and which questions are open. Any thread may call it. */
+/** The handler of {@code rgmanager.sock}, with its clients and their open requests. Any thread may call it. */
 final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgEvent> {
     private final Consumer<ServicesEvent> eventQueue;
     private final Reading reading;

@@ -23,7 +23,7 @@ import org.quorate.ccsd.core.GroupMessage.Announce;
 import org.quorate.time.Moment;
 
 /**
- * What this node takes over from the other members: in a quorate epoch, once all have said what they have, all have to
+ * Adoption of a configuration that this node missed: in a quorate epoch, once all have said what they have, all have to
  * have the same. What a quorate cluster has agreed on comes before what has only stood in somebody's file; then the
  * higher version; of several configurations of one version the one that most members have, then that of the lowest
  * node id. Without quorum nothing is taken over.
@@ -31,7 +31,7 @@ import org.quorate.time.Moment;
 final class CatchUp {
     private static final Duration RETRY = Duration.ofSeconds(2);
 
-    private final LocalState here;
+    private final LocalState local;
     /** The latest announcement of each member in this epoch; cleared when the epoch ends. */
     private final SortedMap<NodeId, Announce> announced = new TreeMap<>();
     /** Whether a fetch begun in this epoch is unanswered; no second one starts meanwhile. */
@@ -48,8 +48,8 @@ final class CatchUp {
         }
     }
 
-    CatchUp(LocalState here) {
-        this.here = here;
+    CatchUp(LocalState local) {
+        this.local = local;
     }
 
     SortedMap<NodeId, Announce> announced() {
@@ -65,7 +65,7 @@ final class CatchUp {
     List<CcsdEffect> hear(NodeId from, Announce said) {
         var before = announced.put(from, said);
         // Somebody who now has what this node has is no reason to look for something else.
-        boolean news = before == null || from.equals(here.self()) || !said.has(here.active()) || !here.isAgreed();
+        boolean news = before == null || from.equals(local.self()) || !said.has(local.active()) || !local.isAgreed();
         return news ? follow() : List.of();
     }
 
@@ -74,15 +74,15 @@ final class CatchUp {
         if (aim.isEmpty()) {
             return List.of();
         }
-        if (announced.values().stream().allMatch(said -> said.has(here.active()))) {
+        if (announced.values().stream().allMatch(said -> said.has(local.active()))) {
             return agree(aim.get());
         }
         var goal = aim.get();
         var effects = new ArrayList<CcsdEffect>(conflicts(goal));
-        if (!goal.is(here.active()) && !fetching) {
+        if (!goal.is(local.active()) && !fetching) {
             fetching = true;
-            effects.add(new FetchFrom(goal.holder(), here.name(goal.holder()), goal.version(), goal.digest(),
-                    here.active()));
+            effects.add(new FetchFrom(goal.holder(), local.name(goal.holder()), goal.version(), goal.digest(),
+                    local.active()));
         }
         return effects;
     }
@@ -92,14 +92,14 @@ final class CatchUp {
         long latest = announced.values().stream().mapToLong(Announce::epoch).max().orElse(0);
         var before = aim.basis();
         long since = before.agreed() && before.epoch() > 0 ? before.epoch()
-                : Math.max(here.epoch().number(), latest);
-        boolean news = !here.basis().equals(new Basis(since, true));
-        here.agree(since);
-        return news ? List.of(new RecordAgreement(here.active(), since)) : List.of();
+                : Math.max(local.epoch().number(), latest);
+        boolean news = !local.basis().equals(new Basis(since, true));
+        local.agree(since);
+        return news ? List.of(new RecordAgreement(local.active(), since)) : List.of();
     }
 
     private Optional<Aim> aim() {
-        if (!here.maySettle() || !announced.keySet().containsAll(here.members())) {
+        if (!local.maySettle() || !announced.keySet().containsAll(local.members())) {
             return Optional.empty();
         }
         return choices().values().stream().reduce((best, other) -> isBefore(other, best) ? other : best)
@@ -140,7 +140,7 @@ final class CatchUp {
     /** What the members have; this node's own as it is by now. */
     private SortedMap<String, Choice> choices() {
         var said = new TreeMap<>(announced);
-        said.put(here.self(), here.announcement());
+        said.put(local.self(), local.announcement());
         var choices = new TreeMap<String, Choice>();
         said.forEach((node, one) -> {
             var key = one.version() + " " + one.digest();
@@ -154,7 +154,7 @@ final class CatchUp {
     private List<CcsdEffect> conflicts(Aim aim) {
         var holders = new TreeMap<String, List<NodeName>>();
         choices().values().stream().filter(choice -> choice.version() == aim.version()).forEach(choice ->
-                holders.put(choice.digest(), choice.holders().stream().map(here::name).toList()));
+                holders.put(choice.digest(), choice.holders().stream().map(local::name).toList()));
         var conflict = new Conflict(aim.version(), holders, aim.digest());
         if (holders.size() < 2 || reported.equals(conflict.line())) {
             return List.of();
@@ -165,31 +165,31 @@ final class CatchUp {
 
     List<CcsdEffect> fetched(Fetched came) {
         fetching = false;
-        var wanted = aim().filter(goal -> goal.is(came.candidate()) && !goal.is(here.active())
-                && came.candidate().cluster().equals(here.active().cluster()));
+        var wanted = aim().filter(goal -> goal.is(came.candidate()) && !goal.is(local.active())
+                && came.candidate().cluster().equals(local.active().cluster()));
         if (wanted.isEmpty()) {
             var effects = new ArrayList<CcsdEffect>(List.of(new Release(came.ticket())));
             effects.addAll(follow());
             return effects;
         }
         var basis = wanted.get().basis();
-        var adopted = adopt(came.ticket(), came.candidate(), here.name(came.from()), basis);
+        var adopted = adopt(came.ticket(), came.candidate(), local.name(came.from()), basis);
         if (basis.agreed()) {
-            here.settle(came.candidate(), basis);
+            local.settle(came.candidate(), basis);
         }
         return List.of(adopted);
     }
 
     private Adopt adopt(long ticket, Candidate candidate, NodeName from, Basis basis) {
-        var before = here.active();
-        here.take(candidate, basis);
+        var before = local.active();
+        local.take(candidate, basis);
         return new Adopt(ticket, candidate, basis, from, before.version(), before.version() >= candidate.version());
     }
 
     List<CcsdEffect> failed(FetchFailed failed, Moment now) {
         fetching = false;
         var effects = new ArrayList<CcsdEffect>(List.of(new WakeAt(now.plus(RETRY), new FetchDue())));
-        var line = "cannot fetch the configuration of " + here.name(failed.from()) + ": " + failed.why()
+        var line = "cannot fetch the configuration of " + local.name(failed.from()) + ": " + failed.why()
                 + "; retrying every " + RETRY.toSeconds() + " s";
         if (!line.equals(failure)) {
             failure = line;
@@ -209,12 +209,12 @@ final class CatchUp {
      * two nodes may have while the other was off; not while an update is under way, which could have that version.
      */
     List<CcsdEffect> offered(Offered offer, boolean busy) {
-        boolean before = offer.basis().isBefore(offer.candidate().version(), here.basis(), here.active().version());
-        boolean later = offer.basis().agreed() && offer.basis().epoch() > here.basis().epoch()
-                && offer.candidate().version() > here.active().version();
-        boolean wanted = here.epoch().quorate() ? later && here.basis().epoch() > 0 && !busy
-                : offer.asked() || before && (later || !here.isSettled());
-        boolean welcome = wanted && offer.candidate().cluster().equals(here.active().cluster());
+        boolean before = offer.basis().isBefore(offer.candidate().version(), local.basis(), local.active().version());
+        boolean later = offer.basis().agreed() && offer.basis().epoch() > local.basis().epoch()
+                && offer.candidate().version() > local.active().version();
+        boolean wanted = local.epoch().quorate() ? later && local.basis().epoch() > 0 && !busy
+                : offer.asked() || before && (later || !local.isSettled());
+        boolean welcome = wanted && offer.candidate().cluster().equals(local.active().cluster());
         return List.of(welcome ? adopt(offer.ticket(), offer.candidate(), offer.from(), offer.basis())
                 : new Release(offer.ticket()));
     }

@@ -8,7 +8,7 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 
-/** What the configuration daemon's core wants done, in the order given. */
+/** An action for ccsd's shell to carry out, in the order given. */
 public sealed interface CcsdEffect {
     /** An effect that is a decision worth a log line. */
     sealed interface Decision extends CcsdEffect {

@@ -6,7 +6,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.wire.Refused;
 
-/** What the configuration daemon's core is told. A ticket names a document that the shell has in hand. */
+/** An event for ccsd's core. A ticket names a document that the shell has in hand. */
 public sealed interface CcsdEvent {
     /** cman has a new epoch. */
     record EpochInstalled(Epoch epoch) implements CcsdEvent {}

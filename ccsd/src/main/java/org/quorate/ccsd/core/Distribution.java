@@ -47,10 +47,10 @@ public final class Distribution {
     private static final Duration TURN_LIMIT = Duration.ofSeconds(40);
     private static final Duration SAVE_RETRY = Duration.ofSeconds(5);
 
-    private final LocalState here;
-    private final UpdateStaging preparation;
-    private final UpdateInitiator proposals;
-    private final CatchUp following;
+    private final LocalState local;
+    private final UpdateStaging staging;
+    private final UpdateInitiator initiator;
+    private final CatchUp catchUp;
     /** The configuration that subscribers know of; lags behind the active one until its write has ended. */
     private Candidate told;
 
@@ -62,51 +62,51 @@ public final class Distribution {
      * @param interrupted what an update staged here that was interrupted
      */
     public Distribution(NodeId self, Candidate active, Basis basis, Optional<Candidate> interrupted) {
-        here = new LocalState(self, active, basis, interrupted);
-        preparation = new UpdateStaging(here);
-        proposals = new UpdateInitiator(here, preparation);
-        following = new CatchUp(here);
+        local = new LocalState(self, active, basis, interrupted);
+        staging = new UpdateStaging(local);
+        initiator = new UpdateInitiator(local, staging);
+        catchUp = new CatchUp(local);
         told = active;
     }
 
     /** What is in force on this node. */
     public Candidate active() {
-        return here.active();
+        return local.active();
     }
 
     /** What that rests on. */
     public Basis basis() {
-        return here.basis();
+        return local.basis();
     }
 
     /** Whether this node and those that it hears may settle what the cluster has in force. */
     public boolean maySettle() {
-        return here.maySettle();
+        return local.maySettle();
     }
 
     /** What a quorate cluster agreed on when this node last was in one. */
     public Optional<Candidate> agreed() {
-        return here.agreed();
+        return local.agreed();
     }
 
     /** An update that was interrupted, and may be in force on a node that is away. */
     public Optional<Candidate> interrupted() {
-        return here.interrupted();
+        return local.interrupted();
     }
 
     /** Why what is in force is not on the disk; empty when it is. */
     public String trouble() {
-        return here.trouble();
+        return local.trouble();
     }
 
     /** The present epoch. */
     public Epoch epoch() {
-        return here.epoch();
+        return local.epoch();
     }
 
     /** The version that a member has said that it has in force; -1 as long as it has not. */
     public int versionOf(NodeId member) {
-        var said = following.announced().get(member);
+        var said = catchUp.announced().get(member);
         return said == null ? -1 : said.version();
     }
 
@@ -115,70 +115,70 @@ public final class Distribution {
         return switch (event) {
             case EpochInstalled(var installed) -> install(installed);
             case NodeFenced(var node, var through) -> {
-                here.settle(node, through);
-                yield proposals.settle(following.announced());
+                local.settle(node, through);
+                yield initiator.settle(catchUp.announced());
             }
             case CmanLost() -> install(Epoch.NONE);
             case Told(var from, var message) -> told(from, message, now);
             case UpdateAsked(var ticket, var candidate) -> {
-                var effects = new ArrayList<>(proposals.propose(ticket, candidate));
-                if (proposals.isMaking(ticket)) {
+                var effects = new ArrayList<>(initiator.propose(ticket, candidate));
+                if (initiator.isMaking(ticket)) {
                     effects.add(new WakeAt(now.plus(UPDATE_LIMIT), new UpdateOverdue(ticket)));
                 }
                 yield effects;
             }
-            case UpdateOverdue(var ticket) -> proposals.overdue(ticket, following.announced());
-            case TurnOverdue(var update) -> preparation.claim().filter(turn -> turn.update().equals(update))
+            case UpdateOverdue(var ticket) -> initiator.overdue(ticket, catchUp.announced());
+            case TurnOverdue(var update) -> staging.claim().filter(turn -> turn.update().equals(update))
                     .<List<CcsdEffect>>map(_ -> List.of(new Broadcast(new Drop(update)))).orElse(List.of());
-            case TrialAsked(var ticket, var candidate) -> proposals.tryOut(ticket, candidate);
-            case StageAsked asked -> preparation.stage(asked);
-            case Stored written -> preparation.stored(written);
+            case TrialAsked(var ticket, var candidate) -> initiator.tryOut(ticket, candidate);
+            case StageAsked asked -> staging.stage(asked);
+            case Stored written -> staging.stored(written);
             case Tried tried -> UpdateStaging.tried(tried);
-            case PeerStaged answer -> proposals.collect(answer);
+            case PeerStaged answer -> initiator.collect(answer);
             case Activated(_, var failure) -> activated(failure, now);
-            case SaveDue() -> here.trouble().isEmpty() ? List.of() : List.of(new Save(here.active(), here.basis()));
-            case Fetched came -> following.fetched(came);
-            case FetchFailed failed -> following.failed(failed, now);
-            case FetchDue() -> following.due();
-            case Offered offer -> following.offered(offer, preparation.claim().isPresent());
+            case SaveDue() -> local.trouble().isEmpty() ? List.of() : List.of(new Save(local.active(), local.basis()));
+            case Fetched came -> catchUp.fetched(came);
+            case FetchFailed failed -> catchUp.failed(failed, now);
+            case FetchDue() -> catchUp.due();
+            case Offered offer -> catchUp.offered(offer, staging.claim().isPresent());
         };
     }
 
     private List<CcsdEffect> install(Epoch installed) {
         var effects = new ArrayList<CcsdEffect>();
-        effects.addAll(preparation.leave());
-        effects.addAll(proposals.leave());
-        following.leave();
-        here.enter(installed);
-        effects.addAll(proposals.arrive());
+        effects.addAll(staging.leave());
+        effects.addAll(initiator.leave());
+        catchUp.leave();
+        local.enter(installed);
+        effects.addAll(initiator.arrive());
         effects.addAll(announce());
-        effects.addAll(preparation.arrive());
+        effects.addAll(staging.arrive());
         return effects;
     }
 
     private List<CcsdEffect> announce() {
-        return here.isMember() && !here.isWriting() ? List.of(new Broadcast(here.announcement())) : List.of();
+        return local.isMember() && !local.isWriting() ? List.of(new Broadcast(local.announcement())) : List.of();
     }
 
     private List<CcsdEffect> told(NodeId from, GroupMessage message, Moment now) {
         var effects = new ArrayList<CcsdEffect>();
         switch (message) {
             case Announce said -> {
-                effects.addAll(following.hear(from, said));
-                effects.addAll(proposals.settle(following.announced()));
+                effects.addAll(catchUp.hear(from, said));
+                effects.addAll(initiator.settle(catchUp.announced()));
             }
             case Begin begin -> {
-                if (preparation.claim().isEmpty() && !from.equals(here.self())) {
+                if (staging.claim().isEmpty() && !from.equals(local.self())) {
                     effects.add(new WakeAt(now.plus(TURN_LIMIT), new TurnOverdue(begin.update())));
                 }
-                effects.addAll(preparation.begin(from, begin));
-                effects.addAll(proposals.begun(begin.update()));
+                effects.addAll(staging.begin(from, begin));
+                effects.addAll(initiator.begun(begin.update()));
             }
-            case Commit commit -> effects.addAll(preparation.commit(from, commit));
+            case Commit commit -> effects.addAll(staging.commit(from, commit));
             case Drop(var update) -> {
-                var turn = preparation.claim().filter(one -> one.update().equals(update));
-                effects.addAll(preparation.drop(from, update));
-                effects.addAll(proposals.dropped(update, turn));
+                var turn = staging.claim().filter(one -> one.update().equals(update));
+                effects.addAll(staging.drop(from, update));
+                effects.addAll(initiator.dropped(update, turn));
             }
         }
         return effects;
@@ -186,10 +186,10 @@ public final class Distribution {
 
     private List<CcsdEffect> activated(Optional<String> failure, Moment now) {
         var effects = new ArrayList<CcsdEffect>();
-        boolean recovered = failure.isEmpty() && !here.trouble().isEmpty();
-        boolean news = !here.trouble().equals(failure.orElse(""));
-        here.written(failure.orElse(""));
-        int version = here.active().version();
+        boolean recovered = failure.isEmpty() && !local.trouble().isEmpty();
+        boolean news = !local.trouble().equals(failure.orElse(""));
+        local.written(failure.orElse(""));
+        int version = local.active().version();
         if (recovered) {
             effects.add(new Trouble("version " + version + " is on the disk now"));
         }
@@ -200,10 +200,10 @@ public final class Distribution {
             }
             effects.add(new WakeAt(now.plus(SAVE_RETRY), new SaveDue()));
         });
-        boolean changed = !told.equals(here.active());
+        boolean changed = !told.equals(local.active());
         if (changed) {
             effects.add(new TellChanged(told.version(), version));
-            told = here.active();
+            told = local.active();
         }
         if (changed || news) {
             effects.addAll(announce());

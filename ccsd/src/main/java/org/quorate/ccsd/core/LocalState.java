@@ -10,7 +10,7 @@ import org.quorate.api.cman.Victim;
 import org.quorate.ccsd.core.GroupMessage.Announce;
 import org.quorate.wire.Refused;
 
-/** What this node has in force and in which epoch it is: what all parts of the core know of. */
+/** This node's active configuration and epoch: what all parts of the core know of. */
 final class LocalState {
     private final NodeId self;
     /** What is in force on this node. */

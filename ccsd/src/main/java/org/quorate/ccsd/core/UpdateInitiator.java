@@ -36,8 +36,8 @@ final class UpdateInitiator {
     private static final int REPEATED = 8;
     private static final int ATTEMPTS = 10;
 
-    private final LocalState here;
-    private final UpdateStaging preparation;
+    private final LocalState local;
+    private final UpdateStaging staging;
     /** Unanswered dry runs by name; all are of the current epoch. */
     private final SortedMap<String, UpdateProgress> trials = new TreeMap<>();
     /** The one update this node is making; present exactly until its client is answered. */
@@ -47,9 +47,9 @@ final class UpdateInitiator {
     /** Updates and dry runs named so far; only grows, so names are unique. */
     private long names;
 
-    UpdateInitiator(LocalState here, UpdateStaging preparation) {
-        this.here = here;
-        this.preparation = preparation;
+    UpdateInitiator(LocalState local, UpdateStaging staging) {
+        this.local = local;
+        this.staging = staging;
     }
 
     List<CcsdEffect> propose(long ticket, Candidate candidate) {
@@ -67,7 +67,7 @@ final class UpdateInitiator {
     }
 
     List<CcsdEffect> tryOut(long ticket, Candidate candidate) {
-        var refusal = here.epoch().quorate() ? absent().or(here::rival) : Optional.of(NOT_QUORATE);
+        var refusal = local.epoch().quorate() ? absent().or(local::rival) : Optional.of(NOT_QUORATE);
         if (refusal.isPresent()) {
             return List.of(new RefuseUpdate(ticket, refusal.get()));
         }
@@ -78,23 +78,23 @@ final class UpdateInitiator {
 
     private UpdateProgress make(long ticket, Candidate candidate, int attempt) {
         names++;
-        return new UpdateProgress(here.self() + "-" + here.epoch().number() + "-" + names, ticket, candidate,
-                here.active().version(), here.members(), attempt);
+        return new UpdateProgress(local.self() + "-" + local.epoch().number() + "-" + names, ticket, candidate,
+                local.active().version(), local.members(), attempt);
     }
 
     private Optional<Refused> whyNot(Candidate candidate) {
-        if (!here.epoch().quorate()) {
+        if (!local.epoch().quorate()) {
             return Optional.of(NOT_QUORATE);
         }
         if (update.isPresent()) {
             return Optional.of(new Refused("EAGAIN", "an update to version " + update.get().candidate().version()
-                    + " by " + here.name(here.self()) + " is under way", "wait until it has finished"));
+                    + " by " + local.name(local.self()) + " is under way", "wait until it has finished"));
         }
-        return absent().or(here::rival).or(() -> here.whyNot(candidate));
+        return absent().or(local::rival).or(() -> local.whyNot(candidate));
     }
 
     private Optional<Refused> absent() {
-        var without = here.epoch().members().stream().filter(m -> !m.isIn(Distribution.GROUP)).map(Member::name)
+        var without = local.epoch().members().stream().filter(m -> !m.isIn(Distribution.GROUP)).map(Member::name)
                 .toList();
         return without.isEmpty() ? Optional.empty() : Optional.of(new Refused("EHOSTDOWN", "no ccsd answers on "
                 + without, "start ccsd there, or take the node out of the cluster"));
@@ -102,8 +102,8 @@ final class UpdateInitiator {
 
     private List<CcsdEffect> stageAtAll(UpdateProgress one, boolean trial) {
         return one.members().stream().map(member -> (CcsdEffect) new StageAt(one.ticket(), one.name(),
-                here.epoch().number(), member, here.name(member), trial,
-                Math.max(here.epoch().number(), here.basis().epoch()))).toList();
+                local.epoch().number(), member, local.name(member), trial,
+                Math.max(local.epoch().number(), local.basis().epoch()))).toList();
     }
 
     /** Somebody's turn has come. */
@@ -112,7 +112,7 @@ final class UpdateInitiator {
             return List.of();
         }
         var mine = update.get();
-        var turn = preparation.claim().orElseThrow();
+        var turn = staging.claim().orElseThrow();
         if (turn.update().equals(name)) {
             mine.goOn(Stage.STAGING);
             return stageAtAll(mine, false);
@@ -121,7 +121,7 @@ final class UpdateInitiator {
             mine.goOn(Stage.FOLLOWING);
             return List.of();
         }
-        return refuse(preparation.busy(turn));
+        return refuse(staging.busy(turn));
     }
 
     List<CcsdEffect> collect(PeerStaged answer) {
@@ -146,7 +146,7 @@ final class UpdateInitiator {
             return List.of(new Broadcast(new Drop(mine.name())));
         }
         String reasons = mine.refusals().entrySet().stream()
-                .map(one -> here.name(one.getKey()) + ": " + one.getValue().line())
+                .map(one -> local.name(one.getKey()) + ": " + one.getValue().line())
                 .collect(Collectors.joining("\n"));
         var effects = new ArrayList<>(refuse(new Refused("EINVAL", reasons)));
         givenUp.add(mine);
@@ -157,7 +157,7 @@ final class UpdateInitiator {
     private List<CcsdEffect> report(UpdateProgress trial) {
         trials.remove(trial.name());
         var refusals = new TreeMap<NodeName, Refused>();
-        trial.refusals().forEach((node, refused) -> refusals.put(here.name(node), refused));
+        trial.refusals().forEach((node, refused) -> refusals.put(local.name(node), refused));
         return List.of(new AnswerTrial(trial.ticket(), trial.from(), names(trial.members()), refusals));
     }
 
@@ -189,17 +189,17 @@ final class UpdateInitiator {
 
     /** It was told to take force, and somebody does not say that it has it. */
     private List<CcsdEffect> late(UpdateProgress mine, SortedMap<NodeId, Announce> announced) {
-        var without = here.members().stream().filter(member -> announced.get(member) == null
+        var without = local.members().stream().filter(member -> announced.get(member) == null
                 || !announced.get(member).has(mine.candidate())).toList();
-        int votes = here.epoch().votes() - here.epoch().members().stream()
+        int votes = local.epoch().votes() - local.epoch().members().stream()
                 .filter(member -> without.contains(member.id())).mapToInt(Member::votes).sum();
-        if (!here.maySettle() || !here.active().equals(mine.candidate()) || here.rival().isPresent()
-                || votes < here.epoch().quorum()) {
+        if (!local.maySettle() || !local.active().equals(mine.candidate()) || local.rival().isPresent()
+                || votes < local.epoch().quorum()) {
             return refuse(doubtful(mine));
         }
         update = Optional.empty();
-        var having = here.members().stream().filter(member -> !without.contains(member)).toList();
-        var troubles = without.stream().map(member -> here.name(member) + ": "
+        var having = local.members().stream().filter(member -> !without.contains(member)).toList();
+        var troubles = without.stream().map(member -> local.name(member) + ": "
                 + (announced.containsKey(member) ? "it still has version " + announced.get(member).version()
                 + "; see ccsd.log there" : "its ccsd does not answer")).toList();
         return List.of(new AnswerUpdate(mine.ticket(), mine.from(), mine.candidate().version(), names(having),
@@ -213,39 +213,39 @@ final class UpdateInitiator {
                     "nothing was changed; try again"));
         }
         return turn.isPresent() && update.isPresent() && update.get().stage() == Stage.FOLLOWING
-                ? refuse(new Refused("EAGAIN", "the same update by " + here.name(turn.get().initiator())
+                ? refuse(new Refused("EAGAIN", "the same update by " + local.name(turn.get().initiator())
                         + " was refused", "its log says why"))
                 : List.of();
     }
 
     /** Once all members have said what they have, a committing update is in force everywhere or nowhere. */
     List<CcsdEffect> settle(SortedMap<NodeId, Announce> announced) {
-        if (update.isEmpty() || !announced.keySet().containsAll(here.members())) {
+        if (update.isEmpty() || !announced.keySet().containsAll(local.members())) {
             return List.of();
         }
         var mine = update.get();
-        var said = here.members().stream().map(announced::get).toList();
+        var said = local.members().stream().map(announced::get).toList();
         if (said.stream().allMatch(one -> one.has(mine.candidate()))) {
-            if (!here.epoch().quorate()) {
+            if (!local.epoch().quorate()) {
                 return refuse(doubtful(mine));
             }
-            if (here.rival().isPresent()) {
+            if (local.rival().isPresent()) {
                 // Should the other half be quorate and cut this one off, nobody has it. Fencing tells.
                 return List.of();
             }
             update = Optional.empty();
-            var troubles = here.members().stream().filter(member -> !announced.get(member).trouble().isEmpty())
-                    .map(member -> here.name(member) + ": " + announced.get(member).trouble()).toList();
+            var troubles = local.members().stream().filter(member -> !announced.get(member).trouble().isEmpty())
+                    .map(member -> local.name(member) + ": " + announced.get(member).trouble()).toList();
             return List.of(new AnswerUpdate(mine.ticket(), mine.from(), mine.candidate().version(),
-                    names(here.members()), troubles));
+                    names(local.members()), troubles));
         }
         if (mine.stage() == Stage.WAITING) {
             update = Optional.empty();
             return propose(mine.ticket(), mine.candidate(), mine.attempt() + 1);
         }
-        if (mine.stage() == Stage.COMMITTING && !here.active().equals(mine.candidate())
+        if (mine.stage() == Stage.COMMITTING && !local.active().equals(mine.candidate())
                 && said.stream().noneMatch(one -> one.has(mine.candidate()))) {
-            return here.members().containsAll(mine.members()) ? again(mine) : refuse(doubtful(mine));
+            return local.members().containsAll(mine.members()) ? again(mine) : refuse(doubtful(mine));
         }
         return List.of();
     }
@@ -264,7 +264,7 @@ final class UpdateInitiator {
 
     /** Who was told that the update is in force, and who was not, may be away from each other now. */
     private Refused doubtful(UpdateProgress mine) {
-        boolean isHere = here.active().equals(mine.candidate());
+        boolean isHere = local.active().equals(mine.candidate());
         return new Refused("EAGAIN", "the membership changed while version " + mine.candidate().version()
                 + " was being committed; it is " + (isHere ? "in force here, and perhaps "
                 + "nowhere else" : "not in force here"), isHere ? "see ccs_tool status once the nodes are back"
@@ -272,7 +272,7 @@ final class UpdateInitiator {
     }
 
     private List<NodeName> names(List<NodeId> nodes) {
-        return nodes.stream().map(here::name).toList();
+        return nodes.stream().map(local::name).toList();
     }
 
     /** The epoch is over: what has not been told to take force never will. */
@@ -294,13 +294,13 @@ final class UpdateInitiator {
 
     /** Another epoch has begun: its members need not keep what this node did not bring into force. */
     List<CcsdEffect> arrive() {
-        if (update.isPresent() && (!here.isMember()
-                || update.get().stage() == Stage.WAITING && !here.epoch().quorate())) {
+        if (update.isPresent() && (!local.isMember()
+                || update.get().stage() == Stage.WAITING && !local.epoch().quorate())) {
             return refuse(update.get().stage() == Stage.WAITING ? NOT_QUORATE : doubtful(update.get()));
         }
         // Whether all have heard it in the epoch before is not known; the more often it was tried, the less it matters.
-        givenUp.removeIf(one -> one.candidate().version() <= here.active().version());
-        return here.isMember()
+        givenUp.removeIf(one -> one.candidate().version() <= local.active().version());
+        return local.isMember()
                 ? givenUp.reversed().stream().limit(REPEATED).<CcsdEffect>map(one ->
                         new Broadcast(new Drop(one.name()))).toList()
                 : List.of();

@@ -33,7 +33,7 @@ final class UpdateStaging {
     /** The member is in a later epoch; the initiator will be there soon. */
     static final String STALE = "ESTALE";
 
-    private final LocalState here;
+    private final LocalState local;
     /** The update whose Begin was delivered first; ends with its Commit, its Drop or the epoch. */
     private Optional<Claim> claim = Optional.empty();
     /** A request to stage that overtook its Begin or its epoch; a later one displaces it. */
@@ -53,9 +53,9 @@ final class UpdateStaging {
     /** What is on the disk beside the live file, or on its way there. */
     private record Staged(String update, NodeId initiator, Candidate candidate, long since, boolean stored) {}
 
-    UpdateStaging(LocalState here) {
-        this.here = here;
-        here.interrupted().ifPresent(_ -> interrupted.add(""));
+    UpdateStaging(LocalState local) {
+        this.local = local;
+        local.interrupted().ifPresent(_ -> interrupted.add(""));
     }
 
     Optional<Claim> claim() {
@@ -76,10 +76,10 @@ final class UpdateStaging {
     }
 
     List<CcsdEffect> stage(StageAsked asked) {
-        if (asked.epoch() < here.epoch().number()) {
+        if (asked.epoch() < local.epoch().number()) {
             return refuse(asked, stale(asked));
         }
-        boolean tooEarly = asked.epoch() > here.epoch().number()
+        boolean tooEarly = asked.epoch() > local.epoch().number()
                 || !asked.trial() && claim.filter(one -> one.update().equals(asked.update())).isEmpty();
         if (tooEarly) {
             // The link between two nodes may be quicker than the order of all; then the turn is still to be told.
@@ -102,17 +102,17 @@ final class UpdateStaging {
     }
 
     private Optional<Refused> whyNot(StageAsked asked) {
-        if (!here.epoch().quorate() || !here.epoch().has(asked.initiator())) {
+        if (!local.epoch().quorate() || !local.epoch().has(asked.initiator())) {
             return Optional.of(new Refused("EPERM",
                     "epoch " + asked.epoch() + " is not quorate, or the initiator is not a member"));
         }
         var other = claim.filter(one -> asked.trial() || !one.initiator().equals(asked.initiator()));
-        return other.isPresent() ? other.map(this::busy) : here.whyNot(asked.candidate());
+        return other.isPresent() ? other.map(this::busy) : local.whyNot(asked.candidate());
     }
 
     /** Says that somebody else's update is under way. */
     Refused busy(Claim other) {
-        return new Refused("EAGAIN", "an update to version " + other.version() + " by " + here.name(other.initiator())
+        return new Refused("EAGAIN", "an update to version " + other.version() + " by " + local.name(other.initiator())
                 + " is under way", "wait until it has finished");
     }
 
@@ -153,8 +153,8 @@ final class UpdateStaging {
             return List.of(new Trouble("cannot commit update " + said.update() + ": it is not staged on this node"));
         }
         var candidate = there.get().candidate();
-        here.settle(candidate, new Basis(there.get().since(), true));
-        return List.of(new Activate(said.update(), candidate, here.name(from), there.get().since()));
+        local.settle(candidate, new Basis(there.get().since(), true));
+        return List.of(new Activate(said.update(), candidate, local.name(from), there.get().since()));
     }
 
     List<CcsdEffect> drop(NodeId from, String update) {
@@ -162,11 +162,11 @@ final class UpdateStaging {
         claim = claim.filter(one -> !one.update().equals(update));
         if (staged.filter(one -> one.update().equals(update)).isPresent()) {
             staged = Optional.empty();
-            effects.add(new Discard(update, here.name(from) + " aborted it"));
+            effects.add(new Discard(update, local.name(from) + " aborted it"));
         }
         // An earlier one may be in force still; where there was one, the number of the last stays taken.
         if (interrupted.remove(update) && interrupted.isEmpty()) {
-            here.interrupt(Optional.empty());
+            local.interrupt(Optional.empty());
             effects.add(new ForgetInterrupted());
         }
         return effects;
@@ -178,20 +178,20 @@ final class UpdateStaging {
         var lost = staged;
         staged = Optional.empty();
         lost.ifPresent(one -> {
-            if (here.interrupted().isEmpty()) {
+            if (local.interrupted().isEmpty()) {
                 interrupted.clear();
             }
             interrupted.add(one.update());
-            here.interrupt(Optional.of(one.candidate()));
+            local.interrupt(Optional.of(one.candidate()));
         });
         return lost.stream().<CcsdEffect>map(one ->
-                new KeepInterrupted(one.candidate(), here.name(one.initiator()))).toList();
+                new KeepInterrupted(one.candidate(), local.name(one.initiator()))).toList();
     }
 
     /** Another epoch has begun: what came too early may be in time now, or too late. */
     List<CcsdEffect> arrive() {
-        var due = early.filter(one -> one.epoch() < here.epoch().number()
-                || one.trial() && one.epoch() == here.epoch().number());
+        var due = early.filter(one -> one.epoch() < local.epoch().number()
+                || one.trial() && one.epoch() == local.epoch().number());
         if (due.isEmpty()) {
             return List.of();
         }

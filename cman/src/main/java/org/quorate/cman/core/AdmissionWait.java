@@ -14,7 +14,7 @@ import org.quorate.cman.core.state.MembershipEffect.Warn;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.time.Moment;
 
-/** What a node does that is not admitted, and for how long. */
+/** The time-limited wait of a node that was not admitted. */
 final class AdmissionWait {
     /** After which the cluster's configuration is asked for again. */
     private static final Duration AGAIN = Duration.ofSeconds(5);

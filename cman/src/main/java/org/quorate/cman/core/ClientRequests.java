@@ -34,7 +34,7 @@ import org.quorate.cman.core.state.MembershipEvent.ClientAsked;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 
-/** What the programs of this node ask and tell, all but leaving. */
+/** The handler of local programs' requests, except those to leave. */
 final class ClientRequests {
     static final int MOST_VOTES = 255;
     /** After which all nodes that find something wrong have said it, so that it is judged together. */

@@ -18,7 +18,7 @@ import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.MembershipEvent.ClientAsked;
 import org.quorate.time.Moment;
 
-/** How this node leaves: its programs are asked, the others are told, and once they know it, it goes. */
+/** The clean leave of this node: its programs are asked, the others are told, and once they know it, it goes. */
 final class LeaveProcedure {
     /** After which it goes even if not all have heard it; who has not takes it for failed, which is safe. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);

@@ -6,8 +6,9 @@ import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
 
 /**
- * Who operates on which node, by the order in which claims were delivered: equal for all members of an epoch. A new
- * epoch begins without claims; operations that go on are said again with the first word of those who do them.
+ * The exclusive rights to fence a node, granted in the order in which claims were delivered: equal for all members of
+ * an epoch. A new epoch begins without claims; operations that go on are said again with the first word of those who do
+ * them.
  */
 final class Claims {
     /** For each claimed node the one claim that was delivered first; cleared with each epoch. */

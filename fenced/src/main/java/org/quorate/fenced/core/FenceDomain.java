@@ -68,9 +68,9 @@ public final class FenceDomain {
     private final HeardNodes heardNodes;
     private final SilentMembers silentMembers = new SilentMembers(this::nextAttempt);
     private final Victims victims;
-    private final ManualFencing byHand;
+    private final ManualFencing manual;
     private final Overrides overrides = new Overrides();
-    private final HangDetector pulse = new HangDetector();
+    private final HangDetector hangDetector = new HangDetector();
     private final Race race;
     /** The current policy and epoch, less the victims settled since; the epoch number never decreases. */
     private DomainView view;
@@ -86,7 +86,7 @@ public final class FenceDomain {
         view = new DomainView(self, policy, Epoch.NONE);
         heardNodes = new HeardNodes(self);
         victims = new Victims(() -> ++lastTurn, this::nextAttempt, heardNodes, silentMembers);
-        byHand = new ManualFencing(() -> ++lastTurn);
+        manual = new ManualFencing(() -> ++lastTurn);
         race = new Race(self);
     }
 
@@ -117,19 +117,19 @@ public final class FenceDomain {
             case Acknowledged word -> overrides.said(view, victims, word, now, todo);
             case AskerGone(var ask) -> overrides.gone(ask);
             case OperationAsked(var ask, var node) -> begin(ask, node, todo);
-            case OperationOver(var ask, var success) -> byHand.over(view, ask, success, todo);
+            case OperationOver(var ask, var success) -> manual.over(view, ask, success, todo);
             case JoinAsked(var ask) -> join(ask, todo);
             case LeaveAsked(var ask) -> leave(ask, todo);
             case DomainAsked(var ask) -> describe(ask, todo);
             case ServicesCounted(var count) -> count(count, todo);
             case ShutdownAsked(var attempt) -> todo.add(new AnswerShutdown(attempt, !view.inDomain()));
         }
-        if (pulse.isDue(view, now)) {
+        if (hangDetector.isDue(view, now)) {
             sayPresent(todo);
-            todo.add(new WakeAt(pulse.next()));
+            todo.add(new WakeAt(hangDetector.next()));
         }
         victims.advance(view, claims, now, todo);
-        byHand.advance(view, claims, todo);
+        manual.advance(view, claims, todo);
         overrides.advance(view, victims, now, todo);
         return List.copyOf(todo);
     }
@@ -141,14 +141,14 @@ public final class FenceDomain {
         heardNodes.install(epoch, todo);
         silentMembers.install(epoch);
         claims.clear();
-        byHand.install();
+        manual.install();
         var failed = epoch.left().stream().filter(d -> !d.clean()).map(Departure::id).toList();
         victims.install(view, delayReason(previous, epoch), failed, race, now, todo);
         if (view.inDomain()) {
             view.unheard().addAll(epoch.groupMembers(DomainView.GROUP));
             installed = now;
             sayPresent(todo);
-            pulse.install(now);
+            hangDetector.install(now);
             todo.add(new WakeAt(now.plus(SILENCE)));
             todo.add(new WakeAt(now.plus(SILENCE_OF_MANY)));
         }
@@ -156,7 +156,7 @@ public final class FenceDomain {
 
     private void sayPresent(List<FenceEffect> todo) {
         var operations = new ArrayList<Operation>(victims.operations());
-        operations.addAll(byHand.operations());
+        operations.addAll(manual.operations());
         todo.add(new Say(new Present(race.count(), race.revision(), operations, history.all(),
                 race.slowest().toMillis(), true)));
     }
@@ -194,7 +194,7 @@ public final class FenceDomain {
         if (epoch != view.epoch().number() || !view.inDomain()) {
             return;
         }
-        pulse.heard(from, word instanceof Present present && present.repeated());
+        hangDetector.heard(from, word instanceof Present present && present.repeated());
         switch (word) {
             case Present present -> meet(from, present, now, todo);
             case Services(var services, var revision) -> hearServices(from, services, revision, todo);
@@ -212,7 +212,7 @@ public final class FenceDomain {
                     victims.releasedElsewhere(view, release, now, todo);
                 }
                 if (release.success()) {
-                    byHand.settled(release.node(), "agent", todo);
+                    manual.settled(release.node(), "agent", todo);
                 }
             }
         }
@@ -230,7 +230,7 @@ public final class FenceDomain {
         race.heardSpeed(from, Duration.ofMillis(Math.max(0, present.cutsMillis())));
         hearServices(from, present.services(), present.revision(), todo);
         if (from.equals(view.self())) {
-            pulse.ownWordCame(from).forEach(hanging -> {
+            hangDetector.ownWordCame(from).forEach(hanging -> {
                 todo.add(new Silent(view.nameOf(hanging), HangDetector.SILENCE));
                 view.silent().add(hanging);
                 claims.drop(hanging);
@@ -257,7 +257,7 @@ public final class FenceDomain {
             return;
         }
         boolean known = victims.claimCame(view, node, turn, won, todo)
-                || byHand.claimCame(view, turn, won, todo);
+                || manual.claimCame(view, turn, won, todo);
         if (won && !known) {
             // Who wanted it wants it no more: settled, or the person is gone.
             todo.add(new Say(new Release(node, turn, 0, false)));
@@ -278,14 +278,14 @@ public final class FenceDomain {
         history.learn(new Fenced(
                 settled.node(), settled.through(), settled.how(), settled.by(), settled.atMillis()));
         victims.settled(view, settled.node(), settled.through(), todo);
-        byHand.settled(settled.node(), settled.how(), todo);
+        manual.settled(settled.node(), settled.how(), todo);
         race.forget(settled.node());
         view = view.settled(settled.node(), settled.through());
     }
 
     private void begin(long ask, NodeName name, List<FenceEffect> todo) {
         view.node(name).ifPresentOrElse(
-                node -> byHand.asked(ask, node), () -> todo.add(Overrides.unknown(ask, name)));
+                node -> manual.asked(ask, node), () -> todo.add(Overrides.unknown(ask, name)));
     }
 
     private void join(long ask, List<FenceEffect> todo) {

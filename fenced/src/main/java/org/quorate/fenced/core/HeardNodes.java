@@ -11,8 +11,9 @@ import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEffect.Remember;
 
 /**
- * Whom this node has heard since it started. Of two nodes that cannot hear each other, the one that was cut off starts
- * alone and quorate: without this it would cut off the one that runs the services, and so on for as long as that lasts.
+ * The nodes that this node has heard since it started. Of two nodes that cannot hear each other, the one that was cut
+ * off starts alone and quorate: without this it would cut off the one that runs the services, and so on for as long as
+ * that lasts.
  */
 final class HeardNodes {
     private final NodeId self;

@@ -19,7 +19,7 @@ import org.quorate.fenced.core.state.FenceMessage.Release;
 import org.quorate.fenced.core.state.Reason;
 
 /**
- * What persons at this node do with their own hands (fence_node(8)): they wait for their turn like everybody, and do
+ * Requests of fence_node(8) on this node: they wait for their turn like everybody, and do
  * it themselves. A person needs neither quorum nor the fence domain; outside of it only this node's own are kept apart.
  */
 final class ManualFencing {

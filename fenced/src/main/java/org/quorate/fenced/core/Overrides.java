@@ -27,9 +27,9 @@ final class Overrides {
     private static final Duration ANSWER = Duration.ofSeconds(9);
 
     /** Words that wait for the agents to fail, in the order in which they were given. */
-    private final List<Word> waiting = new ArrayList<>();
+    private final List<Acknowledgement> waiting = new ArrayList<>();
 
-    private record Word(long ask, Victim victim, String by, Moment said) {}
+    private record Acknowledgement(long ask, Victim victim, String by, Moment said) {}
 
     void said(DomainView view, Victims victims, Acknowledged word, Moment now, List<FenceEffect> todo) {
         var name = word.node();
@@ -49,7 +49,7 @@ final class Overrides {
         } else if (word.failure() != 0 && word.failure() != victim.get().failedAt()) {
             todo.add(later(word.ask(), victim.get().name()));
         } else {
-            waiting.add(new Word(word.ask(), victim.get(), word.by(), now));
+            waiting.add(new Acknowledgement(word.ask(), victim.get(), word.by(), now));
             victims.hurry(victim.get().id());
             todo.add(new WakeAt(now.plus(ANSWER)));
         }
@@ -80,7 +80,7 @@ final class Overrides {
     }
 
     /** What is to be answered now; null while it has to wait. */
-    private static FenceEffect answer(DomainView view, Victims victims, Word word, Moment now,
+    private static FenceEffect answer(DomainView view, Victims victims, Acknowledgement word, Moment now,
             List<FenceEffect> todo) {
         var name = word.victim().name();
         var victim = view.epoch().victims().stream().filter(v -> v.id().equals(word.victim().id())).findFirst();

@@ -8,7 +8,7 @@ import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Reason;
 import org.quorate.time.Moment;
 
-/** How far the fencing of one victim is. Only {@link Victims} touches it. */
+/** The progress of fencing one victim. Only {@link Victims} touches it. */
 final class VictimProgress {
     /** What is awaited. */
     enum Stage {

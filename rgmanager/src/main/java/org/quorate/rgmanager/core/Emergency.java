@@ -21,42 +21,42 @@ final class Emergency {
     private final Workers workers;
     private final RecordUpdates records;
     private final Reconfiguration reconfiguration;
-    private final EpochSync agreement;
-    private final ManagerLifecycle part;
+    private final EpochSync sync;
+    private final ManagerLifecycle lifecycle;
     /** True only inside {@link #declare}, so that the emergency cannot end before all workers know of it. */
     private boolean declaring;
     /** The number of the latest emergency; only grows, so the timer of an earlier one reboots nothing. */
     private long count;
 
     Emergency(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records,
-            Reconfiguration reconfiguration, EpochSync agreement, ManagerLifecycle part) {
+            Reconfiguration reconfiguration, EpochSync sync, ManagerLifecycle lifecycle) {
         this.context = context;
         this.peerCalls = peerCalls;
         this.workers = workers;
         this.records = records;
         this.reconfiguration = reconfiguration;
-        this.agreement = agreement;
-        this.part = part;
+        this.sync = sync;
+        this.lifecycle = lifecycle;
     }
 
     /** Stops everything. */
     void declare(String why) {
-        if (part.is(Phase.ENDED) || part.is(Phase.CLEANING)) {
+        if (lifecycle.is(Phase.ENDED) || lifecycle.is(Phase.CLEANING)) {
             return;
         }
         context.say(Weight.HARM, why + ": stopping all services");
-        boolean takesPart = part.is(Phase.MEMBER) || part.is(Phase.JOINING) || part.is(Phase.LEAVING);
-        part.enter(Phase.EMERGENCY);
+        boolean takesPart = lifecycle.is(Phase.MEMBER) || lifecycle.is(Phase.JOINING) || lifecycle.is(Phase.LEAVING);
+        lifecycle.enter(Phase.EMERGENCY);
         peerCalls.forget();
         reconfiguration.giveUp();
         context.picture().all().stream().map(VersionedRecord::record).filter(r -> r.owner() == context.self())
                 .forEach(r ->
                 new Decisions(context).tell(r.name(), "stop on " + context.nameOf(context.self()), why));
-        agreement.forget();
+        sync.forget();
         declaring = true;
         workers.each(w -> w.emergency(why));
         declaring = false;
-        if (takesPart && part.endWhy().isEmpty()) {
+        if (takesPart && lifecycle.endWhy().isEmpty()) {
             context.put(new ServicesEffect.LeaveGroup(why));
         }
         context.wake(LIMIT, new ServicesEvent.StopLate(++count));
@@ -72,18 +72,18 @@ final class Emergency {
     }
 
     private void overIfStopped() {
-        if (!part.is(Phase.EMERGENCY) || declaring || workers.inEmergency()) {
+        if (!lifecycle.is(Phase.EMERGENCY) || declaring || workers.inEmergency()) {
             return;
         }
         records.remember();
         reconfiguration.afterEmergency();
         records.remember();
-        part.waits();
+        lifecycle.waits();
     }
 
     /** It takes too long. */
     void late(long number) {
-        if (part.is(Phase.EMERGENCY) && number == count) {
+        if (lifecycle.is(Phase.EMERGENCY) && number == count) {
             context.put(new ServicesEffect.Reboot(
                     "services are still running " + LIMIT.toSeconds() + " s after the emergency stop began"));
         }

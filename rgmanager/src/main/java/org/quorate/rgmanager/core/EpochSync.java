@@ -29,16 +29,16 @@ import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
 
 /**
- * How the managers of an epoch come to the same picture: each reports what it knows, and when all reports are there
- * all conclude the same from them. Then each does its share of what has to be done.
+ * The synchronisation of the managers' service records in a new epoch: each reports what it knows, and when all reports
+ * are there all conclude the same from them. Then each does its share of what has to be done.
  */
 public final class EpochSync {
     private final CoreContext context;
     private final PeerCalls peerCalls;
     private final Workers workers;
     private final RecordUpdates records;
-    private final ManagerLifecycle part;
-    private final DeferredPlacements second;
+    private final ManagerLifecycle lifecycle;
+    private final DeferredPlacements deferred;
     private final EventMaster events;
     private final Maintenance maintenance;
     private final Notices notices;
@@ -51,16 +51,16 @@ public final class EpochSync {
     /** Whether this manager has reached no agreement since its start or its last emergency. */
     private boolean fresh = true;
 
-    EpochSync(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records, ManagerLifecycle part,
-            DeferredPlacements second, EventMaster events, Maintenance maintenance) {
+    EpochSync(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records,
+            ManagerLifecycle lifecycle, DeferredPlacements deferred, EventMaster events, Maintenance maintenance) {
         this.maintenance = maintenance;
         notices = new Notices(context);
         this.context = context;
         this.peerCalls = peerCalls;
         this.workers = workers;
         this.records = records;
-        this.part = part;
-        this.second = second;
+        this.lifecycle = lifecycle;
+        this.deferred = deferred;
         this.events = events;
     }
 
@@ -71,10 +71,10 @@ public final class EpochSync {
 
     /** An epoch is in force that may act: what was agreed before is to be agreed on anew. */
     void begin() {
-        if (part.is(Phase.JOINING) && context.members().takesPart()) {
-            part.enter(Phase.MEMBER);
+        if (lifecycle.is(Phase.JOINING) && context.members().takesPart()) {
+            lifecycle.enter(Phase.MEMBER);
         }
-        if (part.is(Phase.MEMBER) || part.is(Phase.LEAVING)) {
+        if (lifecycle.is(Phase.MEMBER) || lifecycle.is(Phase.LEAVING)) {
             exchange = Optional.of(new ReportExchange(context.members().managers()));
             context.tell(new GroupMessage.Report(fresh, known, context.picture().all(), List.copyOf(adopted),
                     workers.busy(), context.picture().locked(), context.picture().lockings(), context.wallSeconds(),
@@ -159,7 +159,7 @@ public final class EpochSync {
         // What was found to have ended needs a place as well, though the managers are the same.
         events.agreed(complete, !concluded.isEmpty());
         if (complete.isNews() || !concluded.isEmpty()) {
-            second.holdBack();
+            deferred.holdBack();
             if (!context.central()) {
                 evaluate(complete, assignments);
             }
@@ -168,8 +168,8 @@ public final class EpochSync {
         known.clear();
         known.putAll(complete.managers());
         context.members().settled().forEach(records::markDown);
-        if (part.is(Phase.LEAVING)) {
-            part.leave();
+        if (lifecycle.is(Phase.LEAVING)) {
+            lifecycle.leave();
         }
     }
 
@@ -215,7 +215,7 @@ public final class EpochSync {
             context.say(Weight.EVENT, "starts are locked: services stay as they are");
             return;
         }
-        second.passOverBusy(newcomers);
+        deferred.passOverBusy(newcomers);
         var busy = complete.busy();
         var atRest = context.services().stream().filter(s -> !busy.contains(s)).toList();
         workers.assign(assignments.places(atRest, "members changed", complete.historians()));
@@ -227,7 +227,7 @@ public final class EpochSync {
         fresh = true;
         known.clear();
         adopted.clear();
-        second.forget();
+        deferred.forget();
         events.forget("the cluster may not act");
         context.picture().forget();
     }

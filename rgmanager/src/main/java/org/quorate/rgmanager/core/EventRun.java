@@ -37,7 +37,7 @@ final class EventRun {
     private final Deque<EventTrigger> left;
     private final LongSupplier numbers;
     /** The script that is running; empty while the built-in rules run. */
-    private Optional<Talk> talk = Optional.empty();
+    private Optional<ScriptSession> talk = Optional.empty();
     /** The continuation after the pause numbered {@link #awaited}; empty outside a pause. */
     private Optional<Supplier<EventStep>> pause = Optional.empty();
     /** A script's call that waits for the managers to agree; present only while {@link #inCall}. */
@@ -64,7 +64,7 @@ final class EventRun {
     private int result;
 
     /** A script and what it calls. */
-    private record Talk(long number, EventTrigger trigger, ScriptCalls calls) {}
+    private record ScriptSession(long number, EventTrigger trigger, ScriptCalls calls) {}
 
     /**
      * Nothing of it is begun yet.
@@ -120,7 +120,8 @@ final class EventRun {
         switch (trigger.script()) {
             case Script.BuiltIn() -> go(rules.decide(event));
             case Script.InFile _, Script.Inline _ -> {
-                talk = Optional.of(new Talk(numbers.getAsLong(), trigger, new ScriptCalls(context, rules, event)));
+                talk = Optional.of(new ScriptSession(numbers.getAsLong(), trigger,
+                        new ScriptCalls(context, rules, event)));
                 patience = trigger.limit();
                 context.say(Weight.EVENT, "running event script " + trigger.name() + ": " + event.line());
                 context.put(new ServicesEffect.RunScript(talk.get().number(), trigger.name(), trigger.script(),
@@ -134,7 +135,7 @@ final class EventRun {
      * The clock runs only while the script thinks, and not while what it called for is done. No call sets it back: who
      * asks again and again for what does not come, as nothing else is decided about meanwhile, would never end.
      */
-    private void watch(Talk with) {
+    private void watch(ScriptSession with) {
         answeredAt = context.now();
         context.wake(patience, new ServicesEvent.ScriptLate(with.number(), answers));
     }
@@ -208,7 +209,7 @@ final class EventRun {
         }
     }
 
-    private Optional<Talk> talk(long number) {
+    private Optional<ScriptSession> talk(long number) {
         return talk.filter(t -> t.number() == number);
     }
 
@@ -267,7 +268,7 @@ final class EventRun {
         }
     }
 
-    private void over(Talk with, int exitCode) {
+    private void over(ScriptSession with, int exitCode) {
         talk = Optional.empty();
         ended = OptionalInt.empty();
         if (exitCode != 0) {

@@ -26,7 +26,7 @@ import org.quorate.rgmanager.core.worker.Workers;
 final class Maintenance {
     private final CoreContext context;
     private final Workers workers;
-    private final DeferredPlacements second;
+    private final DeferredPlacements deferred;
     private final EventMaster events;
     /** How services that still run here were sent away last; of those alone. */
     private final SortedMap<ServiceName, ServiceRequest> sent = new TreeMap<>();
@@ -37,10 +37,10 @@ final class Maintenance {
     /** What the others have heard of this node last, or will. */
     private boolean told;
 
-    Maintenance(CoreContext context, Workers workers, DeferredPlacements second, EventMaster events) {
+    Maintenance(CoreContext context, Workers workers, DeferredPlacements deferred, EventMaster events) {
         this.context = context;
         this.workers = workers;
-        this.second = second;
+        this.deferred = deferred;
         this.events = events;
     }
 
@@ -78,7 +78,7 @@ final class Maintenance {
         if (context.central()) {
             events.maintained(node, on);
         } else if (!on) {
-            second.welcome(node, context.nameOf(node) + " is not in maintenance any more");
+            deferred.welcome(node, context.nameOf(node) + " is not in maintenance any more");
         }
     }
 

@@ -25,13 +25,13 @@ import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
 
-/** What follows when something is written of a service, here or by another member. */
+/** The consequences of a write to a service record, by this or another member. */
 final class RecordUpdates {
     private final CoreContext context;
     private final Workers workers;
     private final Reconfiguration reconfiguration;
-    private final DeferredPlacements second;
-    private final StateChangeLog narration;
+    private final DeferredPlacements deferred;
+    private final StateChangeLog stateLog;
     private final Notices notices;
     private final EventMaster events;
     /** The records owned by this node, as last given to the state file or read from it. */
@@ -41,14 +41,14 @@ final class RecordUpdates {
     /** Services that run by an older edition, with that edition, as in the last Remember effect. */
     private SortedMap<ServiceName, Integer> rememberedKept = new TreeMap<>();
 
-    RecordUpdates(CoreContext context, Workers workers, Reconfiguration reconfiguration, DeferredPlacements second,
+    RecordUpdates(CoreContext context, Workers workers, Reconfiguration reconfiguration, DeferredPlacements deferred,
             EventMaster events) {
-        this.second = second;
+        this.deferred = deferred;
         this.reconfiguration = reconfiguration;
         this.context = context;
         this.events = events;
         this.workers = workers;
-        narration = new StateChangeLog(context);
+        stateLog = new StateChangeLog(context);
         notices = new Notices(context);
     }
 
@@ -59,14 +59,14 @@ final class RecordUpdates {
         boolean accepted = context.agreed() && context.picture().write(write.record(), write.version());
         if (accepted) {
             context.history().add(service, write.decided());
-            narration.of(before, write, from == context.self()).forEach(context::put);
+            stateLog.of(before, write, from == context.self()).forEach(context::put);
             context.put(new ServicesEffect.Publish(write.record()));
             // A start that failed is written as started, to be stopped as if it ran.
             if (write.event() || !write.record().is(STARTED)) {
                 notices.changed(before, write.record());
             }
             reconfiguration.written(from, before, write);
-            second.written(service);
+            deferred.written(service);
             remember();
         }
         if (from == context.self()) {
@@ -75,7 +75,7 @@ final class RecordUpdates {
         if (accepted) {
             follow(from, write);
             if (before.frozen() && !write.record().frozen()) {
-                second.release(service);
+                deferred.release(service);
                 endIfGone(write.record());
             }
         }
@@ -92,12 +92,12 @@ final class RecordUpdates {
         var record = write.record();
         workers.find(record.name()).ifPresent(Worker::lookAtLock);
         if (record.is(STOPPED) && write.forChange()) {
-            second.isFree(record.name());
+            deferred.isFree(record.name());
         }
         if (!write.event()) {
             return;
         }
-        second.holdBackDependents(record.name());
+        deferred.holdBackDependents(record.name());
         if (context.central()) {
             events.written(record, write.version());
             return;
@@ -105,7 +105,7 @@ final class RecordUpdates {
         boolean exiting = record.is(STOPPED) && context.members().isExiting(record.lastOwner());
         if (context.picture().locked()) {
             if (exiting) {
-                second.holdBack(record.name());
+                deferred.holdBack(record.name());
             }
             return;
         }
@@ -117,7 +117,7 @@ final class RecordUpdates {
                     .places(List.of(record.name()), "it is new in the configuration"));
         }
         workers.assign(new Assignments(context).dependents(record));
-        second.passOverDependents(record.name());
+        deferred.passOverDependents(record.name());
     }
 
     /** This is written down as running here. */
@@ -164,7 +164,7 @@ final class RecordUpdates {
         if (context.picture().locked() != locked) {
             context.picture().lock(locked);
             context.say(Weight.EVENT, locked ? "Resource groups locked" : "Resource groups unlocked");
-            second.release();
+            deferred.release();
         }
     }
 

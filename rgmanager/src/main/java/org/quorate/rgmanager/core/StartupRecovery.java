@@ -17,14 +17,14 @@ import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
 
-/** What the manager before this one left behind on this node: it is looked after again, or stopped. */
+/** Recovery of what the previous manager left running on this node: it is looked after again, or stopped. */
 final class StartupRecovery {
     private final CoreContext context;
     private final Workers workers;
     private final RecordUpdates records;
-    private final EpochSync agreement;
+    private final EpochSync sync;
     private final Emergency emergency;
-    private final ManagerLifecycle part;
+    private final ManagerLifecycle lifecycle;
     /** Services whose clean-up stop has not ended; the manager does not join before it is empty. */
     private final SortedSet<ServiceName> toClean = new TreeSet<>();
     /** Services that may run here, and no configuration says how to stop them. */
@@ -32,14 +32,14 @@ final class StartupRecovery {
     /** Whether the Began event has arrived; never reset. */
     private boolean known;
 
-    StartupRecovery(CoreContext context, Workers workers, RecordUpdates records, EpochSync agreement,
-            Emergency emergency, ManagerLifecycle part) {
+    StartupRecovery(CoreContext context, Workers workers, RecordUpdates records, EpochSync sync,
+            Emergency emergency, ManagerLifecycle lifecycle) {
         this.context = context;
         this.workers = workers;
         this.records = records;
-        this.agreement = agreement;
+        this.sync = sync;
         this.emergency = emergency;
-        this.part = part;
+        this.lifecycle = lifecycle;
     }
 
     /** Whether it is known what was left behind. */
@@ -90,7 +90,7 @@ final class StartupRecovery {
         context.picture().merge(written);
         context.configuration().root(service).ifPresent(context.configuration().resources().tree()::adopt);
         workers.of(service).sending().mayHaveBegun();
-        agreement.stillRuns(service);
+        sync.stillRuns(service);
     }
 
     private void holdOrphan(ServiceName service) {
@@ -129,9 +129,9 @@ final class StartupRecovery {
         if (result != ServiceResult.SUCCESS && workers.of(service).lock().isHeld()) {
             context.say(Weight.HARM, "leftover resources of service " + service + " could not be stopped; treating it"
                     + " as running on this node");
-            agreement.stillRuns(service);
+            sync.stillRuns(service);
         }
-        if (toClean.isEmpty() && part.is(Phase.CLEANING)) {
+        if (toClean.isEmpty() && lifecycle.is(Phase.CLEANING)) {
             cleaned();
         }
     }
@@ -141,11 +141,11 @@ final class StartupRecovery {
         context.parts().settle(unknown);
         // Before the first epoch nothing is known of quorum: it is there in a moment, and decides.
         boolean unprotected = context.members().isKnown() && !context.quorate();
-        if (workers.holdsAny() && (part.endWhy().isPresent() || unprotected)) {
-            part.enter(Phase.WAITING);
-            emergency.declare(part.endWhy().orElse("adopted services cannot keep running without quorum"));
+        if (workers.holdsAny() && (lifecycle.endWhy().isPresent() || unprotected)) {
+            lifecycle.enter(Phase.WAITING);
+            emergency.declare(lifecycle.endWhy().orElse("adopted services cannot keep running without quorum"));
         } else {
-            part.waits();
+            lifecycle.waits();
         }
     }
 }

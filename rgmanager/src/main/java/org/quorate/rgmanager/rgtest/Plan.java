@@ -23,8 +23,9 @@ import java.util.TreeSet;
 record Plan(List<Move> moves, int iterations, DependencyState result) {
     /** A search that has looked at so many situations takes the best that it has seen. */
     private static final int PATIENCE = 10_000;
-    private static final Comparator<Course> BEST_FIRST = Comparator.comparingInt((Course c) -> c.situation().score())
-            .thenComparingInt(c -> c.moves().size()).thenComparingInt(Course::found);
+    private static final Comparator<PartialPlan> BEST_FIRST =
+            Comparator.comparingInt((PartialPlan c) -> c.situation().score())
+            .thenComparingInt(c -> c.moves().size()).thenComparingInt(PartialPlan::found);
 
     /** One operation: {@code node} is 0 for a stop. */
     record Move(String service, int node) {
@@ -44,8 +45,8 @@ record Plan(List<Move> moves, int iterations, DependencyState result) {
      * @param cured services whose stop put an end to a violation
      * @param found how many courses were found before it: of equal ones the first goes on
      */
-    private record Course(List<Move> moves, DependencyState situation, Set<String> cured, int found) {
-        Course then(Move move, int before) {
+    private record PartialPlan(List<Move> moves, DependencyState situation, Set<String> cured, int found) {
+        PartialPlan then(Move move, int before) {
             List<Move> longer = new ArrayList<>(moves);
             longer.add(move);
             DependencyState next = situation.with(move.service(), move.node());
@@ -53,27 +54,27 @@ record Plan(List<Move> moves, int iterations, DependencyState result) {
             if (move.stops() && next.violations().size() < situation.violations().size()) {
                 more.add(move.service());
             }
-            return new Course(longer, next, more, before);
+            return new PartialPlan(longer, next, more, before);
         }
     }
 
     /** The best plan from a situation. */
     static Plan from(DependencyState start) {
         boolean disturbed = start.score() < 0;
-        Course first = new Course(List.of(), start, Set.of(), 0);
+        PartialPlan first = new PartialPlan(List.of(), start, Set.of(), 0);
         for (String service : start.scene().services()) {
             if (start.misplaced(service)) {
                 first = first.then(new Move(service, DependencyState.STOPPED), 0);
             }
         }
-        PriorityQueue<Course> open = new PriorityQueue<>(BEST_FIRST);
+        PriorityQueue<PartialPlan> open = new PriorityQueue<>(BEST_FIRST);
         Set<SortedMap<String, Integer>> seen = new HashSet<>();
         open.add(first);
         seen.add(first.situation().places());
-        Course best = first;
+        PartialPlan best = first;
         int iterations = 0;
         while (!open.isEmpty() && iterations < PATIENCE) {
-            Course course = open.remove();
+            PartialPlan course = open.remove();
             iterations++;
             if (best.situation().score() < 0 || course.situation().score() < best.situation().score()) {
                 best = course;
@@ -81,7 +82,7 @@ record Plan(List<Move> moves, int iterations, DependencyState result) {
             if (course.situation().score() == 0) {
                 break;
             }
-            for (Course next : continuations(course, start, disturbed, seen.size())) {
+            for (PartialPlan next : continuations(course, start, disturbed, seen.size())) {
                 if (seen.add(next.situation().places())) {
                     open.add(next);
                 }
@@ -90,8 +91,9 @@ record Plan(List<Move> moves, int iterations, DependencyState result) {
         return new Plan(best.moves(), iterations, best.situation());
     }
 
-    private static List<Course> continuations(Course course, DependencyState start, boolean disturbed, int found) {
-        List<Course> courses = new ArrayList<>();
+    private static List<PartialPlan> continuations(PartialPlan course, DependencyState start, boolean disturbed,
+            int found) {
+        List<PartialPlan> courses = new ArrayList<>();
         boolean stopsAllowed = disturbed && course.moves().stream().allMatch(Move::stops);
         for (String service : start.scene().services()) {
             if (course.situation().runs(service) && stopsAllowed) {

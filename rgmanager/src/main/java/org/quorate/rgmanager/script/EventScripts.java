@@ -30,7 +30,7 @@ public final class EventScripts implements Closeable {
 
     private final Path folder;
     private final Path texts;
-    private final Map<Long, Talk> talks = new ConcurrentHashMap<>();
+    private final Map<Long, ScriptSession> talks = new ConcurrentHashMap<>();
 
     /** Who hears what a script says; by a thread of the script. */
     public interface Listener {
@@ -42,7 +42,7 @@ public final class EventScripts implements Closeable {
     }
 
     /** A script that is to run or runs, and the answer that it waits for. */
-    private static final class Talk {
+    private static final class ScriptSession {
         private final BlockingQueue<Optional<String>> answers = new LinkedBlockingQueue<>();
         private Optional<ChildProcess> process = Optional.empty();
         private boolean over;
@@ -73,13 +73,13 @@ public final class EventScripts implements Closeable {
 
     /** Runs a script. */
     public void start(RunScript run, Listener listener) {
-        var talk = new Talk();
+        var talk = new ScriptSession();
         talks.put(run.number(), talk);
         Thread.ofVirtual().name("event-script-" + run.name())
                 .start(() -> listener.ended(exitCodeOf(run, talk, listener)));
     }
 
-    private int exitCodeOf(RunScript run, Talk talk, Listener listener) {
+    private int exitCodeOf(RunScript run, ScriptSession talk, Listener listener) {
         try {
             Files.createDirectories(texts);
             var command = ScriptCommand.of(run.script(), folder, texts, "event-" + run.number() + ".script");
@@ -101,7 +101,7 @@ public final class EventScripts implements Closeable {
         }
     }
 
-    private int converse(RunScript run, Talk talk, ScriptCommand command, Listener listener)
+    private int converse(RunScript run, ScriptSession talk, ScriptCommand command, Listener listener)
             throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command.words());
         builder.environment().clear();
@@ -127,7 +127,7 @@ public final class EventScripts implements Closeable {
         }
     }
 
-    private static void answerCalls(RunScript run, Process process, Talk talk, Listener listener)
+    private static void answerCalls(RunScript run, Process process, ScriptSession talk, Listener listener)
             throws InterruptedException {
         try (var calls = process.inputReader(StandardCharsets.UTF_8);
                 var answers = process.outputWriter(StandardCharsets.UTF_8)) {

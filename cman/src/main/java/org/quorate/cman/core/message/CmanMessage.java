@@ -3,7 +3,7 @@ package org.quorate.cman.core.message;
 import java.util.List;
 import org.quorate.api.cman.NodeId;
 
-/** What one cmand says to others. All but {@link Submit} and {@link Ordered} may come twice or late without harm. */
+/** A message between cmands. All but {@link Submit} and {@link Ordered} may come twice or late without harm. */
 public sealed interface CmanMessage {
     /**
      * What a member says of itself.

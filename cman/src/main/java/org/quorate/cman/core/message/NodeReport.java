@@ -9,7 +9,7 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.wire.Positional;
 
 /**
- * What a member says of itself in an exchange: all that epochs are computed from.
+ * A member's report about itself in an exchange: all that epochs are computed from.
  *
  * @param peer           how the transport calls it
  * @param id             its number

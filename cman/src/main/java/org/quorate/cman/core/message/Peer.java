@@ -3,7 +3,7 @@ package org.quorate.cman.core.message;
 import org.quorate.wire.Bare;
 
 /**
- * How the transport calls one start of one cmand.
+ * The transport's name for one start of one cmand.
  *
  * @param address unique among all that ever were; means nothing else
  */

@@ -6,7 +6,7 @@ import java.util.List;
 import org.quorate.cman.core.message.NodeReport;
 
 /**
- * Who came from which partition, and which of them must die: members that have lost each other may both hold what only
+ * The choice of the partition that survives a merge: members that have lost each other may both hold what only
  * one may, so of the sides that hold state only one goes on.
  *
  * <p>A side is what has gone on together. Having skipped an epoch does not make a side of its own: a view may change

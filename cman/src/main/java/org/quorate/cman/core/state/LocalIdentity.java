@@ -6,7 +6,7 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.Peer;
 
 /**
- * What this cmand is and stays until it ends.
+ * The identity of this cmand, fixed for its lifetime.
  *
  * @param peer           how the transport calls it
  * @param id             of the node

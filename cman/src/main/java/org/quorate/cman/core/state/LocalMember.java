@@ -25,7 +25,7 @@ import org.quorate.cman.core.state.MembershipEffect.RememberEpoch;
 import org.quorate.cman.core.state.MembershipEffect.TellSubscribers;
 import org.quorate.cman.core.state.MembershipEffect.Warn;
 
-/** What this member knows: what it tells the others of itself, and what it takes over from an agreement. */
+/** The state of this member: what it tells the others of itself, and what it takes over from an agreement. */
 public final class LocalMember {
     private final LocalIdentity self;
     /** As it was when this node started: what has been quorate goes on. */

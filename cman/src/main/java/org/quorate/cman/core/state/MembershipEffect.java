@@ -7,7 +7,7 @@ import org.quorate.cman.core.message.Peer;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 
-/** What the membership wants done: by the shell, each once, in the order given. */
+/** An action for the shell to carry out: each once, in the order given. */
 public sealed interface MembershipEffect {
     /** The decision as one line; empty for what is only the way to one. */
     default String line() {

@@ -13,7 +13,7 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 
 /**
- * Where this node stands.
+ * This node's view of the fence domain.
  *
  * @param self    this node
  * @param policy  the configuration in force

@@ -7,7 +7,7 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.time.Moment;
 
-/** What the fence domain wants done: by the shell, each once, in the order given. */
+/** An action for the shell to carry out: each once, in the order given. */
 public sealed interface FenceEffect {
     /** How much a line matters to who reads the log. */
     enum Weight {

@@ -9,7 +9,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 
 /**
- * What the fence domain is told. An event carries all that is needed to decide; nothing is looked up. An {@code ask} is
+ * An event for the fence domain. An event carries all that is needed to decide; nothing is looked up. An {@code ask} is
  * the shell's number for a question that awaits exactly one answer.
  */
 public sealed interface FenceEvent {

@@ -3,7 +3,7 @@ package org.quorate.fenced.core.state;
 import java.util.List;
 import org.quorate.api.cman.NodeId;
 
-/** What the members of the fence domain say to each other, delivered in the same order to all, sender included. */
+/** A message between members of the fence domain, delivered in the same order to all, sender included. */
 public sealed interface FenceMessage {
     /** The word as a few words for a person. */
     String line();

@@ -11,7 +11,7 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.Victim;
 
-/** Who is there, as the present epoch and what was told since say. */
+/** The managers and victims of the current epoch, with the changes reported since. */
 public final class ManagerMembers {
     /** The group of all managers. */
     public static final String GROUP = "rgmanager";

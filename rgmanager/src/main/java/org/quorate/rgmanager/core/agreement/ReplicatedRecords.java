@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 
-/** What is written of all services. Equal on all members that have heard the same. */
+/** The records of all services. Equal on all members that have heard the same. */
 public final class ReplicatedRecords {
     private final IntToLongFunction startOf;
     /** The record of each service ever written; a write counts only if it has the next version. */

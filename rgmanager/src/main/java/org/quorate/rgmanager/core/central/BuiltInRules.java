@@ -18,7 +18,7 @@ import org.quorate.rgmanager.core.rule.LeadingNumber;
 
 /** What is done about an event unless a script says that nothing more is to be done: the default trigger. */
 public final class BuiltInRules {
-    private final MasterView around;
+    private final MasterView cluster;
     private final ServiceOperations orders;
     private final Placing placing;
     private final Candidates candidates;
@@ -35,14 +35,14 @@ public final class BuiltInRules {
      * @param later      given services that cannot be decided about now, since something is going on with them or they
      *                   are frozen
      */
-    public BuiltInRules(MasterView around, Predicate<ServiceName> hasItsTurn, Consumer<ServiceName> later) {
-        this.around = around;
+    public BuiltInRules(MasterView cluster, Predicate<ServiceName> hasItsTurn, Consumer<ServiceName> later) {
+        this.cluster = cluster;
         this.hasItsTurn = hasItsTurn;
         this.later = later;
-        orders = new ServiceOperations(around);
-        placing = new Placing(around, orders);
-        candidates = new Candidates(around);
-        requests = new UserRequests(around, orders, placing, candidates);
+        orders = new ServiceOperations(cluster);
+        placing = new Placing(cluster, orders);
+        candidates = new Candidates(cluster);
+        requests = new UserRequests(cluster, orders, placing, candidates);
     }
 
     /** Decides. */
@@ -68,8 +68,8 @@ public final class BuiltInRules {
     }
 
     private List<ServiceName> byPriority() {
-        return around.services().stream().sorted(Comparator.comparingInt(s ->
-                LeadingNumber.of(around.property(s, "priority").orElse("0")))).toList();
+        return cluster.services().stream().sorted(Comparator.comparingInt(s ->
+                LeadingNumber.of(cluster.property(s, "priority").orElse("0")))).toList();
     }
 
     private EventStep each(List<ServiceName> services, BiFunction<ServiceName, IntFunction<EventStep>, EventStep> one,
@@ -84,19 +84,19 @@ public final class BuiltInRules {
     }
 
     private EventStep settleOrPlace(ServiceName service, IntFunction<EventStep> then) {
-        if (around.isUnderWay(service) || around.record(service).frozen()) {
+        if (cluster.isUnderWay(service) || cluster.record(service).frozen()) {
             later.accept(service);
             return then.apply(ScriptCodes.SUCCESS);
         }
         // Its policy may be to disable it, or to take it elsewhere: that is not to be forestalled.
-        boolean leftToItsPolicy = around.record(service).is(RECOVERING) && hasItsTurn.test(service);
+        boolean leftToItsPolicy = cluster.record(service).is(RECOVERING) && hasItsTurn.test(service);
         return leftToItsPolicy ? then.apply(ScriptCodes.SUCCESS) : place(service, then);
     }
 
     private EventStep startIfNobodyRunsIt(ServiceName service, IntFunction<EventStep> then) {
-        int owner = around.ownerOf(service);
-        boolean runs = around.isOnline(owner) && !around.isMaintained(owner);
-        return runs && !around.isUnderWay(service) ? then.apply(ScriptCodes.SUCCESS) : settleOrPlace(service, then);
+        int owner = cluster.ownerOf(service);
+        boolean runs = cluster.isOnline(owner) && !cluster.isMaintained(owner);
+        return runs && !cluster.isUnderWay(service) ? then.apply(ScriptCodes.SUCCESS) : settleOrPlace(service, then);
     }
 
     private EventStep place(ServiceName service, IntFunction<EventStep> then) {
@@ -105,12 +105,12 @@ public final class BuiltInRules {
 
     private EventStep recover(CentralEvent.Service event, IntFunction<EventStep> then) {
         var service = event.record().name();
-        var record = around.record(service);
+        var record = cluster.record(service);
         // What happened since has its own event.
-        if (!around.has(service) || !event.is(record.state())) {
+        if (!cluster.has(service) || !event.is(record.state())) {
             return then.apply(ScriptCodes.SUCCESS);
         }
-        if (event.is(STOPPED) && record.lastOwner() != 0 && !around.mayBeGiven(record.lastOwner())) {
+        if (event.is(STOPPED) && record.lastOwner() != 0 && !cluster.mayBeGiven(record.lastOwner())) {
             // It was stopped since its owner's manager ends, or is written so since its owner is off.
             return place(service, then);
         }
@@ -119,7 +119,7 @@ public final class BuiltInRules {
     }
 
     private EventStep recover(ServiceName service, int lastOwner, boolean exceeded, IntFunction<EventStep> then) {
-        String policy = around.policy(service).recovery().toLowerCase(Locale.ROOT);
+        String policy = cluster.policy(service).recovery().toLowerCase(Locale.ROOT);
         boolean giveUp = exceeded && !policy.equals("relocate") && policy.contains("disable");
         if (policy.equals("disable") || giveUp) {
             return orders.stop(service, true, then);
@@ -136,9 +136,9 @@ public final class BuiltInRules {
     /** What depends on the service, and what needs a node for itself that may be free now. */
     private EventStep follow(CentralEvent.Service event, IntFunction<EventStep> then) {
         var name = event.record().name();
-        var dependents = around.services().stream()
-                .filter(s -> around.policy(s).depend().filter(name::equals).isPresent()).toList();
-        return each(dependents, (s, next) -> depend(s, event, next), _ -> each(around.services(), (s, next) ->
+        var dependents = cluster.services().stream()
+                .filter(s -> cluster.policy(s).depend().filter(name::equals).isPresent()).toList();
+        return each(dependents, (s, next) -> depend(s, event, next), _ -> each(cluster.services(), (s, next) ->
                 wantsRoom(s, name) ? place(s, code -> {
                     if (code < 0) {
                         foundNoRoom.add(s);
@@ -148,8 +148,8 @@ public final class BuiltInRules {
     }
 
     private EventStep depend(ServiceName dependent, CentralEvent.Service event, IntFunction<EventStep> then) {
-        boolean runs = around.ownerOf(event.record().name()) != 0;
-        if (event.is(STARTED) && runs && around.record(dependent).is(STOPPED)) {
+        boolean runs = cluster.ownerOf(event.record().name()) != 0;
+        if (event.is(STARTED) && runs && cluster.record(dependent).is(STOPPED)) {
             return place(dependent, then);
         }
         return isLeftAlone(dependent) ? orders.stop(dependent, false, then) : then.apply(ScriptCodes.SUCCESS);
@@ -157,13 +157,13 @@ public final class BuiltInRules {
 
     /** Whether it runs, and what it depends on does not. */
     private boolean isLeftAlone(ServiceName dependent) {
-        boolean lacks = around.policy(dependent).depend().filter(s -> around.ownerOf(s) == 0).isPresent();
-        return lacks && around.ownerOf(dependent) != 0 && !around.dependsSoftly(dependent);
+        boolean lacks = cluster.policy(dependent).depend().filter(s -> cluster.ownerOf(s) == 0).isPresent();
+        return lacks && cluster.ownerOf(dependent) != 0 && !cluster.dependsSoftly(dependent);
     }
 
     /** Those that failed to start are not tried again for every start that fails. */
     private boolean wantsRoom(ServiceName service, ServiceName changed) {
-        return around.exclusivity(service) > 1 && around.record(service).is(STOPPED) && !service.equals(changed)
+        return cluster.exclusivity(service) > 1 && cluster.record(service).is(STOPPED) && !service.equals(changed)
                 && !foundNoRoom.contains(service);
     }
 

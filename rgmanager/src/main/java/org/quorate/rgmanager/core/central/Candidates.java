@@ -13,10 +13,10 @@ import org.quorate.rgmanager.core.domain.FailoverDomain;
 final class Candidates {
     private static final int LAST_PRIORITY = 100;
 
-    private final MasterView around;
+    private final MasterView cluster;
 
-    Candidates(MasterView around) {
-        this.around = around;
+    Candidates(MasterView cluster) {
+        this.cluster = cluster;
     }
 
     /** Those that run least at the front. */
@@ -25,7 +25,7 @@ final class Candidates {
     }
 
     private Comparator<Integer> byLoad() {
-        return Comparator.<Integer>comparingLong(around::load).thenComparing(Comparator.reverseOrder());
+        return Comparator.<Integer>comparingLong(cluster::load).thenComparing(Comparator.reverseOrder());
     }
 
     /** All nodes of a service's domain by priority, 1 to 100 and then those without one, online or not. */
@@ -39,9 +39,9 @@ final class Candidates {
 
     /** Where a service may run now, the best first. */
     List<Integer> allowed(ServiceName service) {
-        int owner = around.ownerOf(service);
-        var online = NodeLists.first(owner, spread(around.available()));
-        var domain = around.domain(service);
+        int owner = cluster.ownerOf(service);
+        var online = NodeLists.first(owner, spread(cluster.available()));
+        var domain = cluster.domain(service);
         if (domain.isEmpty()) {
             return online;
         }

@@ -7,7 +7,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 
-/** What is to be done next about an event. */
+/** The next step in handling an event; {@code EventRun} interprets it. */
 public sealed interface EventStep {
     /** Nothing more; {@code code} is what came out: a node id, 0, or one of {@link ScriptCodes}. */
     record Over(int code) implements EventStep {}

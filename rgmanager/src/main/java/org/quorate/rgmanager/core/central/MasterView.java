@@ -9,7 +9,7 @@ import org.quorate.rgmanager.core.domain.FailoverDomain;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.rule.LeadingNumber;
 
-/** What the event master may look at. */
+/** The cluster state that the event master may read. */
 public interface MasterView extends ClusterState {
     /** The failover domain of a service. */
     default Optional<FailoverDomain> domain(ServiceName service) {

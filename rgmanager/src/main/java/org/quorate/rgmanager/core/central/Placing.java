@@ -15,11 +15,11 @@ import org.quorate.rgmanager.core.policy.Presence;
 
 /** Brings a service to the best of some members, wherever it is now. */
 final class Placing {
-    private final MasterView around;
+    private final MasterView cluster;
     private final ServiceOperations orders;
 
-    Placing(MasterView around, ServiceOperations orders) {
-        this.around = around;
+    Placing(MasterView cluster, ServiceOperations orders) {
+        this.cluster = cluster;
         this.orders = orders;
     }
 
@@ -30,21 +30,21 @@ final class Placing {
      * @param then   given the node id of its owner, or a code why it is not started or not moved
      */
     EventStep moveOrStart(ServiceName service, List<Integer> nodes, boolean byUser, IntFunction<EventStep> then) {
-        var record = around.record(service);
-        int owner = around.ownerOf(service);
-        boolean runs = owner != 0 && around.isOnline(owner);
-        if (runs && !around.mayBeGiven(owner)) {
+        var record = cluster.record(service);
+        int owner = cluster.ownerOf(service);
+        boolean runs = owner != 0 && cluster.isOnline(owner);
+        if (runs && !cluster.mayBeGiven(owner)) {
             // Its manager ends, and stops it first.
             return then.apply(ServiceResult.TRY_AGAIN.code());
         }
         if (!hasWhatItNeeds(service)) {
-            if (runs && around.dependsSoftly(service)) {
+            if (runs && cluster.dependsSoftly(service)) {
                 return then.apply(ScriptCodes.ERR_RUNNING);
             }
             return stopped(service, owner, _ -> then.apply(ScriptCodes.ERR_DEPEND));
         }
         if (owner != 0 && !runs) {
-            return around.presence(owner) == Presence.GONE
+            return cluster.presence(owner) == Presence.GONE
                     ? orders.stop(service, false, code -> code == ScriptCodes.SUCCESS
                             ? go(service, nodes, 0, byUser, then) : then.apply(code))
                     // It may run there still.
@@ -54,23 +54,23 @@ final class Placing {
             return stopped(service, owner, _ -> then.apply(ScriptCodes.ERR_DOMAIN));
         }
         if (record.is(DISABLED) && !byUser || record.is(FAILED) || record.frozen()
-                || around.waitsForItsAdministrator(service) && !byUser) {
+                || cluster.waitsForItsAdministrator(service) && !byUser) {
             return then.apply(ScriptCodes.FAIL);
         }
         // It may be that no member takes what is to recover.
-        return go(service, nodes, owner, byUser, code -> code < 0 && around.record(service).is(RECOVERING)
+        return go(service, nodes, owner, byUser, code -> code < 0 && cluster.record(service).is(RECOVERING)
                 ? stopped(service, 0, _ -> then.apply(code)) : then.apply(code));
     }
 
     /** Whether what it depends on has an owner that is not known to be off. */
     private boolean hasWhatItNeeds(ServiceName service) {
-        return around.policy(service).depend().map(around::ownerOf)
-                .map(owner -> owner != 0 && around.presence(owner) != Presence.GONE).orElse(true);
+        return cluster.policy(service).depend().map(cluster::ownerOf)
+                .map(owner -> owner != 0 && cluster.presence(owner) != Presence.GONE).orElse(true);
     }
 
     private EventStep stopped(ServiceName service, int owner, IntFunction<EventStep> then) {
         // What is recovering has no owner either, and nobody else would ever write that it does not recover.
-        return owner == 0 && !around.record(service).is(RECOVERING) ? then.apply(ScriptCodes.SUCCESS)
+        return owner == 0 && !cluster.record(service).is(RECOVERING) ? then.apply(ScriptCodes.SUCCESS)
                 : orders.stop(service, false, then);
     }
 
@@ -85,11 +85,11 @@ final class Placing {
         if (owner == 0) {
             return start(service, nodes, then);
         }
-        if (around.policy(service).migratable() && around.record(service).is(STARTED) && !byUser) {
+        if (cluster.policy(service).migratable() && cluster.record(service).is(STARTED) && !byUser) {
             int target = nodes.getFirst();
             return orders.byOwner(MIGRATE, service, target,
-                    code -> code != ScriptCodes.SUCCESS && around.isMaintained(owner)
-                    && around.ownerOf(service) == owner
+                    code -> code != ScriptCodes.SUCCESS && cluster.isMaintained(owner)
+                    && cluster.ownerOf(service) == owner
                             ? stopAndStart(service, nodes, then)
                             : then.apply(code == ScriptCodes.SUCCESS ? target : code));
         }
@@ -103,23 +103,23 @@ final class Placing {
 
     /** Starts it; an exclusive one where nothing runs, or in place of one that insists less. */
     private EventStep start(ServiceName service, List<Integer> nodes, IntFunction<EventStep> then) {
-        if (around.exclusivity(service) == 0) {
+        if (cluster.exclusivity(service) == 0) {
             return orders.start(service, nodes, then);
         }
-        var empty = nodes.stream().filter(n -> around.load(n) == 0).toList();
+        var empty = nodes.stream().filter(n -> cluster.load(n) == 0).toList();
         return orders.start(service, empty, code -> code == ScriptCodes.FAIL || code == ScriptCodes.ERR_DEPEND
                 || code == ServiceResult.EXCLUSIVE.code() ? displace(service, nodes, then) : then.apply(code));
     }
 
     private EventStep displace(ServiceName service, List<Integer> nodes, IntFunction<EventStep> then) {
-        var weaker = around.services().stream().filter(other -> !other.equals(service)
-                && around.exclusivity(other) > around.exclusivity(service)
-                && nodes.contains(around.ownerOf(other)))
-                .max(Comparator.comparingInt(around::exclusivity));
+        var weaker = cluster.services().stream().filter(other -> !other.equals(service)
+                && cluster.exclusivity(other) > cluster.exclusivity(service)
+                && nodes.contains(cluster.ownerOf(other)))
+                .max(Comparator.comparingInt(cluster::exclusivity));
         if (weaker.isEmpty()) {
             return then.apply(ScriptCodes.ERR_DOMAIN);
         }
-        int node = around.ownerOf(weaker.get());
+        int node = cluster.ownerOf(weaker.get());
         return orders.stop(weaker.get(), false, code -> code == ScriptCodes.SUCCESS
                 ? orders.start(service, List.of(node), then) : then.apply(ScriptCodes.ERR_DOMAIN));
     }

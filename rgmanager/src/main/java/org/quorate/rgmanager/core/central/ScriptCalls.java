@@ -15,7 +15,7 @@ import org.quorate.rgmanager.core.tree.Threshold;
 
 /** The functions that one run of an event script calls: a line each, answered by a line. */
 public final class ScriptCalls {
-    private final MasterView around;
+    private final MasterView cluster;
     private final BuiltInRules rules;
     private final CentralEvent event;
     /** The code for {@code rg_error}, from the last operation or invalid call; never positive. */
@@ -26,8 +26,8 @@ public final class ScriptCalls {
     private OptionalInt userReturn = OptionalInt.empty();
 
     /** A script that is run for an event, and may use the rules that apply otherwise. */
-    public ScriptCalls(MasterView around, BuiltInRules rules, CentralEvent event) {
-        this.around = around;
+    public ScriptCalls(MasterView cluster, BuiltInRules rules, CentralEvent event) {
+        this.cluster = cluster;
         this.rules = rules;
         this.event = event;
     }
@@ -57,12 +57,13 @@ public final class ScriptCalls {
 
     private EventStep call(String function, List<String> words, String line) {
         return switch (function) {
-            case "nodes_online" -> new EventStep.Reply(NodeLists.text(around.available()));
-            case "service_list" -> new EventStep.Reply(ScriptLine.line(around.services().stream().map(ServiceName::text)
+            case "nodes_online" -> new EventStep.Reply(NodeLists.text(cluster.available()));
+            case "service_list" ->
+                    new EventStep.Reply(ScriptLine.line(cluster.services().stream().map(ServiceName::text)
                     .toList()));
             case "service_status" -> status(service(words), words.size() > 1 && words.get(1).equals("1"));
             case "service_domain_info" -> domain(service(words));
-            case "service_property" -> new EventStep.Reply(around.property(service(words), words.get(1)).orElse("")
+            case "service_property" -> new EventStep.Reply(cluster.property(service(words), words.get(1)).orElse("")
                     .replaceAll("\\R", " "));
             case "service_start" -> rules.orders().start(service(words), NodeLists.subtract(nodes(words, 1),
                     nodes(words, 2)), this::code);
@@ -131,13 +132,13 @@ public final class ScriptCalls {
     }
 
     private EventStep status(ServiceName service, boolean all) {
-        if (!around.has(service)) {
+        if (!cluster.has(service)) {
             return wrong("there is no service " + service);
         }
-        var record = around.record(service);
+        var record = cluster.record(service);
         int owner = MasterView.ownerOf(record);
-        boolean relocates = around.policy(service).recovery().equalsIgnoreCase("relocate");
-        boolean exceeded = relocates || around.restarts(service).filter(r -> isExhausted(r)).isPresent();
+        boolean relocates = cluster.policy(service).recovery().equalsIgnoreCase("relocate");
+        boolean exceeded = relocates || cluster.restarts(service).filter(r -> isExhausted(r)).isPresent();
         var words = new ArrayList<String>();
         if (all) {
             words.add(String.valueOf(record.transition()));
@@ -153,18 +154,18 @@ public final class ScriptCalls {
     }
 
     private boolean isExhausted(Threshold restarts) {
-        return restarts.exhausted(around.now());
+        return restarts.exhausted(cluster.now());
     }
 
     private EventStep domain(ServiceName service) {
-        if (!around.has(service)) {
+        if (!cluster.has(service)) {
             return wrong("there is no service " + service);
         }
-        var domain = around.domain(service);
+        var domain = cluster.domain(service);
         if (domain.isEmpty()) {
             return new EventStep.Reply("0 0 0 0");
         }
-        var nodes = rules.candidates().ofDomain(domain.get(), around.ownerOf(service));
+        var nodes = rules.candidates().ofDomain(domain.get(), cluster.ownerOf(service));
         return new EventStep.Reply(bit(domain.get().nofailback()) + " " + bit(domain.get().restricted()) + " "
                 + bit(domain.get().ordered()) + " " + NodeLists.text(nodes));
     }

@@ -21,10 +21,10 @@ final class ServiceOperations {
     /** How often an order is sent after a service that is not where it was. */
     private static final int FORWARDS = 4;
 
-    private final MasterView around;
+    private final MasterView cluster;
 
-    ServiceOperations(MasterView around) {
-        this.around = around;
+    ServiceOperations(MasterView cluster) {
+        this.cluster = cluster;
     }
 
     /** What the members refused a service for. */
@@ -50,10 +50,10 @@ final class ServiceOperations {
      * @param then given the node id of its owner, or why nobody took it
      */
     EventStep start(ServiceName service, List<Integer> nodes, IntFunction<EventStep> then) {
-        if (!around.has(service)) {
+        if (!cluster.has(service)) {
             return then.apply(ServiceResult.NO_SERVICE.code());
         }
-        if (around.record(service).is(FAILED, UNINITIALIZED)) {
+        if (cluster.record(service).is(FAILED, UNINITIALIZED)) {
             return then.apply(ScriptCodes.ERR_INVALID);
         }
         return next(service, nodes, Refusals.NONE, then);
@@ -69,13 +69,13 @@ final class ServiceOperations {
         var others = nodes.subList(1, nodes.size());
         return new EventStep.Order(node, ServiceRequest.START_REMOTE, service, 0, answer -> switch (answer.result()) {
             case SUCCESS -> then.apply(node);
-            case RUNNING -> then.apply(around.record(service).owner() == 0 ? node : around.record(service).owner());
+            case RUNNING -> then.apply(cluster.record(service).owner() == 0 ? node : cluster.record(service).owner());
             case NO_SERVICE -> timesLeft == 0 ? next(service, others, refusals.and(answer.result()), then)
                     : new EventStep.Pause(BETWEEN, () -> ask(service, nodes, timesLeft - 1, refusals, then));
             case FAILURE, NO_NODE, EXCLUSIVE, DEPENDENCY, DEADLOCK ->
                     next(service, others, refusals.and(answer.result()), then);
             case ABORTED -> new EventStep.Say(Loudness.ALERT, "service " + service + " failed to stop cleanly on "
-                    + around.nameOf(node) + "; stop its resources there, then disable it",
+                    + cluster.nameOf(node) + "; stop its resources there, then disable it",
                     () -> then.apply(ScriptCodes.FAIL));
             case FROZEN, TRY_AGAIN, NO_QUORUM, INVALID, PERMISSION -> then.apply(answer.result().code());
             // What became of it is not known: it may be started there.
@@ -89,21 +89,21 @@ final class ServiceOperations {
      * @param then given 0, or why it is not stopped
      */
     EventStep stop(ServiceName service, boolean disable, IntFunction<EventStep> then) {
-        return around.has(service) ? stop(service, disable, FORWARDS, then)
+        return cluster.has(service) ? stop(service, disable, FORWARDS, then)
                 : then.apply(ServiceResult.NO_SERVICE.code());
     }
 
     private EventStep stop(ServiceName service, boolean disable, int timesLeft, IntFunction<EventStep> then) {
-        var record = around.record(service);
+        var record = cluster.record(service);
         if (record.frozen()) {
             return then.apply(ServiceResult.FROZEN.code());
         }
-        boolean runs = around.isOnline(record.owner());
+        boolean runs = cluster.isOnline(record.owner());
         var stop = runs ? ServiceRequest.STOP_USER : ServiceRequest.STOP;
         return new EventStep.Order(whoStops(record), disable ? ServiceRequest.DISABLE : stop, service, 0, answer -> {
             boolean moved = answer.result() == ServiceResult.NOT_HERE || answer.result() == ServiceResult.NO_NODE;
             // Of a service whose owner is off this only says that it is stopped.
-            boolean half = disable && answer.result() == ServiceResult.SUCCESS && around.record(service).is(STOPPED);
+            boolean half = disable && answer.result() == ServiceResult.SUCCESS && cluster.record(service).is(STOPPED);
             if (timesLeft > 0 && (moved || half)) {
                 return stop(service, disable, timesLeft - 1, then);
             }
@@ -112,25 +112,26 @@ final class ServiceOperations {
     }
 
     private int whoStops(ServiceRecord record) {
-        if (around.isOnline(record.owner())) {
+        if (cluster.isOnline(record.owner())) {
             return record.owner();
         }
         // What could not be stopped there is there.
-        return record.is(FAILED) && around.isOnline(record.lastOwner()) ? record.lastOwner() : around.self();
+        return record.is(FAILED) && cluster.isOnline(record.lastOwner()) ? record.lastOwner() : cluster.self();
     }
 
     /** Has something done by whoever runs a service: migrate, freeze, unfreeze, convalesce. */
     EventStep byOwner(ServiceRequest request, ServiceName service, int target, IntFunction<EventStep> then) {
-        return around.has(service) ? byOwner(request, service, target, FORWARDS, then)
+        return cluster.has(service) ? byOwner(request, service, target, FORWARDS, then)
                 : then.apply(ServiceResult.NO_SERVICE.code());
     }
 
     private EventStep byOwner(ServiceRequest request, ServiceName service, int target, int timesLeft,
             IntFunction<EventStep> then) {
-        int owner = around.record(service).owner();
-        return new EventStep.Order(around.isOnline(owner) ? owner : around.self(), request, service, target, answer -> {
+        int owner = cluster.record(service).owner();
+        return new EventStep.Order(cluster.isOnline(owner) ? owner : cluster.self(), request, service, target,
+                answer -> {
             boolean moved = answer.result() == ServiceResult.NOT_HERE || answer.result() == ServiceResult.NO_NODE
-                    && owner != around.record(service).owner();
+                    && owner != cluster.record(service).owner();
             return moved && timesLeft > 0 ? byOwner(request, service, target, timesLeft - 1, then)
                     : then.apply(answer.result().code());
         });

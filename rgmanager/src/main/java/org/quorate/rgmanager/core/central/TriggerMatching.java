@@ -8,11 +8,11 @@ import org.quorate.rgmanager.core.trigger.EventTrigger.Subject;
 
 /** Which triggers an event runs. */
 public final class TriggerMatching {
-    private final MasterView around;
+    private final MasterView cluster;
 
     /** For events that are looked at from here. */
-    public TriggerMatching(MasterView around) {
-        this.around = around;
+    public TriggerMatching(MasterView cluster) {
+        this.cluster = cluster;
     }
 
     /** Those of these triggers that are for an event, in their order. */
@@ -32,7 +32,7 @@ public final class TriggerMatching {
     private boolean matches(Subject.Node wanted, CentralEvent.Node event) {
         return is(wanted.nodeId(), event.node()) && is(wanted.state(), event.up() ? 1 : 0)
                 // A node that failed is fenced by now, which counts as clean.
-                && is(wanted.clean(), true) && is(wanted.local(), event.node() == around.self());
+                && is(wanted.clean(), true) && is(wanted.local(), event.node() == cluster.self());
     }
 
     private boolean matches(Subject.Service wanted, CentralEvent.Service event) {
@@ -41,7 +41,7 @@ public final class TriggerMatching {
         String name = record.name().text();
         return wanted.service().map(s -> ServiceName.parse(s).text().equalsIgnoreCase(name)).orElse(true)
                 && wanted.state().map(s -> s.equalsIgnoreCase(record.state().text())).orElse(true)
-                && wanted.owner().map(o -> owner != 0 && (o.equalsIgnoreCase(around.nameOf(owner))
+                && wanted.owner().map(o -> owner != 0 && (o.equalsIgnoreCase(cluster.nameOf(owner))
                         || o.equals(String.valueOf(owner)))).orElse(true);
     }
 

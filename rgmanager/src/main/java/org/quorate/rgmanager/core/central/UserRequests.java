@@ -13,13 +13,13 @@ import org.quorate.rgmanager.core.central.EventStep.Loudness;
 
 /** What is done about what people ask for by clusvcadm(8). */
 final class UserRequests {
-    private final MasterView around;
+    private final MasterView cluster;
     private final ServiceOperations orders;
     private final Placing placing;
     private final Candidates candidates;
 
-    UserRequests(MasterView around, ServiceOperations orders, Placing placing, Candidates candidates) {
-        this.around = around;
+    UserRequests(MasterView cluster, ServiceOperations orders, Placing placing, Candidates candidates) {
+        this.cluster = cluster;
         this.orders = orders;
         this.placing = placing;
         this.candidates = candidates;
@@ -27,7 +27,7 @@ final class UserRequests {
 
     EventStep carryOut(User user, IntFunction<EventStep> then) {
         var service = user.service();
-        if (!around.has(service)) {
+        if (!cluster.has(service)) {
             return then.apply(ServiceResult.NO_SERVICE.code());
         }
         return switch (user.request()) {
@@ -46,15 +46,15 @@ final class UserRequests {
     }
 
     private EventStep enable(User user, IntFunction<EventStep> then) {
-        if (around.record(user.service()).frozen()) {
+        if (cluster.record(user.service()).frozen()) {
             return then.apply(ServiceResult.FROZEN.code());
         }
-        int owner = around.ownerOf(user.service());
+        int owner = cluster.ownerOf(user.service());
         boolean anywhere = user.target() == 0 || user.domain();
-        if (anywhere && around.isOnline(owner)) {
+        if (anywhere && cluster.isOnline(owner)) {
             return then.apply(ScriptCodes.ERR_RUNNING);
         }
-        if (around.isOnline(owner) && owner != user.target() && around.locked()) {
+        if (cluster.isOnline(owner) && owner != user.target() && cluster.locked()) {
             // It would stop where it runs, and start nowhere.
             return then.apply(ServiceResult.TRY_AGAIN.code());
         }
@@ -63,11 +63,11 @@ final class UserRequests {
 
     private EventStep relocate(User user, IntFunction<EventStep> then) {
         var service = user.service();
-        var record = around.record(service);
+        var record = cluster.record(service);
         if (record.is(DISABLED, UNINITIALIZED)) {
             return then.apply(ScriptCodes.ERR_INVALID);
         }
-        int owner = around.ownerOf(service);
+        int owner = cluster.ownerOf(service);
         if (owner == 0) {
             return preferred(user, nodes -> placing.moveOrStart(service, nodes, true, then));
         }
@@ -78,7 +78,7 @@ final class UserRequests {
     }
 
     private EventStep restart(ServiceName service, IntFunction<EventStep> then) {
-        int owner = around.ownerOf(service);
+        int owner = cluster.ownerOf(service);
         return orders.stop(service, false, code -> code == ScriptCodes.SUCCESS
                 ? placing.moveOrStart(service, NodeLists.first(owner, candidates.allowed(service)), true, then)
                 : then.apply(code == ScriptCodes.FAIL ? ScriptCodes.ERR_ABORT : code));
@@ -91,7 +91,7 @@ final class UserRequests {
             return then.apply(user.domain() ? nodes : NodeLists.first(user.target(), nodes));
         }
         return new EventStep.Say(Loudness.WARNING, user.request().words() + " of " + user.service() + ": "
-                + around.nameOf(user.target()) + (around.mayBeGiven(user.target())
+                + cluster.nameOf(user.target()) + (cluster.mayBeGiven(user.target())
                         ? " is not in its failover domain" : " is offline") + "; another member takes it",
                 () -> then.apply(nodes));
     }

@@ -8,7 +8,7 @@ import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.tree.Threshold;
 import org.quorate.time.Moment;
 
-/** What a request may look at. All of it may have changed at the next step. */
+/** The cluster state that a request may read. All of it may have changed at the next step. */
 public interface ClusterState {
     /** Node id of this member. */
     int self();

@@ -20,17 +20,17 @@ import org.quorate.rgmanager.core.domain.Score;
 
 /** What a member wants done about each service when a member or another service comes or goes. */
 public final class Evaluation {
-    private final ClusterState around;
+    private final ClusterState cluster;
     private final MemberChoice choice;
 
     /** Evaluates by what is written alone: all members want the same. */
-    public Evaluation(ClusterState around) {
-        this(around, MemberChoice.ofAll(around));
+    public Evaluation(ClusterState cluster) {
+        this(cluster, MemberChoice.ofAll(cluster));
     }
 
     /** Evaluates by what these surroundings say, and which members they choose. */
-    public Evaluation(ClusterState around, MemberChoice choice) {
-        this.around = around;
+    public Evaluation(ClusterState cluster, MemberChoice choice) {
+        this.cluster = cluster;
         this.choice = choice;
     }
 
@@ -63,73 +63,73 @@ public final class Evaluation {
      * @param up   whether it came
      */
     public Verdict onMember(ServiceName service, int node, boolean up) {
-        var record = around.record(service);
+        var record = cluster.record(service);
         if (record.is(DISABLED, FAILED, RECOVERING)) {
             return new Verdict.Leave();
         }
-        boolean toStart = node == around.self() || record.is(STOPPED) || !up;
+        boolean toStart = node == cluster.self() || record.is(STOPPED) || !up;
         if (toStart) {
-            return considerStart(service, around.self());
+            return considerStart(service, cluster.self());
         }
-        return record.owner() == around.self() ? considerMove(service, node) : new Verdict.Leave();
+        return record.owner() == cluster.self() ? considerMove(service, node) : new Verdict.Leave();
     }
 
     /** Another service came or went. */
     public Verdict onService(ServiceName service, ServiceRecord other) {
-        var record = around.record(service);
-        var depends = around.policy(service).depend();
+        var record = cluster.record(service);
+        var depends = cluster.policy(service).depend();
         if (depends.isEmpty() || record.is(DISABLED, FAILED, RECOVERING)) {
             return new Verdict.Leave();
         }
         if (choice.dependencyMet(service)) {
-            return record.is(STOPPED) && other.is(STARTED) ? considerStart(service, around.self())
+            return record.is(STOPPED) && other.is(STARTED) ? considerStart(service, cluster.self())
                     : new Verdict.Leave();
         }
-        return isLeftAlone(service) ? new Verdict.Queue(STOP, around.self()) : new Verdict.Leave();
+        return isLeftAlone(service) ? new Verdict.Queue(STOP, cluster.self()) : new Verdict.Leave();
     }
 
     /** Whether a service runs here that is to stop, since what it depends on does not run. */
     public boolean isLeftAlone(ServiceName service) {
-        var record = around.record(service);
-        return record.is(STARTED) && record.owner() == around.self() && !record.frozen()
-                && !around.policy(service).dependsSoftly() && !choice.dependencyMet(service);
+        var record = cluster.record(service);
+        return record.is(STARTED) && record.owner() == cluster.self() && !record.frozen()
+                && !cluster.policy(service).dependsSoftly() && !choice.dependencyMet(service);
     }
 
     /** Whether a member should start a service that nobody runs. */
     public Verdict considerStart(ServiceName service, int member) {
-        var record = around.record(service);
+        var record = cluster.record(service);
         if (record.frozen() || record.is(STARTED) && record.owner() == member) {
             return new Verdict.Leave();
         }
-        if (record.is(STOPPED) && record.transition() == 0 && !around.policy(service).autostart()) {
+        if (record.is(STOPPED) && record.transition() == 0 && !cluster.policy(service).autostart()) {
             return new Verdict.Disable();
         }
         if (!choice.dependencyMet(service) || !choice.mayRunBeside(service, member)) {
             return new Verdict.Leave();
         }
-        return switch (around.score(service, member, around.online())) {
+        return switch (cluster.score(service, member, cluster.online())) {
             case BEST -> new Verdict.Queue(START, member);
-            case ILLEGAL -> around.restricted(service) && nobodyMay(service) ? new Verdict.Queue(STOP, 0)
+            case ILLEGAL -> cluster.restricted(service) && nobodyMay(service) ? new Verdict.Queue(STOP, 0)
                     : new Verdict.Leave();
             case GOOD, BETTER -> new Verdict.Leave();
         };
     }
 
     private boolean nobodyMay(ServiceName service) {
-        List<Integer> online = around.online();
-        return online.stream().allMatch(n -> around.score(service, n, online) == Score.ILLEGAL);
+        List<Integer> online = cluster.online();
+        return online.stream().allMatch(n -> cluster.score(service, n, online) == Score.ILLEGAL);
     }
 
     /** Whether the owner of a service should move it to a member that came. */
     public Verdict considerMove(ServiceName service, int newcomer) {
-        var record = around.record(service);
+        var record = cluster.record(service);
         if (!record.is(STARTED, STARTING) || record.frozen()) {
             return new Verdict.Leave();
         }
-        List<Integer> online = around.online();
-        boolean better = around.score(service, newcomer, online)
-                .compareTo(around.score(service, record.owner(), online)) > 0;
-        return better ? new Verdict.Queue(around.policy(service).migratable() ? MIGRATE : RELOCATE, newcomer)
+        List<Integer> online = cluster.online();
+        boolean better = cluster.score(service, newcomer, online)
+                .compareTo(cluster.score(service, record.owner(), online)) > 0;
+        return better ? new Verdict.Queue(cluster.policy(service).migratable() ? MIGRATE : RELOCATE, newcomer)
                 : new Verdict.Leave();
     }
 }

@@ -15,22 +15,22 @@ import org.quorate.rgmanager.core.domain.Score;
 
 /** Which members a service may run on, and which of them is the best. */
 public final class MemberChoice {
-    private final ClusterState around;
+    private final ClusterState cluster;
     private final Function<ServiceName, ServiceRecord> records;
 
     /** Chooses by what these surroundings say, and by what this member has asked to be written. */
-    public MemberChoice(ClusterState around) {
-        this(around, around::expected);
+    public MemberChoice(ClusterState cluster) {
+        this(cluster, cluster::expected);
     }
 
-    private MemberChoice(ClusterState around, Function<ServiceName, ServiceRecord> records) {
-        this.around = around;
+    private MemberChoice(ClusterState cluster, Function<ServiceName, ServiceRecord> records) {
+        this.cluster = cluster;
         this.records = records;
     }
 
     /** Chooses by what is written alone: all members choose the same. */
-    public static MemberChoice ofAll(ClusterState around) {
-        return new MemberChoice(around, around::record);
+    public static MemberChoice ofAll(ClusterState cluster) {
+        return new MemberChoice(cluster, cluster::record);
     }
 
     /**
@@ -42,8 +42,8 @@ public final class MemberChoice {
      */
     public int best(ServiceName service, List<Integer> considered, int excluded) {
         var candidates = considered.stream().map(node -> new Candidate(node,
-                around.score(service, node, considered), load(node) > 0, runsExclusive(node)));
-        return Placement.best(candidates.toList(), excluded, around.policy(service).exclusive());
+                cluster.score(service, node, considered), load(node) > 0, runsExclusive(node)));
+        return Placement.best(candidates.toList(), excluded, cluster.policy(service).exclusive());
     }
 
     /** Whether what a member runs leaves room for a service: exclusive ones want to be alone. */
@@ -53,30 +53,30 @@ public final class MemberChoice {
 
     /** What a member runs that leaves no room for a service; empty if there is room. */
     public Optional<String> againstRoom(ServiceName service, int node) {
-        var exclusive = runBy(node).filter(s -> !s.equals(service) && around.policy(s).exclusive()).findFirst();
+        var exclusive = runBy(node).filter(s -> !s.equals(service) && cluster.policy(s).exclusive()).findFirst();
         if (exclusive.isPresent()) {
-            return Optional.of(exclusive.get() + ", which is exclusive, runs on " + around.nameOf(node));
+            return Optional.of(exclusive.get() + ", which is exclusive, runs on " + cluster.nameOf(node));
         }
-        return runBy(node).filter(s -> !s.equals(service) && around.policy(service).exclusive()).findFirst()
-                .map(s -> service + " is exclusive, and " + s + " runs on " + around.nameOf(node));
+        return runBy(node).filter(s -> !s.equals(service) && cluster.policy(service).exclusive()).findFirst()
+                .map(s -> service + " is exclusive, and " + s + " runs on " + cluster.nameOf(node));
     }
 
     /** How a member suits a service, were just these members online, and why so; to be read behind its name. */
     public String words(ServiceName service, int node, List<Integer> online) {
-        return against(service, node, online).orElseGet(() -> around.scoreWhy(service, node, online));
+        return against(service, node, online).orElseGet(() -> cluster.scoreWhy(service, node, online));
     }
 
     private Optional<String> against(ServiceName service, int node, List<Integer> online) {
-        boolean legal = around.score(service, node, online) != Score.ILLEGAL;
+        boolean legal = cluster.score(service, node, online) != Score.ILLEGAL;
         return legal ? againstRoom(service, node) : Optional.empty();
     }
 
     private boolean runsExclusive(int node) {
-        return runBy(node).anyMatch(service -> around.policy(service).exclusive());
+        return runBy(node).anyMatch(service -> cluster.policy(service).exclusive());
     }
 
     private Stream<ServiceName> runBy(int node) {
-        return around.services().stream().filter(s -> {
+        return cluster.services().stream().filter(s -> {
             var record = records.apply(s);
             return record.owner() == node && record.is(STARTED, STARTING);
         });
@@ -89,6 +89,6 @@ public final class MemberChoice {
 
     /** Whether what a service depends on runs. */
     public boolean dependencyMet(ServiceName service) {
-        return around.policy(service).depend().map(d -> around.record(d).is(STARTED)).orElse(true);
+        return cluster.policy(service).depend().map(d -> cluster.record(d).is(STARTED)).orElse(true);
     }
 }

@@ -17,10 +17,10 @@ import org.quorate.rgmanager.core.domain.Score;
  */
 public record Suitability(int node, String name, Presence presence, Score score, boolean room, String why) {
     /** How one node suits a service. */
-    public static Suitability of(ServiceName service, int node, ClusterState around) {
-        var presence = around.presence(node);
-        var online = around.online();
-        var choice = new MemberChoice(around);
+    public static Suitability of(ServiceName service, int node, ClusterState cluster) {
+        var presence = cluster.presence(node);
+        var online = cluster.online();
+        var choice = new MemberChoice(cluster);
         String why = switch (presence) {
             case ONLINE -> online.contains(node) ? choice.words(service, node, online) : "its rgmanager is"
                     + " shutting down";
@@ -28,13 +28,13 @@ public record Suitability(int node, String name, Presence presence, Score score,
             case VICTIM -> "it failed and is not fenced yet";
             case GONE -> "it is not a member";
         };
-        return new Suitability(node, around.nameOf(node), presence, around.score(service, node, online),
+        return new Suitability(node, cluster.nameOf(node), presence, cluster.score(service, node, online),
                 choice.mayRunBeside(service, node), why);
     }
 
     /** How all nodes suit a service. */
-    public static List<Suitability> ofAll(ServiceName service, List<Integer> nodes, ClusterState around) {
-        return nodes.stream().map(n -> of(service, n, around)).toList();
+    public static List<Suitability> ofAll(ServiceName service, List<Integer> nodes, ClusterState cluster) {
+        return nodes.stream().map(n -> of(service, n, cluster)).toList();
     }
 
     /** Such as {@code node2 best (no failover domain)}. */

@@ -29,16 +29,16 @@ public sealed interface Advice {
     record Refuse(ServiceResult result, String why) implements Advice {}
 
     /** Whether it may be started. */
-    static Advice toStart(ServiceRecord record, ServiceRequest asked, ClusterState around) {
-        var reasons = new RefusalReasons(record.name(), around);
+    static Advice toStart(ServiceRecord record, ServiceRequest asked, ClusterState cluster) {
+        var reasons = new RefusalReasons(record.name(), cluster);
         if (record.frozen()) {
             return new Refuse(ServiceResult.FROZEN, reasons.frozen());
         }
         return switch (record.state()) {
             case FAILED -> new Refuse(ServiceResult.FAILURE, reasons.failed(record));
             case MIGRATING -> new Refuse(ServiceResult.RUNNING, reasons.isSo(record));
-            case STARTING, STARTED, STOPPING, CHECKING -> toTakeOver(record, around);
-            case RECOVERING -> asked == START_RECOVER || around.central() ? new Go() : new Nothing();
+            case STARTING, STARTED, STOPPING, CHECKING -> toTakeOver(record, cluster);
+            case RECOVERING -> asked == START_RECOVER || cluster.central() ? new Go() : new Nothing();
             case STOPPED, RECOVERABLE -> unlessLocked(reasons);
             case DISABLED, UNINITIALIZED -> {
                 if (asked == ENABLE || asked == START_REMOTE) {
@@ -49,16 +49,16 @@ public sealed interface Advice {
         };
     }
 
-    private static Advice toTakeOver(ServiceRecord record, ClusterState around) {
-        var reasons = new RefusalReasons(record.name(), around);
+    private static Advice toTakeOver(ServiceRecord record, ClusterState cluster) {
+        var reasons = new RefusalReasons(record.name(), cluster);
         int owner = record.owner();
         if (owner == 0) {
             return unlessLocked(reasons);
         }
-        if (owner == around.self()) {
+        if (owner == cluster.self()) {
             return new Refuse(ServiceResult.RUNNING, reasons.isSo(record));
         }
-        return switch (around.presence(owner)) {
+        return switch (cluster.presence(owner)) {
             case ONLINE -> new Refuse(ServiceResult.RUNNING, reasons.isSo(record));
             // It runs on there. Its manager may come back and take it up again.
             case SILENT -> new Refuse(ServiceResult.TRY_AGAIN, reasons.unattended(owner));
@@ -68,43 +68,43 @@ public sealed interface Advice {
     }
 
     private static Advice unlessLocked(RefusalReasons reasons) {
-        return reasons.around().locked() ? new Refuse(ServiceResult.TRY_AGAIN, reasons.locked()) : new Go();
+        return reasons.cluster().locked() ? new Refuse(ServiceResult.TRY_AGAIN, reasons.locked()) : new Go();
     }
 
     /** Whether it may be stopped. */
-    static Advice toStop(ServiceRecord record, ServiceRequest asked, ClusterState around) {
-        var reasons = new RefusalReasons(record.name(), around);
+    static Advice toStop(ServiceRecord record, ServiceRequest asked, ClusterState cluster) {
+        var reasons = new RefusalReasons(record.name(), cluster);
         if (record.frozen()) {
             return new Refuse(ServiceResult.FROZEN, reasons.frozen());
         }
         return switch (record.state()) {
-            case FAILED -> asked == DISABLE ? toStopRemains(record, around)
+            case FAILED -> asked == DISABLE ? toStopRemains(record, cluster)
                     : new Refuse(ServiceResult.FAILURE, reasons.failed(record));
             case RECOVERABLE -> asked == DISABLE ? new Go()
                     : new Refuse(ServiceResult.FAILURE, reasons.underWay(record));
-            case STARTING, STARTED, STOPPING, RECOVERING, MIGRATING, CHECKING -> toStopRunning(record, asked, around);
+            case STARTING, STARTED, STOPPING, RECOVERING, MIGRATING, CHECKING -> toStopRunning(record, asked, cluster);
             case STOPPED, DISABLED, UNINITIALIZED -> asked == DISABLE ? new Go() : new Nothing();
         };
     }
 
     /** What is left of it is where it failed, and can only be stopped there. */
-    private static Advice toStopRemains(ServiceRecord record, ClusterState around) {
-        var reasons = new RefusalReasons(record.name(), around);
+    private static Advice toStopRemains(ServiceRecord record, ClusterState cluster) {
+        var reasons = new RefusalReasons(record.name(), cluster);
         int where = record.lastOwner();
-        return switch (around.presence(where)) {
+        return switch (cluster.presence(where)) {
             case VICTIM -> new Refuse(ServiceResult.FENCING, reasons.notFenced(where));
             case SILENT -> new Refuse(ServiceResult.TRY_AGAIN, reasons.unattended(where));
             case ONLINE, GONE -> new Go();
         };
     }
 
-    private static Advice toStopRunning(ServiceRecord record, ServiceRequest asked, ClusterState around) {
-        var reasons = new RefusalReasons(record.name(), around);
+    private static Advice toStopRunning(ServiceRecord record, ServiceRequest asked, ClusterState cluster) {
+        var reasons = new RefusalReasons(record.name(), cluster);
         int owner = record.owner();
-        if (owner == 0 || owner == around.self()) {
+        if (owner == 0 || owner == cluster.self()) {
             return new Go();
         }
-        return switch (around.presence(owner)) {
+        return switch (cluster.presence(owner)) {
             case ONLINE -> asked == STOP || asked == STOP_EXITING ? new Nothing()
                     : new Refuse(ServiceResult.NOT_HERE, reasons.isSo(record));
             case SILENT -> new Refuse(ServiceResult.TRY_AGAIN, reasons.unattended(owner));
@@ -114,8 +114,8 @@ public sealed interface Advice {
     }
 
     /** Why a start is refused, if it is. */
-    static Optional<Answer> againstStart(ServiceRecord record, ServiceRequest asked, ClusterState around) {
-        return switch (toStart(record, asked, around)) {
+    static Optional<Answer> againstStart(ServiceRecord record, ServiceRequest asked, ClusterState cluster) {
+        return switch (toStart(record, asked, cluster)) {
             case Go() -> Optional.empty();
             case Nothing() -> Optional.of(Answer.done());
             case MarkStopped() -> throw new AssertionError("a start marks nothing as stopped");

@@ -16,21 +16,21 @@ import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.tree.Threshold;
 import org.quorate.rgmanager.core.walk.Operation;
 
-/** Whether a service is well, and what is done if it is not. */
+/** The steps of a status check, and of the recovery if it fails. */
 final class Checking {
     private static final Duration BEFORE_LOOKING_AGAIN = Duration.ofSeconds(3);
 
-    private final ServiceContext subject;
+    private final ServiceContext context;
 
-    Checking(ServiceContext subject) {
-        this.subject = subject;
+    Checking(ServiceContext context) {
+        this.context = context;
     }
 
     /** The first check of what the manager before this one left running. */
     RequestStep checkAdopted() {
-        var record = subject.record();
-        boolean mayHaveMoved = subject.policy().migratable() && record.is(STARTED) && !record.frozen()
-                && record.owner() == subject.self();
+        var record = context.record();
+        boolean mayHaveMoved = context.policy().migratable() && record.is(STARTED) && !record.frozen()
+                && record.owner() == context.self();
         return mayHaveMoved ? new RequestStep.Operate(Operation.STATUS, this::judgeAdopted) : check();
     }
 
@@ -39,17 +39,17 @@ final class Checking {
      * that cannot be asked. Until it can be, this is no failure that a policy is for.
      */
     private RequestStep judgeAdopted(RequestStep.Outcome checked) {
-        if (!checked.result().failure() || subject.around().locked()) {
+        if (!checked.result().failure() || context.cluster().locked()) {
             return judge(checked);
         }
-        return InstanceLookup.underItsLock(subject)
+        return InstanceLookup.underItsLock(context)
                 .look(found -> found, () -> new RequestStep.Alone(() -> judge(checked),
                 _ -> new RequestStep.Pause(BEFORE_LOOKING_AGAIN, this::checkAdopted)));
     }
 
     RequestStep check() {
-        var record = subject.record();
-        if (record.frozen() || record.owner() != subject.self()) {
+        var record = context.record();
+        if (record.frozen() || record.owner() != context.self()) {
             return Answer.done();
         }
         if (record.is(MIGRATING)) {
@@ -61,7 +61,7 @@ final class Checking {
     }
 
     private RequestStep arrived() {
-        return new RequestStep.Write(r -> r.is(MIGRATING) ? Optional.of(subject.in(r, STARTED)) : Optional.empty(),
+        return new RequestStep.Write(r -> r.is(MIGRATING) ? Optional.of(context.in(r, STARTED)) : Optional.empty(),
                 false, Answer::done, Answer::done);
     }
 
@@ -70,7 +70,7 @@ final class Checking {
         if (status.failure()) {
             Supplier<RequestStep> failed = () -> fail("its check failed: " + checked.why());
             // Nothing is moved by finding it, so nobody is told a new owner.
-            return subject.policy().migratable() ? InstanceLookup.of(subject).look(
+            return context.policy().migratable() ? InstanceLookup.of(context).look(
                     found -> new Answer(found.result(), 0, found.why()), failed) : failed.get();
         }
         if (status.recoverable()) {
@@ -98,23 +98,23 @@ final class Checking {
 
     private RequestStep partial(String why, Supplier<RequestStep> then) {
         return new RequestStep.Because("its check failed: " + why, () -> new RequestStep.Write(
-                r -> r.owner() == subject.self() && !r.partial()
+                r -> r.owner() == context.self() && !r.partial()
                 ? Optional.of(r.flagged(r.frozen(), true)) : Optional.empty(), false, then, then));
     }
 
     private RequestStep fail(String why) {
-        return new RequestStep.Because(why, () -> new Stopping(subject).stop(STOP_RECOVER, stopped -> stopped.isDone()
+        return new RequestStep.Because(why, () -> new Stopping(context).stop(STOP_RECOVER, stopped -> stopped.isDone()
                 ? recoverUnlessCentral(why) : Answer.because(ServiceResult.FAILURE, stopped.why())));
     }
 
     private RequestStep recoverUnlessCentral(String why) {
         // The event master hears that it is recovering, and decides.
-        return subject.around().central() ? Answer.of(ServiceResult.SUCCESS) : recover(why);
+        return context.cluster().central() ? Answer.of(ServiceResult.SUCCESS) : recover(why);
     }
 
     private RequestStep recover(String why) {
-        var restarts = subject.around().restarts(subject.name());
-        String policy = subject.policy().recovery().toLowerCase(Locale.ROOT);
+        var restarts = context.cluster().restarts(context.name());
+        String policy = context.policy().recovery().toLowerCase(Locale.ROOT);
         return switch (policy) {
             case "disable" -> {
                 restarts.ifPresent(Threshold::clear);
@@ -129,7 +129,7 @@ final class Checking {
     }
 
     private RequestStep restart(String why, Optional<Threshold> restarts, String policy) {
-        var now = subject.around().now();
+        var now = context.cluster().now();
         if (restarts.isPresent() && restarts.get().exhausted(now)) {
             String usedUp = "recovery policy " + policy + ", and " + restarts.get().words(now) + " are used up";
             restarts.get().clear();
@@ -137,15 +137,15 @@ final class Checking {
         }
         restarts.ifPresent(r -> r.add(now));
         String rule = "recovery policy " + policy + restarts.map(r -> ", " + r.words(now)).orElse("");
-        return new RequestStep.Because(rule + "; " + why, () -> new Starting(subject).start(START_RECOVER));
+        return new RequestStep.Because(rule + "; " + why, () -> new Starting(context).start(START_RECOVER));
     }
 
     private RequestStep disable(String why, String rule) {
-        return new RequestStep.Because(rule + "; " + why, () -> new Stopping(subject).stop(DISABLE, answer -> answer));
+        return new RequestStep.Because(rule + "; " + why, () -> new Stopping(context).stop(DISABLE, answer -> answer));
     }
 
     private RequestStep relocate(String why, String rule) {
         return new RequestStep.Because(rule + "; " + why,
-                () -> new Relocating(subject).relocate(0, List.of(), answer -> answer));
+                () -> new Relocating(context).relocate(0, List.of(), answer -> answer));
     }
 }

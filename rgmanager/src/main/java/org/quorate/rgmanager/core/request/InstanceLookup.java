@@ -11,7 +11,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 
-/** Whether a service that can move by itself, such as a virtual machine, runs on another member. */
+/** The search for a migratable service, such as a VM, on the other members. */
 final class InstanceLookup {
     /** Who is busy with it now knows better in a moment. */
     private static final Duration BEFORE_ASKING_AGAIN = Duration.ofSeconds(1);
@@ -21,22 +21,22 @@ final class InstanceLookup {
      */
     private static final int TIMES = 3;
 
-    private final ServiceContext subject;
+    private final ServiceContext context;
     private final ServiceRequest question;
 
-    private InstanceLookup(ServiceContext subject, ServiceRequest question) {
-        this.subject = subject;
+    private InstanceLookup(ServiceContext context, ServiceRequest question) {
+        this.context = context;
         this.question = question;
     }
 
     /** Before its lock is held. */
-    static InstanceLookup of(ServiceContext subject) {
-        return new InstanceLookup(subject, ServiceRequest.STATUS_ELSEWHERE);
+    static InstanceLookup of(ServiceContext context) {
+        return new InstanceLookup(context, ServiceRequest.STATUS_ELSEWHERE);
     }
 
     /** Under its lock: who expects it and does not have it need not expect it any more. */
-    static InstanceLookup underItsLock(ServiceContext subject) {
-        return new InstanceLookup(subject, ServiceRequest.ARRIVED);
+    static InstanceLookup underItsLock(ServiceContext context) {
+        return new InstanceLookup(context, ServiceRequest.ARRIVED);
     }
 
     /**
@@ -46,7 +46,7 @@ final class InstanceLookup {
      * @param notFound goes on if nobody is known to have it
      */
     RequestStep look(Function<Answer, RequestStep> found, Supplier<RequestStep> notFound) {
-        return ask(subject.others(), TIMES, found, notFound);
+        return ask(context.others(), TIMES, found, notFound);
     }
 
     private RequestStep ask(List<Integer> others, int times, Function<Answer, RequestStep> found,
@@ -55,11 +55,11 @@ final class InstanceLookup {
             return notFound.get();
         }
         int node = others.getFirst();
-        var before = subject.record();
+        var before = context.record();
         return new RequestStep.Ask(node, question, answer -> switch (answer.result()) {
             // What was done with it since, such as stopping it, is newer than the answer: then it is asked for again.
             case SUCCESS, YES -> new RequestStep.Write(r -> r.equals(before)
-                    ? Optional.of(subject.in(r.released().ownedBy(node), STARTED)) : Optional.empty(), false,
+                    ? Optional.of(context.in(r.released().ownedBy(node), STARTED)) : Optional.empty(), false,
                     () -> found.apply(new Answer(ServiceResult.SUCCESS, node, "it runs there already")),
                     () -> ask(others, times, found, notFound));
             case TRY_AGAIN -> times > 1 ? new RequestStep.Pause(BEFORE_ASKING_AGAIN,

@@ -15,7 +15,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 
-/** How a service moves while it runs. */
+/** The steps of a live migration. */
 final class Migrating {
     /** The agent says that it is no such thing here. */
     private static final int NOT_CONFIGURED = 6;
@@ -24,14 +24,14 @@ final class Migrating {
     /** The agent says that it stayed where it was. */
     private static final int STAYED = 150;
 
-    private final ServiceContext subject;
+    private final ServiceContext context;
 
-    Migrating(ServiceContext subject) {
-        this.subject = subject;
+    Migrating(ServiceContext context) {
+        this.context = context;
     }
 
     RequestStep migrate(int target) {
-        var refused = against(target, subject.record());
+        var refused = against(target, context.record());
         if (refused.isPresent()) {
             return refused.get();
         }
@@ -42,12 +42,12 @@ final class Migrating {
 
     private RequestStep announce(int target) {
         return new RequestStep.Ask(target, ServiceRequest.EXPECT, ready -> ready.isDone()
-                ? against(target, subject.record()).<RequestStep>map(now -> now).orElseGet(() -> send(target))
+                ? against(target, context.record()).<RequestStep>map(now -> now).orElseGet(() -> send(target))
                 : notReady(target, ready));
     }
 
     private Answer notReady(int target, Answer answer) {
-        return Answer.because(ServiceResult.TRY_AGAIN, subject.reasons().notReady(target, answer));
+        return Answer.because(ServiceResult.TRY_AGAIN, context.reasons().notReady(target, answer));
     }
 
     /** The target's node is known to the locks as one that may have it, until it has or has not. */
@@ -58,44 +58,44 @@ final class Migrating {
             case 0 -> new RequestStep.NotArrived(() -> arrived(target));
             case NOT_CONFIGURED -> Answer.because(ServiceResult.INVALID, agent + code + ": not configured for that");
             case NOT_RUNNING -> Answer.because(ServiceResult.FAILURE, agent + code + ": it did not run");
-            case STAYED -> new Answer(ServiceResult.ORIGINAL_OWNER, subject.self(), agent + code);
-            default -> new RequestStep.Because(agent + code, () -> subject.markFailed(
+            case STAYED -> new Answer(ServiceResult.ORIGINAL_OWNER, context.self(), agent + code);
+            default -> new RequestStep.Because(agent + code, () -> context.markFailed(
                     () -> Answer.because(ServiceResult.FAILURE, agent + code)));
         });
     }
 
     private RequestStep arrived(int target) {
-        return new RequestStep.Write(r -> r.owner() == subject.self()
+        return new RequestStep.Write(r -> r.owner() == context.self()
                 ? Optional.of(r.released().ownedBy(target)) : Optional.empty(), false,
                 () -> new Answer(ServiceResult.SUCCESS, target, ""),
-                () -> Answer.because(ServiceResult.FAILURE, subject.reasons().isSo(subject.record())));
+                () -> Answer.because(ServiceResult.FAILURE, context.reasons().isSo(context.record())));
     }
 
     private Optional<Answer> against(int target, ServiceRecord record) {
-        var around = subject.around();
-        var reasons = subject.reasons();
-        if (!subject.policy().migratable()) {
-            return refuse(ServiceResult.INVALID, subject.name() + " cannot migrate: that needs an agent with a migrate"
+        var cluster = context.cluster();
+        var reasons = context.reasons();
+        if (!context.policy().migratable()) {
+            return refuse(ServiceResult.INVALID, context.name() + " cannot migrate: that needs an agent with a migrate"
                     + " action and no child resources; relocate it");
         }
-        if (!around.isConfigured(target)) {
+        if (!cluster.isConfigured(target)) {
             return refuse(ServiceResult.INVALID, "cluster.conf has no node " + target);
         }
-        if (!around.isOnline(target)) {
+        if (!cluster.isOnline(target)) {
             return refuse(ServiceResult.NO_NODE, reasons.away(target));
         }
         var alone = List.of(target);
-        if (around.score(subject.name(), target, alone) == Score.ILLEGAL) {
+        if (cluster.score(context.name(), target, alone) == Score.ILLEGAL) {
             return refuse(ServiceResult.DEPENDENCY, reasons.mayNotRun(target, alone));
         }
-        var taken = subject.choice().againstRoom(subject.name(), target);
+        var taken = context.choice().againstRoom(context.name(), target);
         if (taken.isPresent()) {
             return refuse(ServiceResult.DEPENDENCY, taken.get());
         }
         if (record.owner() == target) {
             return Optional.of(new Answer(ServiceResult.SUCCESS, target, "it runs there already"));
         }
-        if (record.owner() != around.self()) {
+        if (record.owner() != cluster.self()) {
             return refuse(ServiceResult.NOT_HERE, reasons.isSo(record)
                     + (record.owner() == 0 ? ", and only a started service can migrate" : ""));
         }

@@ -13,16 +13,16 @@ import org.quorate.rgmanager.core.policy.Suitability;
  * Why something is refused for a service, in one line each: what is in the way, where, and what to do.
  *
  * @param service which
- * @param around  what is looked at
+ * @param cluster  what is looked at
  */
-public record RefusalReasons(ServiceName service, ClusterState around) {
+public record RefusalReasons(ServiceName service, ClusterState cluster) {
     String frozen() {
         return service + " is frozen; clusvcadm -U " + service + " unfreezes it";
     }
 
     String failed(ServiceRecord record) {
         return service + " is failed: it could not be stopped"
-                + (record.lastOwner() == 0 ? "" : " on " + around.nameOf(record.lastOwner()))
+                + (record.lastOwner() == 0 ? "" : " on " + cluster.nameOf(record.lastOwner()))
                 + "; stop its resources there, then run clusvcadm -d " + service;
     }
 
@@ -33,7 +33,7 @@ public record RefusalReasons(ServiceName service, ClusterState around) {
     /** What is being done with it, and where. */
     String isSo(ServiceRecord record) {
         return service + " is " + record.state().text()
-                + (record.owner() == 0 ? "" : " on " + around.nameOf(record.owner()));
+                + (record.owner() == 0 ? "" : " on " + cluster.nameOf(record.owner()));
     }
 
     String underWay(ServiceRecord record) {
@@ -41,30 +41,30 @@ public record RefusalReasons(ServiceName service, ClusterState around) {
     }
 
     String unattended(int owner) {
-        return service + " may run on " + around.nameOf(owner) + ", a member whose rgmanager has not joined; start"
+        return service + " may run on " + cluster.nameOf(owner) + ", a member whose rgmanager has not joined; start"
                 + " rgmanager there";
     }
 
     public String locked() {
-        return around.ending() ? "rgmanager on " + around.nameOf(around.self()) + " is shutting down"
+        return cluster.ending() ? "rgmanager on " + cluster.nameOf(cluster.self()) + " is shutting down"
                 : "starts are locked on all members; clusvcadm -u unlocks them";
     }
 
     public String notFenced(int owner) {
-        String node = around.nameOf(owner);
+        String node = cluster.nameOf(owner);
         return node + ", where " + service + " ran, failed and is not fenced yet; see fence_tool ls, or make sure that "
                 + node + " is off and run fence_ack_manual " + node;
     }
 
     /** The agent here answered, but not whether it runs. */
     public String cannotTell(String answer) {
-        return "the agent on " + around.nameOf(around.self()) + " cannot tell whether " + service + " runs there: "
+        return "the agent on " + cluster.nameOf(cluster.self()) + " cannot tell whether " + service + " runs there: "
                 + answer;
     }
 
     /** A guest that nobody who is there was sent may be where nobody can be asked. */
     public String mayHaveBeenSent() {
-        String silent = around.silent().stream().map(around::nameOf).collect(Collectors.joining(" or "));
+        String silent = cluster.silent().stream().map(cluster::nameOf).collect(Collectors.joining(" or "));
         return silent.isEmpty() ? service + " may have migrated to another member, which cannot tell yet whether it"
                 + " runs there; see that member's log"
                 : service + " may have migrated to " + silent + ", where rgmanager has not joined; start it there";
@@ -72,19 +72,19 @@ public record RefusalReasons(ServiceName service, ClusterState around) {
 
     /** How all nodes suit it now, and what is in the way where. */
     public String scores() {
-        return Suitability.ofAll(service, List.copyOf(around.configuration().nodes().keySet()), around).stream()
+        return Suitability.ofAll(service, List.copyOf(cluster.configuration().nodes().keySet()), cluster).stream()
                 .map(Suitability::words).collect(Collectors.joining(", "));
     }
 
     /** Why a request that was decided about elsewhere came out so, as far as it can still be seen; else empty. */
     public String of(ServiceResult result) {
-        if (result == ServiceResult.TRY_AGAIN && around.locked()) {
+        if (result == ServiceResult.TRY_AGAIN && cluster.locked()) {
             return locked();
         }
-        var record = around.record(service);
+        var record = cluster.record(service);
         return switch (result) {
             case DOMAIN, EXCLUSIVE -> "no member can take " + service + " now: " + scores();
-            case DEPENDENCY -> around.policy(service).depend().isPresent() ? dependency() : "";
+            case DEPENDENCY -> cluster.policy(service).depend().isPresent() ? dependency() : "";
             case FENCING -> notFenced(record.owner());
             case FROZEN -> frozen();
             case INVALID -> record.is(ServiceState.DISABLED) ? disabled() : isSo(record);
@@ -94,47 +94,47 @@ public record RefusalReasons(ServiceName service, ClusterState around) {
 
     /** Why nothing is started on a node that somebody chose. */
     public String maintained(int node) {
-        return around.nameOf(node) + " is in maintenance and gets no services; ccs_tool maintenance "
-                + around.nameOf(node) + " off ends that";
+        return cluster.nameOf(node) + " is in maintenance and gets no services; ccs_tool maintenance "
+                + cluster.nameOf(node) + " off ends that";
     }
 
     String notReady(int target, RequestStep.Answer ready) {
-        return around.nameOf(target) + " is not ready for it"
+        return cluster.nameOf(target) + " is not ready for it"
                 + because(ready.why().isEmpty() ? ready.result().text() : ready.why());
     }
 
     String mayNotRun(int node, List<Integer> online) {
-        return around.nameOf(node) + " may not run " + service + ": " + around.scoreWhy(service, node, online);
+        return cluster.nameOf(node) + " may not run " + service + ": " + cluster.scoreWhy(service, node, online);
     }
 
     public String dependency() {
-        var other = around.policy(service).depend().orElseThrow();
-        return service + " depends on " + other + ", which is " + around.record(other).state().text()
+        var other = cluster.policy(service).depend().orElseThrow();
+        return service + " depends on " + other + ", which is " + cluster.record(other).state().text()
                 + "; clusvcadm -e " + other + " first";
     }
 
     /** Why a node cannot be reached as a member that runs services. */
     public String away(int node) {
-        return switch (around.presence(node)) {
-            case ONLINE -> around.nameOf(node) + " is online";
-            case SILENT -> "rgmanager has not joined on " + around.nameOf(node) + "; start it there";
-            case VICTIM -> around.nameOf(node) + " failed and is not fenced yet";
-            case GONE -> around.nameOf(node) + " is not a member of the cluster";
+        return switch (cluster.presence(node)) {
+            case ONLINE -> cluster.nameOf(node) + " is online";
+            case SILENT -> "rgmanager has not joined on " + cluster.nameOf(node) + "; start it there";
+            case VICTIM -> cluster.nameOf(node) + " failed and is not fenced yet";
+            case GONE -> cluster.nameOf(node) + " is not a member of the cluster";
         };
     }
 
     String didNotStart(String why) {
-        return "it did not start on " + around.nameOf(around.self()) + because(why);
+        return "it did not start on " + cluster.nameOf(cluster.self()) + because(why);
     }
 
     String didNotStop(String why) {
-        return service + " could not be stopped on " + around.nameOf(around.self()) + because(why)
+        return service + " could not be stopped on " + cluster.nameOf(cluster.self()) + because(why)
                 + "; stop its resources there, then run clusvcadm -d " + service;
     }
 
     /** Nobody else may start it before somebody has looked. */
     String staysFailed(String why) {
-        String here = around.nameOf(around.self());
+        String here = cluster.nameOf(cluster.self());
         return service + " stays failed: it could not be stopped on " + here + because(why)
                 + "; make sure that its resources are stopped there, then run clusvcadm -d " + service + " --stopped";
     }

@@ -15,16 +15,20 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 
-/** How a service moves to another member, or to whichever takes it. */
+/**
+ * The steps of a relocation. It stops the service here, then asks one member after another to start it. If none does, a
+ * service that was healthy is started here again. Each {@code then} parameter receives the answer of its part and
+ * returns the step that follows.
+ */
 final class Relocating {
     /** How often a member is asked again whose configuration does not know the service yet, or is just changing. */
     private static final int ASKED_AGAIN = 4;
     private static final Duration BEFORE_ASKING_AGAIN = Duration.ofSeconds(3);
 
-    private final ServiceContext subject;
+    private final ServiceContext context;
 
-    Relocating(ServiceContext subject) {
-        this.subject = subject;
+    Relocating(ServiceContext context) {
+        this.context = context;
     }
 
     /**
@@ -43,8 +47,8 @@ final class Relocating {
      * @param refusals  what is said against this member
      */
     RequestStep relocate(int preferred, List<String> refusals, Function<Answer, RequestStep> then) {
-        if (subject.record().is(DISABLED, UNINITIALIZED)) {
-            return then.apply(Answer.because(ServiceResult.INVALID, subject.reasons().notPutElsewhere(refusals)));
+        if (context.record().is(DISABLED, UNINITIALIZED)) {
+            return then.apply(Answer.because(ServiceResult.INVALID, context.reasons().notPutElsewhere(refusals)));
         }
         return against(preferred).<RequestStep>map(then)
                 .orElseGet(() -> place(online(preferred), START_RECOVER, refusals,
@@ -52,22 +56,22 @@ final class Relocating {
     }
 
     private Optional<Answer> against(int preferred) {
-        if (subject.record().is(DISABLED, UNINITIALIZED)) {
-            return Optional.of(Answer.because(ServiceResult.INVALID, subject.reasons().disabled()));
+        if (context.record().is(DISABLED, UNINITIALIZED)) {
+            return Optional.of(Answer.because(ServiceResult.INVALID, context.reasons().disabled()));
         }
-        return online(preferred) == 0 ? Optional.empty() : subject.choice().againstRoom(subject.name(), preferred)
+        return online(preferred) == 0 ? Optional.empty() : context.choice().againstRoom(context.name(), preferred)
                 .map(taken -> Answer.because(ServiceResult.DEPENDENCY, taken));
     }
 
     /** Who is not there cannot be preferred. */
     private int online(int preferred) {
-        return subject.around().isOnline(preferred) ? preferred : 0;
+        return context.cluster().isOnline(preferred) ? preferred : 0;
     }
 
     private RequestStep stopFirst(int preferred, Function<Answer, RequestStep> then) {
-        return new Stopping(subject).stop(START_REMOTE, stopped -> switch (stopped.result()) {
+        return new Stopping(context).stop(START_REMOTE, stopped -> switch (stopped.result()) {
             case SUCCESS -> place(preferred, START_REMOTE, List.of(), why -> backHome(why, then), then);
-            case FAILURE -> subject.markFailed(() -> then.apply(
+            case FAILURE -> context.markFailed(() -> then.apply(
                     Answer.because(ServiceResult.ABORTED, stopped.why())));
             default -> then.apply(stopped);
         });
@@ -81,25 +85,25 @@ final class Relocating {
      */
     private RequestStep place(int preferred, ServiceRequest how, List<String> refusals,
             Function<String, RequestStep> nowhere, Function<Answer, RequestStep> then) {
-        if (preferred == subject.self() && subject.isForbiddenHere()) {
+        if (preferred == context.self() && context.isForbiddenHere()) {
             var no = Answer.because(ServiceResult.FAILURE,
-                    subject.reasons().mayNotRun(preferred, List.of(preferred)));
-            return next(subject.others(), how, subject.refused(refusals, preferred, no), nowhere, then);
+                    context.reasons().mayNotRun(preferred, List.of(preferred)));
+            return next(context.others(), how, context.refused(refusals, preferred, no), nowhere, then);
         }
-        if (preferred == subject.self()) {
-            return new Starting(subject).startHere(how, answer -> answer.isDone() ? then.apply(subject.runsHere())
-                    : next(subject.others(), START_RECOVER, subject.refused(refusals, preferred, answer), nowhere,
+        if (preferred == context.self()) {
+            return new Starting(context).startHere(how, answer -> answer.isDone() ? then.apply(context.runsHere())
+                    : next(context.others(), START_RECOVER, context.refused(refusals, preferred, answer), nowhere,
                             then));
         }
         if (preferred == 0) {
-            return next(subject.others(), how, refusals, nowhere, then);
+            return next(context.others(), how, refusals, nowhere, then);
         }
-        if (subject.choice().best(subject.name(), sorted(preferred), subject.self()) != preferred) {
-            return backHome(subject.refusedBy(List.of(preferred), refusals), then);
+        if (context.choice().best(context.name(), sorted(preferred), context.self()) != preferred) {
+            return backHome(context.refusedBy(List.of(preferred), refusals), then);
         }
-        var others = ServiceContext.without(subject.others(), preferred);
+        var others = ServiceContext.without(context.others(), preferred);
         return prefer(preferred, how, ASKED_AGAIN, then, answer -> next(others, START_RECOVER,
-                subject.refused(refusals, preferred, answer), nowhere, then));
+                context.refused(refusals, preferred, answer), nowhere, then));
     }
 
     private RequestStep prefer(int preferred, ServiceRequest how, int timesLeft, Function<Answer, RequestStep> then,
@@ -114,62 +118,62 @@ final class Relocating {
     }
 
     private List<Integer> sorted(int preferred) {
-        return List.of(Math.min(preferred, subject.self()), Math.max(preferred, subject.self()));
+        return List.of(Math.min(preferred, context.self()), Math.max(preferred, context.self()));
     }
 
     private RequestStep next(List<Integer> candidates, ServiceRequest how, List<String> refusals,
             Function<String, RequestStep> nowhere, Function<Answer, RequestStep> then) {
         if (candidates.isEmpty()) {
-            return nowhere.apply(subject.reasons().nowhere(refusals));
+            return nowhere.apply(context.reasons().nowhere(refusals));
         }
-        int target = subject.choice().best(subject.name(), candidates, subject.self());
-        if (target == subject.self()) {
-            return backHome(subject.refusedBy(candidates, refusals), then);
+        int target = context.choice().best(context.name(), candidates, context.self());
+        if (target == context.self()) {
+            return backHome(context.refusedBy(candidates, refusals), then);
         }
         return ask(target, how, ASKED_AGAIN, then,
                 answer -> next(ServiceContext.without(candidates, target), START_RECOVER,
-                subject.refused(refusals, target, answer), nowhere, then));
+                context.refused(refusals, target, answer), nowhere, then));
     }
 
     private RequestStep stayStopped(String why, Function<Answer, RequestStep> then) {
         return new RequestStep.Because(why,
-                () -> subject.stopEnded(STOPPED, () -> then.apply(Answer.because(ServiceResult.FAILURE, why))));
+                () -> context.stopEnded(STOPPED, () -> then.apply(Answer.because(ServiceResult.FAILURE, why))));
     }
 
     private RequestStep ask(int target, ServiceRequest how, int timesLeft, Function<Answer, RequestStep> then,
             Function<Answer, RequestStep> refused) {
         return new RequestStep.Ask(target, how, answer -> switch (answer.result()) {
             case SUCCESS -> then.apply(new Answer(ServiceResult.SUCCESS, target, ""));
-            case RUNNING -> then.apply(new Answer(ServiceResult.SUCCESS, subject.record().owner(),
+            case RUNNING -> then.apply(new Answer(ServiceResult.SUCCESS, context.record().owner(),
                     "another member started it"));
             case NO_SERVICE -> timesLeft == 0 ? refused.apply(answer)
                     : new RequestStep.Pause(BEFORE_ASKING_AGAIN, () -> ask(target, how, timesLeft - 1, then, refused));
             case FAILURE, DEPENDENCY, DEADLOCK -> refused.apply(answer);
-            case ABORTED -> subject.reportFailure(
+            case ABORTED -> context.reportFailure(
                     () -> then.apply(Answer.because(ServiceResult.FAILURE, answer.why())));
             default -> then.apply(new Answer(ServiceResult.SUCCESS, 0, "node "
-                    + subject.around().nameOf(target) + " answered " + answer.result().text()));
+                    + context.cluster().nameOf(target) + " answered " + answer.result().text()));
         });
     }
 
     private RequestStep backHome(String why, Function<Answer, RequestStep> then) {
-        if (subject.around().locked()) {
-            return giveUp(subject.reasons().locked(), then);
+        if (context.cluster().locked()) {
+            return giveUp(context.reasons().locked(), then);
         }
         // It may have been stopped when somebody here asked for it to be moved, and this may be no place for it.
-        if (subject.isForbiddenHere()) {
-            return giveUp(subject.reasons().mayNotRun(subject.self(), List.of(subject.self())), then);
+        if (context.isForbiddenHere()) {
+            return giveUp(context.reasons().mayNotRun(context.self(), List.of(context.self())), then);
         }
-        return new RequestStep.Because("no other member takes it: " + why, () -> new Starting(subject).startHere(
+        return new RequestStep.Because("no other member takes it: " + why, () -> new Starting(context).startHere(
                 START_RECOVER, answer -> answer.isDone()
-                        ? then.apply(new Answer(ServiceResult.ORIGINAL_OWNER, subject.self(), why))
+                        ? then.apply(new Answer(ServiceResult.ORIGINAL_OWNER, context.self(), why))
                         : giveUp(why + "; " + answer.why(), then)));
     }
 
     private RequestStep giveUp(String why, Function<Answer, RequestStep> then) {
         var failure = Answer.because(ServiceResult.FAILURE, why);
-        return new RequestStep.Because(why, () -> new Stopping(subject).stop(STOP, stopped -> stopped.isDone()
+        return new RequestStep.Because(why, () -> new Stopping(context).stop(STOP, stopped -> stopped.isDone()
                 || !Stopping.wasTried(stopped) ? then.apply(failure)
-                : subject.markFailed(() -> subject.reportFailure(() -> then.apply(failure)))));
+                : context.markFailed(() -> context.reportFailure(() -> then.apply(failure)))));
     }
 }

@@ -20,13 +20,13 @@ import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.walk.Operation;
 
-/** What is done for each request: the table of contents. */
+/** The first step of each request: the table of contents. */
 public final class RequestPlans {
-    private final ClusterState around;
+    private final ClusterState cluster;
 
     /** Decides by what these surroundings say. */
-    public RequestPlans(ClusterState around) {
-        this.around = around;
+    public RequestPlans(ClusterState cluster) {
+        this.cluster = cluster;
     }
 
     /**
@@ -37,66 +37,66 @@ public final class RequestPlans {
      *               seen to it that nothing of the service runs
      */
     public RequestStep begin(ServiceRequest request, ServiceName service, int target, boolean domain) {
-        var subject = new ServiceContext(service, around);
+        var context = new ServiceContext(service, cluster);
         return switch (request) {
-            case START, START_RECOVER, START_REMOTE, ENABLE -> start(request, subject, target, domain);
+            case START, START_RECOVER, START_REMOTE, ENABLE -> start(request, context, target, domain);
             case STOP, STOP_USER, STOP_RECOVER, STOP_EXITING, DISABLE ->
-                    new Stopping(subject, domain).stop(request == ServiceRequest.STOP_EXITING ? STOP : request, a -> a);
-            case RESTART -> new Stopping(subject).stop(STOP_USER, stopped -> stopped.isDone()
-                    ? new Starting(subject).start(RESTART) : stopped);
-            case RELOCATE -> new Relocating(subject).relocate(target, answer -> answer);
+                    new Stopping(context, domain).stop(request == ServiceRequest.STOP_EXITING ? STOP : request, a -> a);
+            case RESTART -> new Stopping(context).stop(STOP_USER, stopped -> stopped.isDone()
+                    ? new Starting(context).start(RESTART) : stopped);
+            case RELOCATE -> new Relocating(context).relocate(target, answer -> answer);
             // With this member for its target it is the first check of what was left running here.
-            case STATUS -> target == around.self() ? new Checking(subject).checkAdopted()
-                    : new Checking(subject).check();
-            case STATUS_ELSEWHERE -> inquire(subject, () -> Answer.of(ServiceResult.NO));
-            case ARRIVED -> inquire(subject, () -> new RequestStep.NotArrived(() -> Answer.of(ServiceResult.NO)));
-            case MIGRATE -> new Migrating(subject).migrate(target);
-            case FREEZE -> freeze(subject, true);
-            case UNFREEZE -> freeze(subject, false);
-            case CONVALESCE -> convalesce(subject);
+            case STATUS -> target == cluster.self() ? new Checking(context).checkAdopted()
+                    : new Checking(context).check();
+            case STATUS_ELSEWHERE -> inquire(context, () -> Answer.of(ServiceResult.NO));
+            case ARRIVED -> inquire(context, () -> new RequestStep.NotArrived(() -> Answer.of(ServiceResult.NO)));
+            case MIGRATE -> new Migrating(context).migrate(target);
+            case FREEZE -> freeze(context, true);
+            case UNFREEZE -> freeze(context, false);
+            case CONVALESCE -> convalesce(context);
             case INIT -> new RequestStep.Operate(Operation.STOP,
                     stopped -> stopped.failure() ? Answer.because(ServiceResult.FAILURE,
-                            subject.reasons().didNotStop(stopped.why())) : new RequestStep.NotArrived(Answer::done));
-            case CONDITIONAL_STOP -> conditional(subject, Operation.CONDITIONAL_STOP);
-            case CONDITIONAL_START -> conditional(subject, Operation.CONDITIONAL_START);
+                            context.reasons().didNotStop(stopped.why())) : new RequestStep.NotArrived(Answer::done));
+            case CONDITIONAL_STOP -> conditional(context, Operation.CONDITIONAL_STOP);
+            case CONDITIONAL_START -> conditional(context, Operation.CONDITIONAL_START);
             case EXITING, STATUS_INQUIRY, LOCK, UNLOCK, LOCK_QUERY, EXPECT -> Answer.because(ServiceResult.INVALID,
                     request.words() + " does not apply to a single service");
         };
     }
 
-    private RequestStep start(ServiceRequest request, ServiceContext subject, int target, boolean domain) {
-        var starting = new Starting(subject);
+    private RequestStep start(ServiceRequest request, ServiceContext context, int target, boolean domain) {
+        var starting = new Starting(context);
         return switch (request) {
             case START_RECOVER, START_REMOTE -> starting.startFor(request);
             case ENABLE -> {
                 if (domain) {
                     yield starting.followDomain();
                 }
-                yield target == 0 || target == around.self() ? starting.start(request)
+                yield target == 0 || target == cluster.self() ? starting.start(request)
                         : new RequestStep.Ask(target, request, answer -> answer);
             }
             default -> starting.start(request);
         };
     }
 
-    private RequestStep inquire(ServiceContext subject, Supplier<RequestStep> runsNotHere) {
-        if (subject.record().frozen()) {
+    private RequestStep inquire(ServiceContext context, Supplier<RequestStep> runsNotHere) {
+        if (context.record().frozen()) {
             // Not to be looked at; who was written down last has it, and nobody else.
-            boolean mine = subject.record().owner() == around.self();
+            boolean mine = context.record().owner() == cluster.self();
             return Answer.of(mine ? ServiceResult.YES : ServiceResult.NO);
         }
         return new RequestStep.Operate(Operation.INQUIRY, found -> {
             if (found.uncertain()) {
-                return Answer.because(ServiceResult.FAILURE, subject.reasons().cannotTell(found.why()));
+                return Answer.because(ServiceResult.FAILURE, context.reasons().cannotTell(found.why()));
             }
             return found.failure() ? runsNotHere.get() : Answer.of(ServiceResult.YES);
         });
     }
 
-    private RequestStep freeze(ServiceContext subject, boolean frozen) {
-        var between = Answer.because(ServiceResult.TRY_AGAIN, subject.reasons().isSo(subject.record())
+    private RequestStep freeze(ServiceContext context, boolean frozen) {
+        var between = Answer.because(ServiceResult.TRY_AGAIN, context.reasons().isSo(context.record())
                 + "; it can be frozen and unfrozen when it is stopped, started or disabled");
-        if (!subject.record().is(STOPPED, STARTED, DISABLED)) {
+        if (!context.record().is(STOPPED, STARTED, DISABLED)) {
             return between;
         }
         return new RequestStep.Write(r -> r.is(STOPPED, STARTED, DISABLED)
@@ -104,9 +104,9 @@ public final class RequestPlans {
                 Answer::done, () -> between);
     }
 
-    private RequestStep convalesce(ServiceContext subject) {
-        var record = subject.record();
-        var reasons = subject.reasons();
+    private RequestStep convalesce(ServiceContext context) {
+        var record = context.record();
+        var reasons = context.reasons();
         if (!record.is(STARTED)) {
             boolean settled = record.is(STOPPED, DISABLED, FAILED, UNINITIALIZED);
             return settled ? Answer.because(ServiceResult.INVALID, reasons.isSo(record) + ", not started")
@@ -115,7 +115,7 @@ public final class RequestPlans {
         if (record.frozen()) {
             return Answer.because(ServiceResult.FROZEN, reasons.frozen());
         }
-        if (record.owner() != around.self()) {
+        if (record.owner() != cluster.self()) {
             return Answer.because(ServiceResult.NOT_HERE, reasons.isSo(record));
         }
         if (!record.partial()) {
@@ -130,9 +130,9 @@ public final class RequestPlans {
                 Answer::done, Answer::done);
     }
 
-    private RequestStep conditional(ServiceContext subject, Operation operation) {
-        var record = subject.record();
-        if (record.owner() != around.self() || !record.is(STARTED, STARTING)) {
+    private RequestStep conditional(ServiceContext context, Operation operation) {
+        var record = context.record();
+        if (record.owner() != cluster.self() || !record.is(STARTED, STARTING)) {
             return Answer.done();
         }
         return new RequestStep.Operate(operation,

@@ -11,7 +11,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.rgmanager.core.walk.WalkResult;
 
-/** What is to be done next for a request. */
+/** The next step of a request, with its continuation; {@code StepRunner} interprets it. */
 public sealed interface RequestStep {
     /**
      * The request is over.

@@ -21,30 +21,30 @@ import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
 /** The service that a request is about, and what all requests do with its record. */
-record ServiceContext(ServiceName name, ClusterState around) {
+record ServiceContext(ServiceName name, ClusterState cluster) {
     ServiceRecord record() {
-        return around.record(name);
+        return cluster.record(name);
     }
 
     ServicePolicy policy() {
-        return around.policy(name);
+        return cluster.policy(name);
     }
 
     int self() {
-        return around.self();
+        return cluster.self();
     }
 
     RefusalReasons reasons() {
-        return new RefusalReasons(name, around);
+        return new RefusalReasons(name, cluster);
     }
 
     MemberChoice choice() {
-        return new MemberChoice(around);
+        return new MemberChoice(cluster);
     }
 
     /** The other members whose managers take part. */
     List<Integer> others() {
-        return around.online().stream().filter(n -> n != self()).toList();
+        return cluster.online().stream().filter(n -> n != self()).toList();
     }
 
     static List<Integer> without(List<Integer> nodes, int node) {
@@ -54,26 +54,26 @@ record ServiceContext(ServiceName name, ClusterState around) {
     /** What was said against members so far, and what one more of them says. */
     List<String> refused(List<String> refusals, int node, Answer answer) {
         var more = new ArrayList<>(refusals);
-        more.add(around.nameOf(node) + ": " + (answer.why().isEmpty() ? answer.result().text() : answer.why()));
+        more.add(cluster.nameOf(node) + ": " + (answer.why().isEmpty() ? answer.result().text() : answer.why()));
         return more;
     }
 
     /** All that is said against members: by themselves, and by the rules against those that were not asked. */
     String refusedBy(List<Integer> notAsked, List<String> refusals) {
         var all = new ArrayList<>(refusals);
-        notAsked.forEach(n -> all.add(around.nameOf(n) + ": " + choice().words(name, n, around.online())));
+        notAsked.forEach(n -> all.add(cluster.nameOf(n) + ": " + choice().words(name, n, cluster.online())));
         return reasons().nowhere(all);
     }
 
     /** Whether its failover domain keeps it away from this member, whoever else is online. */
     boolean isForbiddenHere() {
-        return around.score(name, self(), List.of(self())) == Score.ILLEGAL;
+        return cluster.score(name, self(), List.of(self())) == Score.ILLEGAL;
     }
 
     /** Why it cannot run on this machine: a part of it has no agent here. */
     Optional<String> lacking() {
-        return around.configuration().root(name).flatMap(TreeNode::lacking)
-                .map(why -> why + " on " + around.nameOf(self()));
+        return cluster.configuration().root(name).flatMap(TreeNode::lacking)
+                .map(why -> why + " on " + cluster.nameOf(self()));
     }
 
     /** The service runs here now. */
@@ -83,7 +83,7 @@ record ServiceContext(ServiceName name, ClusterState around) {
 
     /** A record in another state, since now. */
     ServiceRecord in(ServiceRecord record, ServiceState state) {
-        return record.in(state, around.wallSeconds());
+        return record.in(state, cluster.wallSeconds());
     }
 
     /** Whether a stop of it has begun and nobody has written its end. */
@@ -113,12 +113,12 @@ record ServiceContext(ServiceName name, ClusterState around) {
 
     /** Also where its manager does not answer, or is not known to be off: whoever comes back there sees to it. */
     private boolean mayRunElsewhere(ServiceRecord record) {
-        return record.owner() != 0 && record.owner() != self() && around.presence(record.owner()) != Presence.GONE;
+        return record.owner() != 0 && record.owner() != self() && cluster.presence(record.owner()) != Presence.GONE;
     }
 
     /** Tells the administrator that only he can help. */
     RequestStep reportFailure(Supplier<RequestStep> then) {
-        String last = around.nameOf(record().lastOwner());
+        String last = cluster.nameOf(record().lastOwner());
         return new RequestStep.Alert("#2: Service " + name + " returned failure code.  Last Owner: " + last,
                 "some of its resources may still run there",
                 () -> new RequestStep.Alert("#4: Administrator intervention required.",

@@ -20,18 +20,18 @@ import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.walk.Operation;
 
-/** How a service is stopped, for whatever reason. */
+/** The steps that stop a service. */
 final class Stopping {
-    private final ServiceContext subject;
+    private final ServiceContext context;
     private final boolean vouched;
 
-    Stopping(ServiceContext subject) {
-        this(subject, false);
+    Stopping(ServiceContext context) {
+        this(context, false);
     }
 
     /** One that is asked for by somebody who may have said that nothing of the service runs. */
-    Stopping(ServiceContext subject, boolean vouched) {
-        this.subject = subject;
+    Stopping(ServiceContext context, boolean vouched) {
+        this.context = context;
         this.vouched = vouched;
     }
 
@@ -42,17 +42,17 @@ final class Stopping {
      * @param then  with SUCCESS if nothing runs any more
      */
     RequestStep stop(ServiceRequest asked, Function<Answer, RequestStep> then) {
-        if (!subject.around().quorate()) {
+        if (!context.cluster().quorate()) {
             // Nobody may write. What all others do is not ours to know; what runs here has to stop.
             return new RequestStep.Operate(Operation.STOP,
                     stopped -> then.apply(stopped.failure() ? notStopped(stopped) : Answer.done()));
         }
-        return switch (Advice.toStop(subject.record(), asked, subject.around())) {
+        return switch (Advice.toStop(context.record(), asked, context.cluster())) {
             case Advice.Go() -> begin(asked, then);
             case Advice.Nothing() -> then.apply(Answer.done());
             case Advice.Refuse(var result, var why) -> then.apply(Answer.because(result, why));
-            case Advice.MarkStopped() -> new RequestStep.Write(r -> when(Advice.toStop(r, asked, subject.around())
-                    instanceof Advice.MarkStopped, subject.in(r.released(), STOPPED).flagged(false, false)), true,
+            case Advice.MarkStopped() -> new RequestStep.Write(r -> when(Advice.toStop(r, asked, context.cluster())
+                    instanceof Advice.MarkStopped, context.in(r.released(), STOPPED).flagged(false, false)), true,
                     () -> then.apply(Answer.done()), () -> stop(asked, then));
         };
     }
@@ -70,7 +70,7 @@ final class Stopping {
     }
 
     private Answer notStopped(RequestStep.Outcome stopped) {
-        return Answer.because(ServiceResult.FAILURE, subject.reasons().didNotStop(stopped.why()));
+        return Answer.because(ServiceResult.FAILURE, context.reasons().didNotStop(stopped.why()));
     }
 
     private static Optional<ServiceRecord> when(boolean may, ServiceRecord changed) {
@@ -78,15 +78,15 @@ final class Stopping {
     }
 
     private boolean mayGo(ServiceRecord record, ServiceRequest asked) {
-        return Advice.toStop(record, asked, subject.around()) instanceof Advice.Go;
+        return Advice.toStop(record, asked, context.cluster()) instanceof Advice.Go;
     }
 
     private RequestStep begin(ServiceRequest asked, Function<Answer, RequestStep> then) {
-        ServiceState before = subject.record().state();
+        ServiceState before = context.record().state();
         if (before == RECOVERING) {
             // Nobody else is to recover it any more.
             return new RequestStep.Write(r -> when(r.is(RECOVERING) && mayGo(r, asked),
-                    subject.in(r, wanted(asked)).flagged(false, false)), false,
+                    context.in(r, wanted(asked)).flagged(false, false)), false,
                     () -> operate(asked, before, then), () -> stop(asked, then));
         }
         return operate(asked, before, then);
@@ -95,7 +95,7 @@ final class Stopping {
     private RequestStep operate(ServiceRequest asked, ServiceState before, Function<Answer, RequestStep> then) {
         ServiceState meanwhile = asked == STOP_RECOVER ? RECOVERABLE : STOPPING;
         // What was just written as recovering may look stopped already; its tree is stopped again all the same.
-        return new RequestStep.Write(r -> when(before == RECOVERING || mayGo(r, asked), subject.in(r, meanwhile)),
+        return new RequestStep.Write(r -> when(before == RECOVERING || mayGo(r, asked), context.in(r, meanwhile)),
                 false, () -> new RequestStep.Operate(Operation.STOP, stopped -> finish(asked, before, stopped, then)),
                 () -> stop(asked, then));
     }
@@ -103,24 +103,24 @@ final class Stopping {
     private RequestStep finish(ServiceRequest asked, ServiceState before, RequestStep.Outcome stopped,
             Function<Answer, RequestStep> then) {
         if (!stopped.failure()) {
-            ServiceState after = subject.record().is(RECOVERABLE) ? RECOVERING : wanted(asked);
+            ServiceState after = context.record().is(RECOVERABLE) ? RECOVERING : wanted(asked);
             // What nobody ran may have been started elsewhere meanwhile: then it is disabled there.
-            return subject.stopEnded(after, () -> asked == DISABLE && subject.record().is(STARTING, STARTED)
+            return context.stopEnded(after, () -> asked == DISABLE && context.record().is(STARTING, STARTED)
                     ? stop(asked, then) : then.apply(Answer.done()));
         }
         var failed = notStopped(stopped);
         boolean again = asked == DISABLE && (before == FAILED || before == DISABLED);
-        if (again && before == FAILED && !subject.around().givesUp(vouched)) {
-            var stays = Answer.because(ServiceResult.WARNING, subject.reasons().staysFailed(stopped.why()));
-            return new RequestStep.Because(stays.why(), () -> subject.stopEnded(FAILED, () -> then.apply(stays)));
+        if (again && before == FAILED && !context.cluster().givesUp(vouched)) {
+            var stays = Answer.because(ServiceResult.WARNING, context.reasons().staysFailed(stopped.why()));
+            return new RequestStep.Because(stays.why(), () -> context.stopEnded(FAILED, () -> then.apply(stays)));
         }
         if (again) {
-            return new RequestStep.Because(failed.why(), () -> subject.stopEnded(DISABLED, () -> new RequestStep.Alert(
-                    "Marking " + subject.name() + " as 'disabled', but some resources may still be allocated!",
-                    subject.name() + " is disabled though its agents could not stop it",
+            return new RequestStep.Because(failed.why(), () -> context.stopEnded(DISABLED, () -> new RequestStep.Alert(
+                    "Marking " + context.name() + " as 'disabled', but some resources may still be allocated!",
+                    context.name() + " is disabled though its agents could not stop it",
                     () -> then.apply(Answer.because(ServiceResult.WARNING, failed.why())))));
         }
-        return new RequestStep.Because(failed.why(), () -> subject.stopEnded(FAILED, () -> then.apply(failed)));
+        return new RequestStep.Because(failed.why(), () -> context.stopEnded(FAILED, () -> then.apply(failed)));
     }
 
     private static ServiceState wanted(ServiceRequest asked) {

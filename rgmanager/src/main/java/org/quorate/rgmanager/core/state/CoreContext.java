@@ -22,7 +22,7 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.time.Moment;
 
-/** What all parts of the core look at, and where they put the effects of the event in hand. */
+/** The state that all parts of the core share, and the effects of the current event. */
 public final class CoreContext implements MasterView {
     private final int self;
     private final Moment began;

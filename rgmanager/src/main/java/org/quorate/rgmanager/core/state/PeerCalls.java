@@ -18,7 +18,7 @@ import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.time.Moment;
 
 /**
- * What managers ask each other. A question outlives epochs: it is asked again in the next one, and whoever has heard it
+ * Requests between managers. A question outlives epochs: it is asked again in the next one, and whoever has heard it
  * before does not do it again. It ends when the one asked is gone.
  */
 public final class PeerCalls {

@@ -15,7 +15,7 @@ import org.quorate.rgmanager.core.trigger.Recipient;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.time.Moment;
 
-/** What the resource manager wants done: by the shell, each once, in the order given. */
+/** An action for the shell to carry out: each once, in the order given. */
 public sealed interface ServicesEffect {
     /** The effect as one line; empty if it is not worth one. */
     String line();

@@ -9,8 +9,8 @@ import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.time.Moment;
 
 /**
- * How far the visit of one node has come: what it needs, and what it does when it has got it. Rules so read from top to
- * bottom, although each agent call is somebody else's to carry out.
+ * The next step in the visit of one tree node, interpreted by {@link TreeWalk}: what it needs, and what it does when it
+ * has got it. Rules so read from top to bottom, although each agent call is somebody else's to carry out.
  */
 sealed interface VisitStep {
     /** The agent has to run. */

@@ -10,7 +10,7 @@ import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.tree.Resource;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
-/** What a walk wants next from the one who drives it. */
+/** The next step of a walk, for its driver to carry out. */
 public sealed interface WalkStep {
     /**
      * An agent is to be run; the walk waits for {@link OperationEnded}.

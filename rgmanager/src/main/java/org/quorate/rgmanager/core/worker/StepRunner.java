@@ -25,7 +25,10 @@ import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
-/** How far the request in hand for one service has come: which step is being taken, and what that waits for. */
+/**
+ * The interpreter of {@link RequestStep}s for one service. It takes steps until one has to wait, and resumes when the
+ * {@link WaitCondition} is met: which step is being taken, and what that waits for.
+ */
 final class StepRunner {
     private final ServiceName service;
     private final CoreContext context;

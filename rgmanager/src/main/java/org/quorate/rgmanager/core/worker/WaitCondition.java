@@ -6,7 +6,7 @@ import java.util.function.IntFunction;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.request.RequestStep;
 
-/** What has to happen before the worker goes on. */
+/** The event that a worker waits for, with the step that follows it. */
 sealed interface WaitCondition {
     /** Nothing: it is free. */
     record Nothing() implements WaitCondition {}
