@@ -61,6 +61,11 @@ class SeedsTest {
         assertThat(failure(Scenario.lasting(5_000_066))).isEmpty();
     }
 
+    @Test
+    void aRelocationThatWaitsForAResourceDoesNotBlockAnUpdate() {
+        assertThat(failure(Scenario.updated(6_000_355))).isEmpty();
+    }
+
     private static List<String> failures(int many, LongFunction<Simulation> scenario) {
         long only = Long.getLong("quorate.seed", -1);
         long first = only >= 0 ? only : Long.getLong("quorate.first", 0);

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.simulation.world.WorldEvent;
 
@@ -21,7 +22,9 @@ public final class QuorumKept implements Invariant {
         }
         var before = Optional.ofNullable(present.put(node, epoch)).orElse(Epoch.NONE);
         boolean failed = epoch.victims().stream().anyMatch(victim -> before.has(victim.id()));
-        return failed && epoch.quorate() && epoch.votes() < before.quorum()
+        // The same epoch may bring a cluster.conf that gives the survivors fewer votes.
+        int had = before.members().stream().filter(one -> epoch.has(one.id())).mapToInt(Member::votes).sum();
+        return failed && epoch.quorate() && Math.max(had, epoch.votes()) < before.quorum()
                 ? Optional.of("quorum sinks from " + before.quorum() + " to " + epoch.quorum() + " as " + epoch.names()
                         + " with " + epoch.votes() + " votes lose " + epoch.victims())
                 : Optional.empty();

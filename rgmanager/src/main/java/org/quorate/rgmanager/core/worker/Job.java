@@ -28,6 +28,12 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
         return request == ServiceRequest.ENABLE && !isOwn();
     }
 
+    /** Whether another manager asks for a start here, and keeps its own worker busy until it has the answer. */
+    boolean isRemoteStart() {
+        return origin instanceof Origin.Peer
+                && (request == ServiceRequest.START_REMOTE || request == ServiceRequest.START_RECOVER);
+    }
+
     /** The same job, for which nobody waits any more. */
     Job detached() {
         return new Job(request, target, domain, new Origin.Self(), why);

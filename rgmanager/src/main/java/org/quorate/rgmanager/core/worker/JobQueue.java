@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 
@@ -83,15 +84,15 @@ final class JobQueue {
         return current;
     }
 
-    /** Lets go of all who wait for a start; what is under way goes on. Gives their jobs, which are to be answered. */
-    List<Job> detach() {
+    /** Lets go of all who wait for such a start; what is under way goes on. Gives their jobs, to be answered. */
+    List<Job> detach(Predicate<Job> starts) {
         var asked = new ArrayList<Job>();
-        current.filter(Job::isAskedStart).ifPresent(job -> {
+        current.filter(starts).ifPresent(job -> {
             asked.add(job);
             current = Optional.of(job.detached());
         });
-        waiting.stream().filter(Job::isAskedStart).forEach(asked::add);
-        waiting.removeIf(Job::isAskedStart);
+        waiting.stream().filter(starts).forEach(asked::add);
+        waiting.removeIf(starts);
         return asked;
     }
 

@@ -389,7 +389,9 @@ public final class Worker {
                     start.why());
             var answer = new Answer(context.members().anyVictim() ? ServiceResult.FENCING : ServiceResult.TRY_AGAIN, 0,
                     start.why() + "; " + service + " starts as soon as that is over");
-            queue.detach().forEach(job -> endings.ended(service, job, answer));
+            // The manager that asks may hold what this start waits for, and cannot apply an update while it is busy.
+            queue.detach(job -> job.isAskedStart() || job.isRemoteStart() && !context.members().anyVictim())
+                    .forEach(job -> endings.ended(service, job, answer));
             permission.lookLater();
             return;
         }
