@@ -26,6 +26,7 @@ import org.jgroups.util.MessageBatch;
 import org.quorate.config.Transport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * UDP on one port, whichever way the datagrams take: multicast, broadcast, or to each node. It knows the IP address of
@@ -62,6 +63,8 @@ final class Datagrams extends UDP {
     private volatile int listening;
     /** The subnet's own, for transport udpb; null for others. */
     private InetAddress broadcast;
+    /** Whether the last datagram to all was sent; only the first of a series of failures is a warning. */
+    private boolean sending = true;
 
     Datagrams(GroupSettings settings) {
         this.settings = settings;
@@ -191,6 +194,22 @@ final class Datagrams extends UDP {
             super.sendToAll(data, offset, length);
         } else {
             _send(broadcast, settings.port(), data, offset, length);
+        }
+    }
+
+    /**
+     * A datagram that the kernel refuses (interface down, firewall) counts as lost. JGroups would also skip the
+     * delivery to this node, and a node that does not hear itself cannot fence or recover.
+     */
+    @Override
+    public void doSend(byte[] data, int offset, int length, Address to) throws Exception {
+        try {
+            super.doSend(data, offset, length, to);
+            sending |= to == null;
+        } catch (IOException refused) {
+            LOG.atLevel(sending && to == null ? Level.WARN : Level.DEBUG).log("cannot send to UDP port {}: {}; check "
+                    + "the interface and the firewall", settings.port(), refused.getMessage());
+            sending &= to != null;
         }
     }
 
