@@ -117,7 +117,7 @@ public final class Machines implements AutoCloseable {
                   <clusternodes>%s</clusternodes>
                   <fencedevices>
                     <fencedevice name="AMM" agent="fence_bladecenter" ipaddr="192.168.110.47" login="USERID"
-                        passwd="PASSW0RD"/>
+                        passwd="PASSW0RD" power_wait="0"/>
                   </fencedevices>
                   <rm status_poll_interval="1">
                     <service name="web">

@@ -37,6 +37,7 @@ class NetworkTroubleTest {
     private Path folder;
     private NamespaceHosts network;
     private List<Host> hosts;
+    private String prefix = "10.77.0.";
 
     @BeforeEach
     void threeHosts() throws Exception {
@@ -78,6 +79,34 @@ class NetworkTroubleTest {
     void nodesMeetWithoutMulticast(String transport) throws Exception {
         filter(NO_MULTICAST);
         joinAll(transport);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"transport=\"udp\"", "transport=\"udpu\""})
+    void nodesMeetOverIpv6AndNoticeADeath(String transport) throws Exception {
+        assumeTrue(Files.exists(Path.of("/proc/net/if_inet6")), "needs IPv6");
+        prefix = "fd77::";
+        for (var host : hosts) {
+            host.run("sh", "-c", "ip -4 address flush dev eth0 && ip address add " + prefix + (hosts.indexOf(host) + 1)
+                    + "/64 dev eth0 nodad").well();
+        }
+        joinAll(transport);
+        hosts.getLast().signal("cmand", "KILL");
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(members(hosts.getFirst())).isEqualTo(2));
+    }
+
+    @Test
+    void nodesMeetThoughAFirewallDropsTheRingPort() throws Exception {
+        filter("""
+                table inet forgotten {
+                    chain input {
+                        type filter hook input priority filter;
+                        tcp dport 5505 drop
+                    }
+                }
+                """);
+        joinAll("");
+        assertThat(hosts.getFirst().logs()).doesNotContain(" failed");
     }
 
     @Test
@@ -135,7 +164,7 @@ class NetworkTroubleTest {
                         <clusternode name="10.77.0.3" nodeid="3"/>
                       </clusternodes>
                     </cluster>
-                    """.formatted(cman)).run("ccsd").well();
+                    """.formatted(cman).replace("10.77.0.", prefix)).run("ccsd").well();
         }
     }
 
