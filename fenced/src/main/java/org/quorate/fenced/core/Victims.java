@@ -64,7 +64,9 @@ final class Victims {
             return;
         }
         for (var progress : List.copyOf(progressByVictim.values())) {
-            if (!view.epoch().isVictim(progress.node())) {
+            // After a renumbering, the next victim with this id may be another machine.
+            if (view.epoch().victims().stream().noneMatch(one -> one.id().equals(progress.node())
+                    && one.name().equals(progress.victim.name()))) {
                 settle(view, progress, todo);
             } else if (progress.stage == Stage.CLAIMED) {
                 progress.stage = Stage.WAITING;

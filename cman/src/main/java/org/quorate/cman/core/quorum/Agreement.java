@@ -158,8 +158,8 @@ public record Agreement(
         var present = names(nodes);
         for (var configured : settings.nodes()) {
             if (!present.contains(configured.name())) {
-                knowledge.change(configured.id(), configured.name(),
-                        s -> s.failed(s.victim() ? s.id() : configured.id(), number, 0));
+                var id = knowledge.victim(configured.id()).isEmpty() ? configured.id() : knowledge.unusedId(nodes);
+                knowledge.change(id, configured.name(), s -> s.failed(s.victim() ? s.id() : id, number, 0));
             }
         }
     }

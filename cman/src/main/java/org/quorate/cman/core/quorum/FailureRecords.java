@@ -48,11 +48,17 @@ public final class FailureRecords {
         var ofMembers = new TreeSet<>(members.stream().map(NodeReport::id).toList());
         for (var record : all()) {
             if (record.victim() && ofMembers.contains(record.id())) {
-                var unused = Stream.iterate(1, number -> number + 1).map(NodeId::new)
-                        .filter(id -> !ofMembers.contains(id) && victim(id).isEmpty()).findFirst().orElseThrow();
+                var unused = unusedId(members);
                 change(unused, record.name(), known -> known.renumbered(unused, epoch));
             }
         }
+    }
+
+    /** The lowest id that neither a member nor a victim has. */
+    NodeId unusedId(List<NodeReport> members) {
+        return Stream.iterate(1, number -> number + 1).map(NodeId::new)
+                .filter(id -> victim(id).isEmpty() && members.stream().noneMatch(member -> member.id().equals(id)))
+                .findFirst().orElseThrow();
     }
 
     public Optional<FailureRecord> of(NodeName name) {
