@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Whole clusters from many seeds, of the configurations that come with the simulator and of others.
@@ -52,18 +54,19 @@ class SeedsTest {
     }
 
     @Test
-    void fencingARenumberedNodeReleasesNoLockOfAMember() {
-        assertThat(failure(Scenario.updated(5_000_110))).isEmpty();
-    }
-
-    @Test
     void theFirstNodeToMissTwoOthersStaysAMember() {
         assertThat(failure(Scenario.lasting(5_000_066))).isEmpty();
     }
 
-    @Test
-    void aRelocationThatWaitsForAResourceDoesNotBlockAnUpdate() {
-        assertThat(failure(Scenario.updated(6_000_355))).isEmpty();
+    @ParameterizedTest(name = "{1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        5000110 | fencing a renumbered node releases no lock of a member
+        6000794 | fencing a renumbered node settles no other victim
+        6000355 | a relocation that waits for a resource does not block an update
+        6000601 | a restarted manager remembers how to stop a failed service that was removed
+        """)
+    void survivesRareCoincidencesWithUpdates(long seed, String rule) {
+        assertThat(failure(Scenario.updated(seed))).as(rule).isEmpty();
     }
 
     private static List<String> failures(int many, LongFunction<Simulation> scenario) {

@@ -186,7 +186,8 @@ final class StepRunner {
             }
             case RequestStep.Write write -> write(write);
             case RequestStep.Operate(var operation, var then) -> operate(operation, result -> {
-                if (operation == Operation.STOP && !result.failure()) {
+                // A removed service keeps its definition as long as its lock, or a later manager could not release it.
+                if (operation == Operation.STOP && !result.failure() && context.configuration().has(service)) {
                     stopped();
                 }
                 return then.apply(result);
