@@ -67,7 +67,7 @@ public final class MissingPrograms {
         List<String> lines = new ArrayList<>();
         missing.entrySet().stream().limit(MOST).forEach(one -> lines.add(one.getKey() + " for " + one.getValue()));
         if (missing.size() > MOST) {
-            lines.add((missing.size() - MOST) + " other programs, files or devices that it needs");
+            lines.add((missing.size() - MOST) + " other required programs, files or devices");
         }
         return lines;
     }

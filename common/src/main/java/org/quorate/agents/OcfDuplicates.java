@@ -101,10 +101,10 @@ final class OcfDuplicates {
             case AGENT -> new Problem(element.at(), Severity.ERROR, what, reference.map(_ -> "define another one")
                     .orElse("define it once in resources and refer to it"),
                     reference.map(_ -> "resource-reused").orElse("resource-unique"));
-            case HINT -> new Problem(element.at(), Severity.WARNING, what + ", and the agent hints that it should be "
-                    + "unique", "it is started all the same", "ocf-unique");
-            case UNKNOWN -> new Problem(element.at(), Severity.WARNING, what + ", and the agent cannot be asked here "
-                    + "whether that may be", "validate where it is installed", "ocf-unique");
+            case HINT -> new Problem(element.at(), Severity.WARNING, what + ", and the agent marks it as unique",
+                    "it is started anyway", "ocf-unique");
+            case UNKNOWN -> new Problem(element.at(), Severity.WARNING, what + ", and the agent is not available here "
+                    + "to check whether that is allowed", "validate on a node that has the agent", "ocf-unique");
         };
     }
 }

@@ -28,11 +28,11 @@ public record OcfMetaData(SortedSet<String> parameters, SortedSet<String> requir
      * Why an agent of the kind is not used. Some, as mysql and pgsql, could do without a role, but their meta-data do
      * not say so: of two that look alike one would run and the other never serve.
      */
-    public static final String PROMOTABLE = "it is for promotable resources (it has the action promote), be it only "
-            + "as an option; a service has no roles";
+    public static final String PROMOTABLE = "it is for promotable resources (it has a promote action), and services "
+            + "have no roles";
     /** What to do about that. */
-    public static final String WITHOUT_ROLES = "use an agent without roles: of databases mysql or postgres-8, else "
-            + "systemd or script";
+    public static final String WITHOUT_ROLES = "use an agent without roles: mysql or postgres-8 for databases, "
+            + "otherwise systemd or script";
 
     /** Reads it from the root element of what the agent prints; empty if that is of another kind. */
     public static Optional<OcfMetaData> of(Element root) {

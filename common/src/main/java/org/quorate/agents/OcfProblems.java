@@ -38,8 +38,8 @@ public final class OcfProblems {
                 continue;
             }
             if (known.isEmpty()) {
-                add(element, Severity.NOTICE, "ocf-unasked", name + " cannot be asked here",
-                        "its parameters are not judged");
+                add(element, Severity.NOTICE, "ocf-unasked", name + " cannot be queried on this node",
+                        "its parameters are not checked");
             } else if (known.get().promotable()) {
                 add(element, Severity.ERROR, "ocf-promotable", name + " is refused: " + OcfMetaData.PROMOTABLE,
                         OcfMetaData.WITHOUT_ROLES);
@@ -48,7 +48,7 @@ public final class OcfProblems {
             }
             element.children("action").filter(OcfProblems::isUselessCheck).forEach(action -> add(action,
                     Severity.WARNING, "ocf-depth", "monitor of depth " + action.attribute("depth", "")
-                            + " is never run without its interval and timeout", "write both"));
+                            + " never runs without an interval and a timeout", "set both"));
         }
     }
 
@@ -57,14 +57,14 @@ public final class OcfProblems {
             String parameter = attribute.name();
             boolean ours = List.of("name", "provider", "type").contains(parameter) || parameter.startsWith("__");
             if (!ours && !agent.parameters().contains(OcfName.parameter(parameter))) {
-                add(element, Severity.WARNING, "ocf-parameter", name + " knows no parameter " + parameter,
-                        Spelling.near(parameter, agent.parameters()).orElse("it is handed to it all the same"));
+                add(element, Severity.WARNING, "ocf-parameter", name + " has no parameter " + parameter,
+                        Spelling.near(parameter, agent.parameters()).orElse("it is passed to the agent anyway"));
             }
         }
         for (String parameter : agent.required()) {
             if (element.attribute(parameter).filter(value -> !value.isEmpty()).isEmpty()) {
                 add(element, Severity.ERROR, "parameter-missing", name + " needs the parameter " + parameter,
-                        "write its " + parameter);
+                        "set its " + parameter);
             }
         }
     }

@@ -99,7 +99,7 @@ public record ClusterFile(Optional<Element> root, List<Problem> problems) {
             throw new IOException("Is a directory");
         }
         if (attributes.isOther() && !handedOver && !isCharacterDevice(file)) {
-            throw new IOException("Is no regular file");
+            throw new IOException("Not a regular file");
         }
         int size = (int) Math.min(attributes.size(), LARGEST + 1L);
         try (InputStream in = Files.newInputStream(file)) {
@@ -122,7 +122,7 @@ public record ClusterFile(Optional<Element> root, List<Problem> problems) {
 
     private static String why(IOException unreadable) {
         return switch (unreadable) {
-            case NoSuchFileException _ -> "there is none";
+            case NoSuchFileException _ -> "no such file";
             case AccessDeniedException _ -> "permission denied";
             default -> String.valueOf(unreadable.getMessage());
         };

@@ -68,14 +68,14 @@ public final class ClusterReader {
 
     private int version() {
         if (!cluster.has("config_version")) {
-            cluster.error("config-version-missing", "cluster has no config_version", "write config_version=\"1\"");
+            cluster.error("config-version-missing", "cluster has no config_version", "add config_version=\"1\"");
         }
         return cluster.number("config_version", 0, VERSION);
     }
 
     private String alias(String name) {
         if (cluster.has("alias")) {
-            cluster.warning("legacy", "alias of cluster is of the tools of RHEL 4 and 5", "it is only displayed");
+            cluster.warning("legacy", "the cluster alias comes from the RHEL 4 and 5 tools", "it is only displayed");
         }
         return cluster.text("alias").orElse(name);
     }
@@ -83,7 +83,8 @@ public final class ClusterReader {
     private Section clusternodes() {
         Section clusternodes = cluster.child("clusternodes");
         if (clusternodes.element().isEmpty()) {
-            cluster.error("clusternodes-missing", "there is no clusternodes section", "add it with a clusternode for "
+            cluster.error("clusternodes-missing", "there is not a clusternodes section",
+                    "add it with a clusternode for "
                     + "each machine");
         }
         return clusternodes;
@@ -94,7 +95,7 @@ public final class ClusterReader {
                 + "ignored", "remove it"));
         root.children("rm").flatMap(rm -> Stream.concat(Stream.of(rm), rm.children("resources")))
                 .flatMap(parent -> parent.children("group"))
-                .forEach(group -> problems.warning(group, "legacy", "group is of the first drafts of RHEL 4 and is "
-                        + "ignored", "write service"));
+                .forEach(group -> problems.warning(group, "legacy", "group is an early RHEL 4 element and is ignored",
+                        "use service instead"));
     }
 }

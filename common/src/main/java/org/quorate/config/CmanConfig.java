@@ -72,7 +72,7 @@ public record CmanConfig(int expectedVotes, boolean twoNode, Transport transport
                 "udp, udpb, udpu or rdma");
         if (broadcast && transport != Transport.UDPB) {
             cman.error("broadcast-transport", "broadcast=\"yes\" excludes transport "
-                    + Problem.quoted(cman.text("transport").orElse("")), "leave out one of them");
+                    + Problem.quoted(cman.text("transport").orElse("")), "remove one of them");
         }
         return transport;
     }

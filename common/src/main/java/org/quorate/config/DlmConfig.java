@@ -77,7 +77,7 @@ public record DlmConfig(Protocol protocol, Duration timewarn, boolean logDebug, 
             LockspaceConfig lockspace = LockspaceConfig.of(written, nodeNames);
             if (!lockspace.name().isEmpty() && !names.add(lockspace.name())) {
                 written.error("lockspace-duplicate", "second lockspace " + Problem.quoted(lockspace.name()),
-                        "make one of them");
+                        "merge them");
             }
             read.add(lockspace);
         }

@@ -50,8 +50,8 @@ final class FencingReader {
         }
         if (!name.isEmpty() && !name.matches("[\\p{L}_][\\p{L}\\p{N}_.\\-]*")) {
             device.warning("fencedevice-name", "fencedevice name " + Problem.quoted(name)
-                    + (Character.isDigit(name.charAt(0)) ? " begins with a digit" : " is no XML name"),
-                    "older schema checks refuse it");
+                    + (Character.isDigit(name.charAt(0)) ? " begins with a digit" : " is not an XML name"),
+                    "older validators reject it");
         }
         FenceDeviceConfig config = new FenceDeviceConfig(name, device.text("agent").orElse(""),
                 Setting.of(device.element().orElseThrow()));
@@ -73,7 +73,7 @@ final class FencingReader {
             String name = method.requiredName();
             if (!name.isEmpty() && !names.add(name)) {
                 method.warning("method-duplicate", "second method " + Problem.quoted(name) + " of " + node.subject(),
-                        "give it a name of its own");
+                        "give it a unique name");
             }
             List<FenceDevice> uses = uses(method, method.subject() + " of " + node.subject());
             if (uses.isEmpty()) {
@@ -81,7 +81,7 @@ final class FencingReader {
                         + " has no device", "it cannot succeed");
             } else if (uses.stream().allMatch(FencingReader::isHarmless)) {
                 method.error("method-harmless", "method " + Problem.quoted(name) + " of " + node.subject()
-                        + " does not cut it off", "let a device do reboot or off");
+                        + " does not fence the node", "use the action reboot or off on one device");
             }
             refuseNinth(method.children("device"), "too-many-devices",
                     "device of " + method.subject() + " of " + node.subject());
@@ -115,7 +115,7 @@ final class FencingReader {
         }
         if (device.has("option")) {
             device.warning("legacy", "option of device " + Problem.quoted(name) + " is the old name of action",
-                    "write action");
+                    "use action instead");
         }
         return new FenceDevice(name, shared == null ? "" : shared.agent(), Setting.of(device.element().orElseThrow()),
                 shared == null ? List.of() : shared.settings());

@@ -31,7 +31,7 @@ public record LockspaceConfig(String name, boolean nodir, List<Master> masters) 
     private static Master master(Section master, Set<String> nodeNames) {
         String node = master.requiredName();
         if (!node.isEmpty() && !nodeNames.contains(node)) {
-            master.warning("node-undefined", "master " + Problem.quoted(node) + " is no clusternode",
+            master.warning("node-undefined", "master " + Problem.quoted(node) + " is not a clusternode",
                     master.problems().near(node, nodeNames).orElse("it has no effect"));
         }
         return new Master(node, master.number("weight", 1, Range.ANY));

@@ -55,9 +55,9 @@ public record LoggingConfig(Overrides general, Map<String, Overrides> daemons, O
             return new Overrides(
                     written(section, "to_syslog", YES_NO, "yes or no"),
                     written(section, "to_logfile", YES_NO, "yes or no"),
-                    written(section, "syslog_facility", FACILITIES, "a facility of syslog"),
-                    written(section, "syslog_priority", LogPriority.WORDS, "a priority of syslog"),
-                    written(section, "logfile_priority", LogPriority.WORDS, "a priority of syslog"),
+                    written(section, "syslog_facility", FACILITIES, "a syslog facility"),
+                    written(section, "syslog_priority", LogPriority.WORDS, "a syslog priority"),
+                    written(section, "logfile_priority", LogPriority.WORDS, "a syslog priority"),
                     section.text("logfile"),
                     written(section, "debug", ON_OFF, "on or off"));
         }
@@ -89,18 +89,18 @@ public record LoggingConfig(Overrides general, Map<String, Overrides> daemons, O
         for (Section daemon : logging.children("logging_daemon")) {
             String name = daemon.requiredName();
             if (!name.isEmpty() && KNOWN.stream().noneMatch(name::equalsIgnoreCase)) {
-                daemon.warning("daemon-unknown", "logging_daemon " + Problem.quoted(name) + " is no daemon",
+                daemon.warning("daemon-unknown", "logging_daemon " + Problem.quoted(name) + " is not a known daemon",
                         daemon.problems().near(name, KNOWN).orElse("it has no effect"));
             }
             // A part of a daemon (subsys) is not told apart here: its settings must not become the whole daemon's.
             Overrides overrides = Overrides.of(daemon);
             if (!daemon.has("subsys") && daemons.putIfAbsent(name, overrides) != null) {
                 daemon.warning("logging-duplicate", "second logging_daemon " + Problem.quoted(name),
-                        "the first one counts");
+                        "the first one is used");
             }
         }
         for (Section logger : logging.children("logger")) {
-            logger.warning("legacy", "logger is of old tools and means nothing", "use logging_daemon");
+            logger.warning("legacy", "logger is obsolete and ignored", "use logging_daemon");
         }
         return new LoggingConfig(Overrides.of(logging), daemons, Overrides.ofOldSection(rm));
     }

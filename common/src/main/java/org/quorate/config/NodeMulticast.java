@@ -11,8 +11,8 @@ import java.util.Optional;
  */
 public record NodeMulticast(Optional<InetAddress> address, Optional<String> networkInterface) {
     static NodeMulticast of(Section multicast) {
-        multicast.warning("legacy", "multicast inside clusternode is the form of RHEL 4",
-                "the address belongs to cman/multicast; the interface is used for heartbeats");
+        multicast.warning("legacy", "multicast inside clusternode is RHEL 4 syntax",
+                "move the address to cman/multicast; the interface is used for heartbeats");
         return new NodeMulticast(multicast.multicastAddress("addr"), multicast.text("interface"));
     }
 }

@@ -32,7 +32,7 @@ final class NodesReader {
         }
         if (!nodes.isEmpty() && !withIds) {
             nodes.getFirst().warning("legacy", "no clusternode has a nodeid (RHEL 4 form)",
-                    "ccs_tool addnodeids adds them");
+                    "nodes are numbered in file order; run 'ccs_tool addnodeids' to make that permanent");
         }
     }
 
@@ -67,7 +67,7 @@ final class NodesReader {
         }
         if (Addresses.isLoopback(name)) {
             node.error("node-loopback", "node name " + Problem.quoted(name) + " is the loopback interface",
-                    "name the address by which the other nodes reach it");
+                    "use the address that the other nodes connect to");
         }
         Section first = names.putIfAbsent(name, node);
         if (first != null) {
@@ -81,7 +81,7 @@ final class NodesReader {
         if (!node.has("nodeid")) {
             if (withIds) {
                 node.error("nodeid-missing", "clusternode " + Problem.quoted(name)
-                        + " has no nodeid while others have", "ccs_tool addnodeids adds it");
+                        + " has no nodeid, but other nodes do", "ccs_tool addnodeids adds it");
                 return 0;
             }
             // As 'ccs_tool addnodeids' would number them.
@@ -90,9 +90,9 @@ final class NodesReader {
         int id = node.number("nodeid", 0, ID);
         Section first = id == 0 ? null : ids.putIfAbsent(id, node);
         if (first != null) {
-            node.error("nodeid-duplicate", "nodeid " + id + " of " + Problem.quoted(name) + " is already that of "
+            node.error("nodeid-duplicate", "nodeid " + id + " of " + Problem.quoted(name) + " is already used by "
                     + Problem.quoted(first.text("name").orElse("")) + " (line " + line(first) + ")",
-                    "give it one of its own");
+                    "choose another");
         }
         if (quorumDisk && id > MOST_QDISK_NODES) {
             node.error("nodeid-qdisk", "nodeid " + id + " of " + Problem.quoted(name)
@@ -104,7 +104,8 @@ final class NodesReader {
     private int votes(Section node) {
         int votes = node.number("votes", 1, VOTES);
         if (votes == 0) {
-            node.warning("votes-zero", node.subject() + " has no vote", "it counts as member but not for quorum");
+            node.warning("votes-zero", node.subject() + " has no vote",
+                    "it can be a member, but does not count towards quorum");
         }
         return votes;
     }
@@ -112,12 +113,12 @@ final class NodesReader {
     private Optional<AltName> altName(Section node, String name) {
         List<Section> all = node.children("altname");
         for (Section again : all.subList(Math.min(1, all.size()), all.size())) {
-            again.error("altname-repeated", "second altname of " + node.subject(), "there are two rings at most");
+            again.error("altname-repeated", "second altname of " + node.subject(), "at most two rings are allowed");
         }
         Optional<AltName> altName = all.stream().findFirst().map(AltName::of);
         if (altName.filter(alt -> !name.isEmpty() && alt.name().equalsIgnoreCase(name)).isPresent()) {
             all.getFirst().error("altname-same", "altname of " + Problem.quoted(name) + " is the node's own name",
-                    "name its address on the second network");
+                    "use its address on the second network");
         }
         return altName;
     }

@@ -41,7 +41,7 @@ public final class Problems {
         if (count < MOST) {
             found.add(new Problem(at, severity, what, remedy, code));
         } else if (count == MOST) {
-            found.add(new Problem(at, severity, "this is the " + MOST + "th " + severity, "the others are not told",
+            found.add(new Problem(at, severity, "this is the " + MOST + "th " + severity, "further ones are not shown",
                     "too-many-findings"));
         }
     }

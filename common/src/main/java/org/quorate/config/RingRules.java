@@ -19,13 +19,13 @@ final class RingRules {
     private static void available(Section cman, Section clusternodes, CmanConfig config) {
         if (config.transport() == Transport.RDMA) {
             cman.problems().add(cman.element().orElseThrow().at(), Problem.Severity.NOTICE, "transport-rdma",
-                    "transport rdma is taken for udp", "IP over InfiniBand carries it");
+                    "transport rdma is treated as udp", "it runs on IP over InfiniBand");
         }
         for (Section node : clusternodes.children("clusternode")) {
             var address = node.text("name").flatMap(Addresses::literal);
             if (config.transport() == Transport.UDPB && address.filter(Inet6Address.class::isInstance).isPresent()) {
                 node.error("broadcast-ipv6", "IPv6 has no broadcast, which transport udpb needs",
-                        "give cman the transport udp or udpu");
+                        "set the transport of cman to udp or udpu");
             }
         }
     }
@@ -37,8 +37,8 @@ final class RingRules {
             Optional<InetAddress> own = multicast.flatMap(e -> e.attribute("addr")).flatMap(Addresses::literal);
             if (own.isPresent() && ofCluster.isPresent() && !own.equals(ofCluster)) {
                 node.problems().error(multicast.orElseThrow(), "multicast-address", "multicast address "
-                        + own.get().getHostAddress() + " of " + node.subject() + " is not the cluster's, "
-                        + ofCluster.get().getHostAddress(), "all nodes need the same");
+                        + own.get().getHostAddress() + " of " + node.subject() + " differs from the cluster's address "
+                        + ofCluster.get().getHostAddress(), "all nodes must use the same address");
             }
         }
     }
@@ -53,7 +53,7 @@ final class RingRules {
                 && Math.abs(port - config.multicast().port()) < 2) {
             rings.getFirst().error("ring-clash", "altmulticast " + alt.get().getHostAddress() + " port " + port
                     + " overlaps the first ring (port " + config.multicast().port() + ")",
-                    "give it another address, or a port two away");
+                    "use another address, or a port that differs by at least 2");
         }
     }
 }

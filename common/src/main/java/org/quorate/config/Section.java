@@ -33,7 +33,7 @@ public record Section(String name, Optional<Element> element, Problems problems,
         List<Element> all = parent.map(p -> p.all(name)).orElse(List.of());
         for (Element again : all.subList(Math.min(1, all.size()), all.size())) {
             problems.error(again, "element-repeated", "second " + name + " section (first in line "
-                    + all.getFirst().at().line() + ")", "make one of them");
+                    + all.getFirst().at().line() + ")", "merge them");
         }
         return new Section(name, all.stream().findFirst(), problems, Problem.Severity.ERROR);
     }
@@ -78,7 +78,7 @@ public record Section(String name, Optional<Element> element, Problems problems,
             error("name-missing", name + " has no name", "give it one");
         }
         written.filter(text -> !text.equals(text.strip())).ifPresent(text -> warning("name-blank",
-                "the name of " + name + " " + Problem.quoted(text) + " begins or ends with a blank", "remove it"));
+                "the name of " + name + " " + Problem.quoted(text) + " begins or ends with whitespace", "remove it"));
         return written.orElse("");
     }
 
@@ -111,7 +111,7 @@ public record Section(String name, Optional<Element> element, Problems problems,
         Optional<String> written = text(attribute);
         if (written.isPresent() && Range.isWhole(written.get()) && written.get().startsWith("-")) {
             warning("negative-delay", attribute + " " + written.get() + " of " + name + " is ignored; "
-                    + otherwise.toSeconds() + " is used", "write 0 or more");
+                    + otherwise.toSeconds() + " is used", "use 0 or more");
             return otherwise;
         }
         return time(attribute, otherwise, ChronoUnit.SECONDS);
@@ -146,7 +146,7 @@ public record Section(String name, Optional<Element> element, Problems problems,
         Optional<InetAddress> address = written.flatMap(Addresses::literal).filter(InetAddress::isMulticastAddress);
         if (written.isPresent() && address.isEmpty()) {
             error("multicast-address", isNot(attribute, written.get(), "a multicast address"),
-                    "write one from 224.0.0.0 to 239.255.255.255, or of ff00::/8");
+                    "use one from 224.0.0.0 to 239.255.255.255, or in ff00::/8");
         }
         return address;
     }
@@ -155,7 +155,7 @@ public record Section(String name, Optional<Element> element, Problems problems,
     public void node(String node, Set<String> nodes) {
         if (!node.isEmpty() && !nodes.isEmpty() && !nodes.contains(node)) {
             String what = text("name").filter(node::equals).isPresent() ? name : subject() + ": node";
-            warning("node-undefined", what + " " + Problem.quoted(node) + " is no clusternode",
+            warning("node-undefined", what + " " + Problem.quoted(node) + " is not a clusternode",
                     problems.near(node, nodes).orElse("it has no effect"));
         }
     }

@@ -51,8 +51,8 @@ public record TotemConfig(Duration token, boolean tokenWritten, Duration join, D
         }
         Duration token = Duration.ofMillis(totem.number("token", (int) TOKEN.toMillis(), Range.POSITIVE));
         if (token.compareTo(LEAST_TOKEN) < 0) {
-            totem.error("token-short", "token " + token.toMillis() + " ms is shorter than a node needs to answer",
-                    "give 300 or more");
+            totem.error("token-short", "token " + token.toMillis() + " ms is too short for nodes to respond",
+                    "use 300 or more");
         }
         boolean rings = nodes.stream().anyMatch(node -> node.altName().isPresent());
         int threshold = totem.number("rrp_problem_count_threshold", 3, Range.POSITIVE);

@@ -47,7 +47,7 @@ public final class VoteRules {
             return;
         }
         if (nodes.size() != 2) {
-            cman.error("two-node-count", "two_node with " + nodes.size() + " nodes", "it is for exactly two");
+            cman.error("two-node-count", "two_node with " + nodes.size() + " nodes", "it requires exactly two");
         }
         for (Section node : clusternodes) {
             int votes = node.text("votes").map(Integer::parseInt).orElse(1);
@@ -57,10 +57,11 @@ public final class VoteRules {
             }
         }
         if (!cman.has("expected_votes")) {
-            cman.warning("two-node-expected-missing", "two_node without expected_votes", "1 is used; write it");
+            cman.warning("two-node-expected-missing", "two_node without expected_votes",
+                    "1 is used; set it explicitly");
         } else if (config.expectedVotes() != 1) {
             cman.error("two-node-expected", "two_node needs expected_votes 1, not " + config.expectedVotes(),
-                    "write expected_votes=\"1\"");
+                    "set expected_votes=\"1\"");
         }
         if (quorumDisk) {
             cman.warning("two-node-qdisk", "two_node together with quorumd",

@@ -94,7 +94,7 @@ public record XmlText(String text, Charset charset, int mark) {
         } catch (IllegalCharsetNameException | UnsupportedCharsetException unknown) {
             throw encoding("encoding " + Problem.quoted(name) + " is not known");
         }
-        throw encoding("encoding " + Problem.quoted(name) + " is declared, but the file is not in it");
+        throw encoding("encoding " + Problem.quoted(name) + " is declared, but the file has another encoding");
     }
 
     private static XmlFault encoding(String what) {
@@ -124,7 +124,7 @@ public record XmlText(String text, Charset charset, int mark) {
             String wrong = String.format("0x%02X", bytes[in.position()] & 0xFF);
             throw new XmlFault(new LineIndex(text).at(text.length()), "xml-syntax",
                     "not well-formed XML: byte " + wrong + " is not " + charset.name(),
-                    "save the file as UTF-8, or declare the encoding it has");
+                    "save the file as UTF-8, or declare its actual encoding");
         }
         return new XmlText(text, charset, start);
     }

@@ -133,7 +133,7 @@ final class XmlTree {
     /** Names are repeated in messages. */
     private static void refuseLong(String name, Location at) throws XmlFault {
         if (name.length() > ClusterFile.LONGEST_NAME) {
-            throw new XmlFault(at, "xml-too-large", "a name of an element or attribute has " + name.length()
+            throw new XmlFault(at, "xml-too-large", "an element or attribute name has " + name.length()
                     + " characters", "the limit is " + ClusterFile.LONGEST_NAME);
         }
     }
@@ -187,12 +187,13 @@ final class XmlTree {
         while (at >= 0 && at < text.length()) {
             if (text.startsWith("<!DOCTYPE", at)) {
                 throw new XmlFault(new LineIndex(text).at(at), "xml-doctype",
-                        "DOCTYPE is not allowed in cluster.conf; nothing it names was read", "remove it");
+                        "DOCTYPE is not allowed in cluster.conf; nothing it refers to was read", "remove it");
             } else if (text.startsWith("<!--", at)) {
                 at = after("-->", at + 4);
             } else if (at > 0 && text.startsWith("<?xml ", at)) {
                 throw new XmlFault(new LineIndex(text).at(at), "xml-syntax",
-                        "not well-formed XML: something stands before <?xml", "remove the lines and blanks before it");
+                        "not well-formed XML: <?xml is not at the start of the file",
+                        "remove everything before it, including empty lines");
             } else if (text.startsWith("<?", at)) {
                 at = after("?>", at + 2);
             } else if (" \t\r\n".indexOf(text.charAt(at)) >= 0) {

@@ -94,7 +94,7 @@ class MissingProgramsTest {
         var programs = new MissingPrograms(new InstalledAgents(machine.resolve("cluster")),
                 new OcfFolder(machine.resolve("ocf")), new AgentCatalogue(List.of()));
         assertThat(programs.of(root, Optional.empty())).hasSize(51)
-                .last().isEqualTo("20 other programs, files or devices that it needs");
+                .last().isEqualTo("20 other required programs, files or devices");
     }
 
     @ParameterizedTest(name = "{2}")

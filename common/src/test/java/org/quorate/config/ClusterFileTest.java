@@ -79,13 +79,13 @@ class ClusterFileTest {
         tag in epilog?). [xml-syntax]
           <cluster>&passwords;</cluster>   | 1:20: error: not well-formed XML: Undeclared general entity "passwords" \
         (cluster was opened in line 1) [xml-syntax]
-          <!DOCTYPE cluster><cluster/>     | 1:1: error: DOCTYPE is not allowed in cluster.conf; nothing it names \
+          <!DOCTYPE cluster><cluster/>     | 1:1: error: DOCTYPE is not allowed in cluster.conf; nothing it refers to \
         was read; remove it [xml-doctype]
           <cluster xmlns="urn:x"/>         | 1:1: error: xmlns is not used in cluster.conf; remove it [namespace]
           <?xml version="1.0" encoding="x"?><cluster/> | 1:1: error: not well-formed XML: encoding "x" is not known; \
         save the file as UTF-8 [xml-syntax]
           <?xml version="1.0" encoding="UTF-16"?><cluster/> | 1:1: error: not well-formed XML: encoding "UTF-16" is \
-        declared, but the file is not in it; save the file as UTF-8 [xml-syntax]
+        declared, but the file has another encoding; save the file as UTF-8 [xml-syntax]
         """)
     void whatIsNotWellFormedIsOneLine(String text, String problem) {
         ClusterFile file = parse(text);
@@ -105,7 +105,7 @@ class ClusterFileTest {
         bytes[new String(bytes, UTF_8).indexOf('_')] = (byte) 0xE4;
         assertThat(ClusterFile.parse(bytes).problems()).extracting(Problem::toString).containsExactly(
                 "cluster.conf:2:15: error: not well-formed XML: byte 0xE4 is not UTF-8; "
-                + "save the file as UTF-8, or declare the encoding it has [xml-syntax]");
+                + "save the file as UTF-8, or declare its actual encoding [xml-syntax]");
     }
 
     @Test

@@ -29,9 +29,10 @@ class ClusterProblemsTest {
         <cman expected_votes='3'/>                | 1: warning: expected_votes 3 is above the 2 votes that can be \
         present; leave it out to use their sum [expected-votes-high]
         <cman two_node='yes'/>                    | 1: error: two_node "yes" of cman is not 0 or 1; correct it [bool]
-        <cman two_node='1' expected_votes='2'/>   | 1: error: two_node needs expected_votes 1, not 2; write \
+        <cman two_node='1' expected_votes='2'/>   | 1: error: two_node needs expected_votes 1, not 2; set \
         expected_votes="1" [two-node-expected]
-        <cman two_node='1'/>                      | 1: warning: two_node without expected_votes; 1 is used; write it \
+        <cman two_node='1'/>                      | 1: warning: two_node without expected_votes; 1 is used; set it \
+        explicitly \
         [two-node-expected-missing]
         <cman transport='tcp'/>                   | 1: error: transport "tcp" of cman is not udp, udpb, udpu or rdma; \
         correct it [enum]
@@ -40,9 +41,9 @@ class ClusterProblemsTest {
         <cman port='70000'/>                      | 1: error: port "70000" of cman is not a whole number from 2 to \
         65535; correct it [int-range]
         <cman><multicast addr='10.0.0.1'/></cman> | 7: error: addr "10.0.0.1" of multicast is not a multicast \
-        address; write one from 224.0.0.0 to 239.255.255.255, or of ff00::/8 [multicast-address]
+        address; use one from 224.0.0.0 to 239.255.255.255, or in ff00::/8 [multicast-address]
         <cman nodename='a'/>                      | 1: warning: nodename is set by cman itself; it is ignored [internal]
-        <cman/><cman/>                            | 8: error: second cman section (first in line 2); make one of them \
+        <cman/><cman/>                            | 8: error: second cman section (first in line 2); merge them \
         [element-repeated]
         <totem token='10s'/>                      | 1: error: token "10s" of totem is not a whole number from 1 to \
         2147483647; correct it [int]
@@ -55,12 +56,13 @@ class ClusterProblemsTest {
         <fence_daemon post_join_delay='soon'/>    | 1: error: post_join_delay "soon" of fence_daemon is not a whole \
         number of 0 or more; correct it [int]
         <fence_daemon post_join_delay='-1'/>      | 1: warning: post_join_delay -1 of fence_daemon is ignored; 6 is \
-        used; write 0 or more [negative-delay]
+        used; use 0 or more [negative-delay]
         <dlm protocol='udp'/>                     | 1: warning: protocol "udp" of dlm is not tcp, sctp or detect; it \
         is ignored [enum]
-        <dlm><lockspace name='x'><master name='A1'/></lockspace></dlm> | 26: warning: master "A1" is no clusternode; \
+        <dlm><lockspace name='x'><master name='A1'/></lockspace></dlm> | 26: warning: master "A1" is not a \
+        clusternode; \
         did you mean "a"? [node-undefined]
-        <dlm><lockspace name='x'/><lockspace name='x'/></dlm> | 27: error: second lockspace "x"; make one of them \
+        <dlm><lockspace name='x'/><lockspace name='x'/></dlm> | 27: error: second lockspace "x"; merge them \
         [lockspace-duplicate]
         <logging to_syslog='1'/>                  | 1: warning: to_syslog "1" of logging is not yes or no; it is \
         ignored [enum]
@@ -86,28 +88,30 @@ class ClusterProblemsTest {
         # a second node in line 2                | what is told of it, in line 2
         <clusternode name='a' nodeid='2'/>       | 1: error: second clusternode "a" (first in line 1); remove or \
         rename one of them [node-duplicate]
-        <clusternode name='b' nodeid='1'/>       | 1: error: nodeid 1 of "b" is already that of "a" (line 1); give it \
-        one of its own [nodeid-duplicate]
-        <clusternode name='b'/>                  | 1: error: clusternode "b" has no nodeid while others have; ccs_tool \
+        <clusternode name='b' nodeid='1'/>       | 1: error: nodeid 1 of "b" is already used by "a" (line 1); choose \
+        another [nodeid-duplicate]
+        <clusternode name='b'/>                  | 1: error: clusternode "b" has no nodeid, but other nodes do; \
+        ccs_tool \
         addnodeids adds it [nodeid-missing]
         <clusternode name='b' nodeid='0'/>       | 1: error: nodeid "0" of clusternode "b" is not a whole number from \
         1 to 2147483647; correct it [nodeid]
         <clusternode nodeid='2'/>                | 1: error: clusternode has no name; give it one [name-missing]
-        <clusternode name='localhost' nodeid='2'/> | 1: error: node name "localhost" is the loopback interface; name \
-        the address by which the other nodes reach it [node-loopback]
+        <clusternode name='localhost' nodeid='2'/> | 1: error: node name "localhost" is the loopback interface; use \
+        the address that the other nodes connect to [node-loopback]
         <clusternode name='b' nodeid='2' votes='-1'/> | 1: error: votes "-1" of clusternode "b" is not a whole number \
         from 0 to 255; correct it [votes-range]
-        <clusternode name='b' nodeid='2' votes='0'/> | 1: warning: clusternode "b" has no vote; it counts as member \
-        but not for quorum [votes-zero]
+        <clusternode name='b' nodeid='2' votes='0'/> | 1: warning: clusternode "b" has no vote; it can be a member, \
+        but does not count towards quorum [votes-zero]
         <clusternode name='b' nodeid='2'><altname name='b'/></clusternode> | 34: error: altname of "b" is the node's \
-        own name; name its address on the second network [altname-same]
+        own name; use its address on the second network [altname-same]
         <clusternode name='b' nodeid='2'><multicast addr='239.1.1.2'/></clusternode> | 34: warning: multicast inside \
-        clusternode is the form of RHEL 4; the address belongs to cman/multicast; the interface is used for \
+        clusternode is RHEL 4 syntax; move the address to cman/multicast; the interface is used for \
         heartbeats [legacy]
         <clusternode name='b' nodeid='2'><fence><method name='m'/></fence></clusternode> | 41: warning: method "m" of \
         clusternode "b" has no device; it cannot succeed [method-empty]
         <clusternode name='b' nodeid='2'><fence><method name='m'><device name='apc' action='Status'/></method></fence>\
-        </clusternode> | 41: error: method "m" of clusternode "b" does not cut it off; let a device do reboot or off \
+        </clusternode> | 41: error: method "m" of clusternode "b" does not fence the node; use the action reboot or \
+        off on one device \
         [method-harmless]
         <clusternode name='b' nodeid='2'><unfence><device name='APD'/></unfence></clusternode> | 43: error: device \
         "APD" in unfence of clusternode "b": no such fencedevice; did you mean "apc"? [fencedevice-undefined]
@@ -152,7 +156,8 @@ class ClusterProblemsTest {
         ClusterReading reading = read("<cluster name='c' config_version='1'><clusternodes>\n<clusternode name='a'/>"
                 + "<clusternode name='b'/></clusternodes></cluster>");
         assertThat(reading.problems()).extracting(Problem::toString).containsExactly("cluster.conf:2:1: warning: no "
-                + "clusternode has a nodeid (RHEL 4 form); ccs_tool addnodeids adds them [legacy]");
+                + "clusternode has a nodeid (RHEL 4 form); nodes are numbered in file order; run 'ccs_tool "
+                + "addnodeids' to make that permanent [legacy]");
         assertThat(reading.accepted()).isTrue();
         assertThat(reading.toStart().config().orElseThrow().nodes()).extracting(NodeConfig::id).containsExactly(1, 2);
     }
@@ -163,7 +168,8 @@ class ClusterProblemsTest {
         ClusterReading reading = read("<cluster name='c' config_version='1'><clusternodes>" + node.formatted("a", 1, 1)
                 + node.formatted("b", 2, 2) + "</clusternodes></cluster>");
         assertThat(reading.errors()).extracting(Problem::toString).containsExactly("cluster.conf:3:1: error: multicast "
-                + "address 239.1.1.2 of clusternode \"b\" is not the cluster's, 239.1.1.1; all nodes need the same "
+                + "address 239.1.1.2 of clusternode \"b\" differs from the cluster's address 239.1.1.1; all nodes "
+                + "need the same "
                 + "[multicast-address]");
     }
 

@@ -182,7 +182,7 @@ public final class CcsConfigValidate {
             to.writeEndArray();
             to.writeEndObject();
         } catch (IOException impossible) {
-            throw new IllegalStateException("a stream that keeps its failures to itself has one", impossible);
+            throw new IllegalStateException("PrintStream does not throw", impossible);
         }
         out.println();
     }

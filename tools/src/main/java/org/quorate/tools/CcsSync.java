@@ -72,7 +72,7 @@ public final class CcsSync {
             byte[] bytes = ClusterFile.bytes(Path.of(file));
             Optional<ClusterEdit> edit = ClusterEdit.of(bytes);
             if (edit.isEmpty()) {
-                return fail("Unable to parse " + file + "; ccs_config_validate -f " + file + " tells why");
+                return fail("Unable to parse " + file + "; ccs_config_validate -f " + file + " shows why");
             }
             boolean strangers = strangers(hosts, edit.get());
             if (raise) {
@@ -90,7 +90,8 @@ public final class CcsSync {
         List<String> nodes = edit.root().child("clusternodes").stream().flatMap(e -> e.children("clusternode"))
                 .flatMap(node -> node.attribute("name").stream()).toList();
         List<String> strangers = hosts.stream().filter(host -> !nodes.contains(host)).toList();
-        strangers.forEach(host -> err.println("Warning: " + host + " is no clusternode; it does not get the file"));
+        strangers.forEach(host -> err.println("Warning: " + host
+                + " is not a clusternode; the file is not sent to it"));
         return !strangers.isEmpty();
     }
 

@@ -111,10 +111,10 @@ public final class CcsTool {
             var key = ClusterKey.generate();
             AtomicFile.write(file, key, 0400);
             Arrays.fill(key, (byte) 0);
-            out.println(file + " made; copy it to the same place on every other node");
+            out.println(file + " created; copy it to the same path on every other node");
             return 0;
         } catch (FileAlreadyExistsException there) {
-            return fail(faultOf(file).orElse(file + " exists; remove it first if all nodes shall have a new key"));
+            return fail(faultOf(file).orElse(file + " exists; to replace the key on all nodes, remove it first"));
         } catch (IOException failed) {
             return fail("Unable to write " + file + ": " + Errno.inWords(failed));
         }

@@ -145,11 +145,11 @@ public final class Clustat {
             return Optional.of(1);
         }
         if (json && (xml || !refresh.isZero())) {
-            err.println("clustat: '--json' goes neither with '-x' nor with '-i'");
+            err.println("clustat: '--json' cannot be used with '-x' or '-i'");
             return Optional.of(1);
         }
         if (xml && why != null) {
-            err.println("clustat: '--why' goes with '--json', not with '-x'");
+            err.println("clustat: '--why' cannot be used with '-x'; use '--json'");
             return Optional.of(1);
         }
         return Optional.empty();

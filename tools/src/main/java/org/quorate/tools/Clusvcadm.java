@@ -190,7 +190,7 @@ public final class Clusvcadm {
             return 1;
         }
         if (stopped && request.get() != ServiceRequest.DISABLE) {
-            err.println("clusvcadm: '--stopped' goes with '-d' only");
+            err.println("clusvcadm: '--stopped' requires '-d'");
             return 1;
         }
         if (request.get() == ServiceRequest.MIGRATE && target.isEmpty()) {

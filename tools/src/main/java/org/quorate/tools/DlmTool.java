@@ -95,7 +95,7 @@ public final class DlmTool {
             }
             // No file system takes its POSIX locks here: there are none to show.
             case "log_plock", "plocks" -> 0;
-            default -> fail(operation + " is not for a command here: a lockspace is open while a program uses it");
+            default -> fail(operation + " is not supported: a lockspace is open as long as a program uses it");
         };
     }
 
@@ -115,7 +115,7 @@ public final class DlmTool {
         var names = dlmd.lockspaces().stream().map(space -> space.name()).toList();
         if (!names.contains(name)) {
             throw new IOException("no lockspace " + name + " is open on this node"
-                    + (names.isEmpty() ? "" : "; there is " + String.join(", ", names)));
+                    + (names.isEmpty() ? "" : "; open lockspaces: " + String.join(", ", names)));
         }
         return name;
     }
@@ -130,7 +130,7 @@ public final class DlmTool {
         } catch (RefusedException refused) {
             return fail(refused.getMessage());
         } catch (IOException failed) {
-            return fail(Errno.isMissing(failed) ? "dlmd does not run on this node" : Errno.inWords(failed));
+            return fail(Errno.isMissing(failed) ? "dlmd is not running on this node" : Errno.inWords(failed));
         }
     }
 

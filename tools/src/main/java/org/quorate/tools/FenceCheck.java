@@ -66,7 +66,7 @@ public final class FenceCheck {
                 StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 var lock = channel.tryLock()) {
             if (lock == null) {
-                return fail(RUNS_ALREADY, "another check runs");
+                return fail(RUNS_ALREADY, "another fence_check is running");
             }
             return check(line);
         }
@@ -107,13 +107,13 @@ public final class FenceCheck {
         } catch (RefusedException outside) {
             return Optional.of(outside.getMessage());
         } catch (IOException missing) {
-            return Optional.of("fenced does not run on this node");
+            return Optional.of("fenced is not running on this node");
         }
         if (domain.victims() > 0) {
             return Optional.of("a node is being fenced");
         }
         return domain.master() == status.nodeId() ? Optional.empty()
-                : Optional.of("node " + domain.master() + " fences for the cluster: run it there");
+                : Optional.of("node " + domain.master() + " is the fence master; run it there, or use -f");
     }
 
     private int fail(int status, String what) {

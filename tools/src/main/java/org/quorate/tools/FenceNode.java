@@ -174,7 +174,7 @@ public final class FenceNode {
                 cman.get().reportFenced(id.get(), began);
             }
         } catch (IOException gone) {
-            fail("the cluster does not know that " + node.name() + " is off: " + Errno.inWords(gone));
+            fail("cannot report to the cluster that " + node.name() + " is off: " + Errno.inWords(gone));
         }
     }
 

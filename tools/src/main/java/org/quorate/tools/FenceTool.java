@@ -179,7 +179,7 @@ public final class FenceTool {
             } else if (domain.victims() > 0) {
                 var names = cman.status().present().victims().stream().map(victim -> victim.name().name()).toList();
                 err.println("fence_tool: to be fenced: " + String.join(", ", names) + "; fenced.log on node "
-                        + domain.master() + " says how far that is");
+                        + domain.master() + " shows the progress");
             }
         } catch (IOException gone) {
             // The domain was shown; whoever asks cmand is told why it does not answer.

@@ -78,8 +78,8 @@ public final class GroupTool {
     private int operate(CommandLine line, String operation, List<String> words) throws IOException {
         return switch (operation) {
             case "dump" -> dump(words.isEmpty() ? "" : words.getFirst());
-            case "log" -> fail("there is no groupd that keeps comments; logger(1) writes to the system log");
-            case "compat" -> fail("there is no groupd, whose compatibility mode this would be");
+            case "log" -> fail("log is not supported, because there is no groupd; use logger(1)");
+            case "compat" -> fail("compatibility mode is not supported, because there is no groupd");
             default -> line.value('g').filter("0"::equals).isPresent() && words.isEmpty() ? separate(line.has('n'))
                     : list(words, line.has('v'));
         };
@@ -134,7 +134,7 @@ public final class GroupTool {
                 DaemonLog.print(paths, "cmand", NAME, out);
                 yield 0;
             }
-            default -> fail("there is nothing to dump of " + whose + "; fence and dlm are there");
+            default -> fail("cannot dump " + whose + "; choose fence or dlm");
         };
     }
 

@@ -52,14 +52,14 @@ class CcsConfigValidateTest {
                 </service></rm></cluster>"""));
         assertThat(run("-f", file)).isEqualTo(3);
         assertThat(out.text()).isEqualTo("""
-                F:7:1: warning: ocf:acme:Address knows no parameter nik; did you mean "nic"? [ocf-parameter]
+                F:7:1: warning: ocf:acme:Address has no parameter nik; did you mean "nic"? [ocf-parameter]
                 F:7:1: error: ocf:acme:Address needs the parameter ip; write its ip [parameter-missing]
-                F:8:1: error: ocf:acme:Stateful is refused: it is for promotable resources (it has the action \
-                promote), be it only as an option; a service has no roles; use an agent without roles: of databases \
-                mysql or postgres-8, else systemd or script [ocf-promotable]
+                F:8:1: error: ocf:acme:Stateful is refused: it is for promotable resources (it has a promote action), \
+                and services have no roles; use an agent without roles: mysql or postgres-8 for databases, otherwise \
+                systemd or script [ocf-promotable]
                 F:10:1: error: ocf has no name; write its name [parameter-missing]
                 F:10:1: error: ocf has no provider; write its provider [parameter-missing]
-                F:12:1: warning: monitor of depth 20 is never run without its interval and timeout; write both \
+                F:12:1: warning: monitor of depth 20 never runs without an interval and a timeout; write both \
                 [ocf-depth]
                 Configuration fails to validate
                 """.replace("F:", file + ":"));
@@ -83,8 +83,8 @@ class CcsConfigValidateTest {
                 </service></rm></cluster>"""));
         assertThat(run("-f", file)).isEqualTo(3);
         assertThat(out.text()).isEqualTo("""
-                F:8:1: warning: ocf:acme:Elsewhere ip "10.0.0.9" is already used by "e" (line 7), and the agent cannot \
-                be asked here whether that may be; validate where it is installed [ocf-unique]
+                F:8:1: warning: ocf:acme:Elsewhere ip "10.0.0.9" is already used by "e" (line 7), and the agent is \
+        not available here to check whether that is allowed; validate on a node that has the agent [ocf-unique]
                 F:12:1: error: ocf:acme:Address ip "10.0.0.9" is already used by "a" (line 6); define it once in \
                 resources and refer to it [resource-unique]
                 Configuration fails to validate
@@ -108,7 +108,8 @@ class CcsConfigValidateTest {
         assertThat(run("-f", file)).isEqualTo(3);
         assertThat(out.text()).isEqualTo("""
                 F:12:1: warning: ocf:acme:Elsewhere ip "10.0.0.9" is already used by the reference to "e" (line 11), \
-                and the agent cannot be asked here whether that may be; validate where it is installed [ocf-unique]
+                and the agent is not available here to check whether that is allowed; validate on a node that has the \
+                agent [ocf-unique]
                 F:12:14: error: ocf:acme:Address ip "10.0.0.9" is already used by the reference to "a" (line 10); \
                 define another one [resource-reused]
                 Configuration fails to validate
@@ -138,8 +139,8 @@ class CcsConfigValidateTest {
         assertThat(out.text()).isEqualTo("""
                 F:1:1: error: config_version "0" of cluster is not a whole number from 1 to 2147483647; correct it \
                 [config-version]
-                F:3:5: error: node name "localhost" is the loopback interface; name the address by which the other \
-                nodes reach it [node-loopback]
+                F:3:5: error: node name "localhost" is the loopback interface; use the address that the other nodes \
+                connect to [node-loopback]
                 F:3:5: error: votes "x" of clusternode "localhost" is not a whole number from 0 to 255; correct it \
                 [votes]
                 Configuration fails to validate

@@ -65,7 +65,7 @@ class CcsSyncTest {
             assertThat(run("-w", "b")).isEqualTo(1);
         }
         assertThat(updates).isEmpty();
-        assertThat(err.text()).isEqualTo("Warning: b is no clusternode; it does not get the file\n");
+        assertThat(err.text()).isEqualTo("Warning: b is not a clusternode; the file is not sent to it\n");
     }
 
     @Test
@@ -78,7 +78,7 @@ class CcsSyncTest {
         assertThat(err.text().lines().map(line -> line.replace(root.toString(), ""))).containsExactly(
                 "ccs_sync: Unable to connect to the CCS daemon: Connection refused",
                 "ccs_sync: /none: no such file; write one, or copy it from another node of the cluster",
-                "ccs_sync: Unable to parse /bad; ccs_config_validate -f /bad tells why",
+                "ccs_sync: Unable to parse /bad; ccs_config_validate -f /bad shows why",
                 "ccs_sync: option requires an argument -- 'f'", "ccs_sync: invalid option -- 'x'", "Try -h");
         assertThat(run("-h")).isZero();
         assertThat(out.text()).startsWith("Usage:\n  ccs_sync ");

@@ -70,8 +70,8 @@ class CcsToolTest {
             var mine = Files.writeString(root.resolve("mine.conf"), Files.readString(Path.of(file(7))) + "\n");
             assertThat(run("update", mine.toString())).isEqualTo(1);
             assertThat(err.text()).contains(
-                    "Version 7 is in force with other content, update by root (alice) on node2 at ",
-                    "'ccs_tool diff active " + mine + "' shows what differs; give this file config_version 8.");
+                    "Version 7 is in force with different content, update by root (alice) on node2 at ",
+                    "'ccs_tool diff active " + mine + "' shows the differences; give this file config_version 8.");
         }
     }
 
@@ -146,7 +146,7 @@ class CcsToolTest {
         try (var ccsd = ccsd(6, new CcsReply.Updated(6, 7, List.of("a")))) {
             assertThat(ccsd).isNotNull();
             assertThat(run("set", "/cluster/clusternodes/clusternode/@nodeid", "2")).isZero();
-            assertThat(err.text()).contains("The file had other changes too, which were not in force before; "
+            assertThat(err.text()).contains("The file also had earlier changes that were not yet in force; "
                     + "'ccs_tool diff 6' shows them all.\n");
         }
     }

@@ -115,7 +115,7 @@ class ClustatWhyTest {
                   frozen:           no
                   starts locked:    no
 
-                Last decisions, the newest last:
+                Recent decisions, newest last:
                   Tue Mar  3 08:46:40 2009  all members: stopped
                       it ended when node 1 restarted
                   Tue Mar  3 09:55:42 2009  amcluster2: start on amcluster2
@@ -145,8 +145,8 @@ class ClustatWhyTest {
                   frozen:           yes
                   starts locked:    yes
 
-                Last decisions, the newest last:
-                  none that any member of the cluster remembers
+                Recent decisions, newest last:
+                  none recorded by any member
                 """);
     }
 
@@ -210,9 +210,9 @@ class ClustatWhyTest {
               --json -s nosuch   | 255  | ''
               --json -s amweb    | 110  | ''
               --json -m amcluster1 | 1  | ''
-              --json -x          | 1    | clustat: '--json' goes neither with '-x' nor with '-i'
-              -i 3 --json        | 1    | clustat: '--json' goes neither with '-x' nor with '-i'
-              -x --why amapp     | 1    | clustat: '--why' goes with '--json', not with '-x'
+              --json -x          | 1    | clustat: '--json' cannot be used with '-x' or '-i'
+              -i 3 --json        | 1    | clustat: '--json' cannot be used with '-x' or '-i'
+              -x --why amapp     | 1    | clustat: '--why' cannot be used with '-x'; use '--json'
               --why              | 0    | clustat: option '--why' requires an argument
               --json=1           | 0    | clustat: option '--json' doesn't allow an argument
               --yson             | 0    | clustat: unrecognized option '--yson'
@@ -236,8 +236,7 @@ class ClustatWhyTest {
     void withoutQuorumTheStateIsNotKnown() throws IOException {
         serve(false);
         assertThat(clustat("--why", "amweb")).isEqualTo(255);
-        assertThat(printed()).contains("State:       not known: the cluster is not quorate, or its members have not"
-                + " told each other yet\n");
+        assertThat(printed()).contains("State:       unknown\n");
         assertThat(clustat("--json", "--why", "amweb")).isEqualTo(255);
         assertThat(schema().validate(JSON.readTree(printed()))).as(printed()).isEmpty();
         assertThat(JSON.readTree(printed()).path("servicesKnown").asBoolean(true)).isFalse();

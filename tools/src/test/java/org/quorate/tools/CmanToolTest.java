@@ -59,8 +59,8 @@ class CmanToolTest {
         terminal.cmand();
         assertThat(terminal.run("expected", "-e", "1")).isZero();
         assertThat(terminal.out()).isEmpty();
-        assertThat(terminal.err()).isEqualTo("The cluster is quorate without amcluster2. Make sure that what is absent "
-                + "is off or has lost quorum: two clusters would run.\n");
+        assertThat(terminal.err()).isEqualTo("The cluster is quorate without amcluster2. Make sure that the absent "
+                + "nodes are off or inquorate; otherwise two clusters will run.\n");
     }
 
     @Test

@@ -123,7 +123,7 @@ class DlmToolTest {
             lockdump       | lockspace name required
             lockdump gfs   | dlm_tool: no lockspace gfs is open on this node; there is clvmd, rgmanager
             ls gfs         | dlm_tool: no lockspace gfs is open on this node; there is clvmd, rgmanager
-            join gfs       | dlm_tool: join is not for a command here: a lockspace is open while a program uses it
+            join gfs       | dlm_tool: join is not supported: a lockspace is open as long as a program uses it
             """)
     void saysWhatItCannotDo(String words, String told) {
         assertThat(run(words.split(" "))).isEqualTo(1);
@@ -135,7 +135,7 @@ class DlmToolTest {
         dlmd.close();
         assertThat(run("ls")).isEqualTo(1);
         assertThat(out.text()).isEmpty();
-        assertThat(err.text()).isEqualTo("dlm_tool: dlmd does not run on this node\n");
+        assertThat(err.text()).isEqualTo("dlm_tool: dlmd is not running on this node\n");
         assertThat(run("log_plock")).isZero();
         assertThat(run()).isEqualTo(1);
         assertThat(out.text()).startsWith("Usage:\n");

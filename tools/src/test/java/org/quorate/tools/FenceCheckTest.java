@@ -103,7 +103,7 @@ class FenceCheckTest {
             <method name="1"/>                                                      | 5 | \
             node2 method 1: FAILED: the method has no device
             ''                                                                      | 5 | \
-            node2: no method is configured, nobody can cut it off
+            node2: no method is configured, so it cannot be fenced
             """)
     void saysOfEachMethodWhetherItWouldWork(String methods, int status, String said) throws Exception {
         configure(methods);
@@ -122,10 +122,10 @@ class FenceCheckTest {
             # what is so | status | what is told
             no cman      | 2 | cannot connect to cman; start it: cman_tool join
             no quorum    | 3 | this node has no quorum
-            no fenced    | 3 | fenced does not run on this node
+            no fenced    | 3 | fenced is not running on this node
             outside      | 3 | not in the fence domain
             a victim     | 3 | a node is being fenced
-            other master | 3 | node 2 fences for the cluster: run it there
+            other master | 3 | node 2 is the fence master; run it there, or use -f
             """)
     void leavesTheDevicesAloneWhereItIsNotTheOneToCheck(String what, int status, String text) throws Exception {
         configure("");

@@ -114,7 +114,7 @@ class GroupToolTest {
         assertThat(run("dump", "gfs")).isEqualTo(1);
         assertThat(run("-x")).isEqualTo(1);
         assertThat(err.text()).isEqualTo("""
-                group_tool: there is nothing to dump of gfs; fence and dlm are there
+                group_tool: cannot dump gfs; choose fence or dlm
                 group_tool: invalid option -- 'x'
                 Please use '-h' for usage.
                 """);

@@ -50,7 +50,7 @@ public final class ClusterEdit {
             return root.isEmpty() ? Optional.empty()
                     : Optional.of(new ClusterEdit(bytes, XmlText.decode(bytes), root.get()));
         } catch (XmlFault impossible) {
-            throw new IllegalStateException("what was parsed can be decoded", impossible);
+            throw new IllegalStateException("a parsed file must be decodable", impossible);
         }
     }
 
@@ -163,7 +163,7 @@ public final class ClusterEdit {
 
     private String attribute(String name, String value) {
         if (!NewElement.isName(name)) {
-            throw new IllegalArgumentException(Problem.quoted(name) + " cannot name an attribute");
+            throw new IllegalArgumentException(Problem.quoted(name) + " is not a valid attribute name");
         }
         return " " + name + "=\"" + escaped(value, '"') + '"';
     }
@@ -203,7 +203,7 @@ public final class ClusterEdit {
                     if (c == quote) {
                         text.append(quote == '"' ? "&quot;" : "&apos;");
                     } else if (c < ' ' || c == 0xFFFE || c == 0xFFFF || c >= 0xD800 && c < 0xE000) {
-                        throw new IllegalArgumentException("XML cannot hold the character number " + c);
+                        throw new IllegalArgumentException("XML does not allow character code " + c);
                     } else if (!encoder.canEncode(Character.toString(c))) {
                         text.append("&#").append(c).append(';');
                     } else {

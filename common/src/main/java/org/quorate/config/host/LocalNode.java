@@ -103,7 +103,8 @@ public final class LocalNode {
         }
         if (found.isEmpty()) {
             only(node -> shortForm(node.name()).equalsIgnoreCase(shortForm(host.name())))
-                    .ifPresent(node -> found.add(new Candidate(node, "uname -n begins like it: " + host.name())));
+                    .ifPresent(node -> found.add(new Candidate(node,
+                            "uname -n has the same short name: " + host.name())));
         }
         return found.stream().findFirst();
     }
@@ -123,7 +124,7 @@ public final class LocalNode {
         }
         if (found.isEmpty()) {
             return new Answer.Refused("Cannot find node name in cluster.conf: neither " + host.name()
-                    + " nor any address of this host (" + ownAddresses() + ") is that of " + names(nodes),
+                    + " nor any address of this host (" + ownAddresses() + ") matches " + names(nodes),
                     "add a clusternode for this host, or make one of these names resolve to an address of it");
         }
         return new Answer.Refused("Cannot tell which node this is: " + names(found)
@@ -151,7 +152,7 @@ public final class LocalNode {
                     "correct /etc/hosts: it must be the address by which other nodes reach this one");
         }
         return new Answer.Refused("node name " + node.name() + " resolves to " + text(addresses)
-                + ", which is no address of this host (" + ownAddresses() + ")",
+                + ", which is not an address of this host (" + ownAddresses() + ")",
                 "correct /etc/hosts or DNS, or bring the interface up");
     }
 

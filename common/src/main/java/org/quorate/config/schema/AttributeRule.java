@@ -56,7 +56,7 @@ public record AttributeRule(String name, ValueType type, Optional<String> preset
         for (String line : text.lines().toList()) {
             String[] cells = line.strip().split("\\s*\\|\\s*", COLUMNS);
             if (cells.length != COLUMNS) {
-                throw new IllegalArgumentException("no line of a schema table: " + line);
+                throw new IllegalArgumentException("invalid line in a schema table: " + line);
             }
             rules.add(rule(cells, usually));
         }
@@ -80,7 +80,7 @@ public record AttributeRule(String name, ValueType type, Optional<String> preset
                 case "never" -> live = Live.NEVER;
                 case "required", "primary", "unique", "newer", "old" -> traits.add(word);
                 case "-" -> { }
-                default -> throw new IllegalArgumentException("no trait of an attribute: " + word);
+                default -> throw new IllegalArgumentException("unknown attribute trait: " + word);
             }
         }
         return new AttributeRule(cells[0], ValueType.parse(cells[1]),

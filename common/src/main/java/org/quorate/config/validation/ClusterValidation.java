@@ -51,7 +51,7 @@ public record ClusterValidation(Optional<ClusterConfig> config, List<Problem> pr
         for (Section node : cluster.child("clusternodes").children("clusternode")) {
             if (node.child("fence").children("method").isEmpty()) {
                 problems.add(node.element().orElseThrow().at(), Problem.Severity.NOTICE, "node-unfenced",
-                        node.subject() + " has no fence method", "its failure waits for a person");
+                        node.subject() + " has no fence method", "if it fails, recovery waits for fence_ack_manual");
             }
         }
         Section rm = cluster.child("rm").lenient();

@@ -36,10 +36,10 @@ final class EventRules {
         for (Section notify : rm.children("notify")) {
             subject(notify, nodes, services);
             if (notify.text("program").isEmpty() && notify.text("mail").isEmpty()) {
-                notify.warning("notify-nobody", "notify has neither program nor mail", "it tells nobody");
+                notify.warning("notify-nobody", "notify has neither program nor mail", "no notifications are sent");
             }
             notify.text("program").filter(path -> !path.startsWith("/")).ifPresent(path -> notify.warning("notify-path",
-                    "program " + Problem.quoted(path) + " of notify has no full path", "it is not found"));
+                    "program " + Problem.quoted(path) + " of notify is not an absolute path", "it will not be found"));
         }
     }
 

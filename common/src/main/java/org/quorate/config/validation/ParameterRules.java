@@ -44,7 +44,7 @@ final class ParameterRules {
                     || defaults.getOrDefault(type.name(), List.of()).contains(parameter.name());
             if (parameter.required() && !given) {
                 problems.error(resource, "parameter-missing", ResourceNames.subject(resource) + " has no "
-                        + parameter.name(), "write its " + parameter.name());
+                        + parameter.name(), "set its " + parameter.name());
             }
         }
         attributes(resource, type);
@@ -82,13 +82,13 @@ final class ParameterRules {
             case ValueType.Truth _ when root && rule.name().equals("exclusive") && value.matches("[0-9]+") -> { }
             case ValueType.Truth _ -> {
                 if (!ValueType.Truth.WORDS.contains(value.toLowerCase(Locale.ROOT))) {
-                    wrong(resource, "bool", rule.name(), value, "yes or no", "it may count as either");
+                    wrong(resource, "bool", rule.name(), value, "yes or no", "agents may read it as either");
                 }
             }
             case ValueType.Words(List<String> words) -> {
                 if (words.stream().noneMatch(value::equalsIgnoreCase)) {
                     wrong(resource, "enum", rule.name(), value, Spelling.either(words), rule.preset()
-                            .map(preset -> "it acts as " + preset).orElse("it is ignored"));
+                            .map(preset -> "it is treated as " + preset).orElse("it is ignored"));
                 }
             }
             case ValueType.Time _ -> time(resource, rule.name(), value);
@@ -114,8 +114,8 @@ final class ParameterRules {
     private void time(Element element, String attribute, String value) {
         if (!value.matches("([0-9]+[smhdwySMHDWY]?)+")) {
             problems.warning(element, "time", attribute + " " + Problem.quoted(value) + " of "
-                    + ResourceNames.subject(element) + " is no time",
-                    "write for example 30s");
+                    + ResourceNames.subject(element) + " is not a duration",
+                    "for example, use 30s");
         }
     }
 
@@ -135,7 +135,7 @@ final class ParameterRules {
         if (!right) {
             problems.error(resource, "ip-address", attribute + " " + Problem.quoted(value) + " of " + resource.name()
                     + " is not an IP address",
-                    "write for example 192.0.2.10/24");
+                    "for example, use 192.0.2.10/24");
         }
     }
 
@@ -144,7 +144,7 @@ final class ParameterRules {
         boolean hasOther = counts(resource, other);
         if (hasOne != hasOther) {
             problems.warning(resource, "pair", (hasOne ? one : other) + " of " + ResourceNames.subject(resource)
-                    + " has no effect without " + (hasOne ? other : one), "write both or none");
+                    + " has no effect without " + (hasOne ? other : one), "set both or neither");
         }
     }
 
@@ -158,7 +158,7 @@ final class ParameterRules {
             int length = name.getBytes(UTF_8).length;
             if (length > LONGEST_SERVICE) {
                 problems.error(resource, "name-too-long", Problem.quoted(name) + " has " + length + " bytes", "at most "
-                        + LONGEST_SERVICE + ", the kind and the colon included");
+                        + LONGEST_SERVICE + ", including the type and the colon");
             }
         }
     }
@@ -181,7 +181,7 @@ final class ParameterRules {
             section.number("depth", Range.ANY);
         }
         action.children().forEach(child -> problems.warning(child, "element-unknown", "unknown element "
-                + child.name() + " in action", "it and all inside it is ignored"));
+                + child.name() + " in action", "it is ignored with its contents"));
     }
 
     /** The parts of a text that commas or blanks divide. */

@@ -25,7 +25,7 @@ final class ResourceTreeRules {
     /** What stands in {@code rm} and is neither a service nor unknown. */
     private static final Set<String> SECTIONS =
             Set.of("failoverdomains", "resources", "resource-defaults", "events", "notify", "group");
-    private static final String IGNORED = "it and all below it are ignored";
+    private static final String IGNORED = "it is ignored with its children";
 
     private final Section rm;
     private final ResourceTypes types;
@@ -90,7 +90,7 @@ final class ResourceTreeRules {
                     parameters.action(child);
                 } else {
                     problems.warning(child, "child-ignored", child.name() + " below the shared "
-                            + ResourceNames.subject(resource) + " is ignored", "write it below the references");
+                            + ResourceNames.subject(resource) + " is ignored", "move it below each reference");
                 }
             }
         }
@@ -112,12 +112,12 @@ final class ResourceTreeRules {
         }
         Optional<ResourceType> type = types.find(element.name());
         if (type.isEmpty()) {
-            unknownType(element, "its service does not start on a node without it");
+            unknownType(element, "the service cannot start on nodes that lack the agent");
             return;
         }
         SchemaRules.text(element, problems);
         if (parent.isPresent() && parent.get().forbidden().contains(element.name())) {
-            problems.error(element, "child-forbidden", element.name() + " cannot stand below " + parent.get().name(),
+            problems.error(element, "child-forbidden", element.name() + " is not allowed inside " + parent.get().name(),
                     "put it elsewhere in the service");
         }
         if (element.attribute("ref").isPresent()) {
@@ -132,9 +132,9 @@ final class ResourceTreeRules {
         for (Element.Attribute attribute : element.attributes()) {
             boolean ofUse = attribute.name().equals("ref") || attribute.name().startsWith("__");
             if (!ofUse && type.parameter(attribute.name()).isPresent()) {
-                problems.warning(element, "ref-and-attributes", attribute.name() + " beside ref "
+                problems.warning(element, "ref-and-attributes", attribute.name() + " next to ref "
                         + Problem.quoted(element.attribute("ref", "")) + " of " + type.name() + " is ignored",
-                        "write it where the " + type.name() + " is defined");
+                        "set it where the " + type.name() + " is defined");
             }
         }
         parameters.attributes(element, type);
@@ -145,7 +145,7 @@ final class ResourceTreeRules {
             if (first != null) {
                 problems.error(element, "resource-reused", type.name() + " "
                         + Problem.quoted(element.attribute("ref", "")) + " is already used in " + first,
-                        "one of its kind can be used only once");
+                        "a resource of this type can be used only once");
             }
         }
     }
@@ -153,7 +153,7 @@ final class ResourceTreeRules {
     private void unknownType(Element element, String effect) {
         Optional<String> home = SchemaRules.home(element.name());
         if (home.isPresent()) {
-            problems.warning(element, "element-unknown", element.name() + " means nothing here",
+            problems.warning(element, "element-unknown", element.name() + " is ignored here",
                     "it belongs in " + home.get());
             return;
         }

@@ -71,7 +71,7 @@ final class SchemaRules {
     static void text(Element element, Problems problems) {
         if (!element.text().isEmpty()) {
             problems.warning(element, "text", "text inside " + element.name() + " is ignored",
-                    "write it as a comment or as an attribute");
+                    "use a comment or an attribute");
         }
     }
 
@@ -137,7 +137,7 @@ final class SchemaRules {
         problems.warning(element, "element-unknown", "unknown element " + element.name() + " in " + parent.name(),
                 home.map(place -> "it belongs in " + place)
                         .or(() -> problems.near(element.name(), siblings))
-                        .orElse("it and all inside it is ignored"));
+                        .orElse("it is ignored with its contents"));
     }
 
     /** The element of the fixed part in which one of this name belongs. */

@@ -54,7 +54,7 @@ final class SecondRingRules {
                 String owner = owners.putIfAbsent(name, own);
                 if (owner != null && !owner.equalsIgnoreCase(own) && !name.isEmpty()) {
                     altname.warning("altname-shared", "altname " + Problem.quoted(name) + " of " + Problem.quoted(own)
-                            + " is also that of " + Problem.quoted(owner), "each node needs an address of its own");
+                            + " is also used by " + Problem.quoted(owner), "each node needs its own address");
                 }
             }
         }
@@ -90,6 +90,6 @@ final class SecondRingRules {
 
     private void clash(Section where, String what, int port) {
         where.error("ring-clash", what + " port " + port + " overlaps the first ring (port "
-                + config.cman().multicast().port() + ")", "give it another address, or a port two away");
+                + config.cman().multicast().port() + ")", "use another address, or a port that differs by at least 2");
     }
 }

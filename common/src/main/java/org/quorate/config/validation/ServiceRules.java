@@ -45,7 +45,7 @@ final class ServiceRules {
         section.text("migration_mapping").stream().flatMap(ParameterRules::parts)
                 .map(pair -> pair.split(":")[0]).filter(node -> !nodes.isEmpty() && !nodes.contains(node))
                 .forEach(node -> section.warning("node-undefined", "migration_mapping of " + section.subject() + ": "
-                        + Problem.quoted(node) + " is no clusternode",
+                        + Problem.quoted(node) + " is not a clusternode",
                         problems.near(node, nodes).orElse("it has no effect")));
     }
 
@@ -54,6 +54,6 @@ final class ServiceRules {
                 .filter(services::contains).findFirst();
         return complete.map(name -> "write " + Problem.cut(name))
                 .or(() -> problems.near(other, services))
-                .orElse("write service:NAME of a service that exists");
+                .orElse("use service:NAME with an existing service");
     }
 }

@@ -56,8 +56,8 @@ public final class SettingAdvice {
         boolean services = config.root().child("rm").stream()
                 .anyMatch(rm -> rm.child("service").isPresent() || rm.child("vm").isPresent());
         return fenced || !services || config.nodes().size() < 2 ? Optional.empty()
-                : Optional.of("No clusternode has a fence method: when a node fails, its services wait until a person "
-                        + "runs fence_ack_manual. Add fencedevices, and a method to each node.");
+                : Optional.of("No clusternode has a fence method: when a node fails, its services wait until an "
+                        + "administrator runs fence_ack_manual. Add fencedevices, and a method to each node.");
     }
 
     private static void quorumDisk(Section quorumd, ClusterConfig config) {
@@ -76,15 +76,15 @@ public final class SettingAdvice {
                 .anyMatch(used -> used.setting("key").isEmpty());
         if (agent.equals("fence_scsi") && without) {
             device.warning("fence-scsi-key", device.subject() + " is used without a key",
-                    "fence_scsi asks corosync for one then, which does not run here; give each node's device a key");
+                    "fence_scsi would ask corosync for one, which Quorate does not use; set key on each node's device");
         }
     }
 
     private static void cycles(Section device, String agent) {
         if (BY_BMC.contains(agent) && device.text("method").filter("cycle"::equals).isPresent()) {
             device.warning("method-cycle", device.subject() + " has method \"cycle\": " + agent
-                    + " says that it has succeeded before the node is off, and its services could run twice",
-                    "write method=\"onoff\"");
+                    + " reports success before the node is off, so its services could run twice",
+                    "use method=\"onoff\"");
         }
     }
 }

@@ -54,17 +54,17 @@ class LocalNodeTest {
     @CsvSource(delimiter = '|', textBlock = """
         # uname -n | nodes    | interfaces    | names                       | refused
           other    | n1 n2    | eth0=10.0.0.9 | n1=10.0.0.1                 | Cannot find node name in cluster.conf: \
-        neither other nor any address of this host (10.0.0.9) is that of n1, n2; add a clusternode for this host, or \
+        neither other nor any address of this host (10.0.0.9) matches n1, n2; add a clusternode for this host, or \
         make one of these names resolve to an address of it
           n1       | n1 n2    | lo=127.0.1.1 eth0=10.0.0.1 | n1=127.0.1.1   | node name n1 resolves to the loopback \
         address 127.0.1.1; correct /etc/hosts: it must be the address by which other nodes reach this one
           other    | n1 n2    | lo=127.0.0.1  | n1=127.0.0.1                | Cannot find node name in cluster.conf: \
-        neither other nor any address of this host () is that of n1, n2; add a clusternode for this host, or make \
+        neither other nor any address of this host () matches n1, n2; add a clusternode for this host, or make \
         one of these names resolve to an address of it
           n1       | n1 n2    | eth0=10.0.0.1 | n2=10.0.0.2                 | node name n1 does not resolve; add it \
         to /etc/hosts of every node
           n1       | n1 n2    | eth0=10.0.0.2 | n1=10.0.0.1 n2=10.0.0.2     | node name n1 resolves to 10.0.0.1, \
-        which is no address of this host (10.0.0.2); correct /etc/hosts or DNS, or bring the interface up
+        which is not an address of this host (10.0.0.2); correct /etc/hosts or DNS, or bring the interface up
           other    | n1 n2    | eth0=10.0.0.1 eth1=10.0.0.2 | n1=10.0.0.1 n2=10.0.0.2 | Cannot tell which node this \
         is: n1, n2 all resolve to addresses of this host; correct /etc/hosts or DNS, or give the node's name
         """)

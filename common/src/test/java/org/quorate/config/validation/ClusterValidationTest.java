@@ -186,7 +186,8 @@ class ClusterValidationTest {
         <service name='lab' depend='records'/><service name='records'/> | depends on "records"; write service:records
         <vm name='v' depend='service:s'/><service name='t'/>                | did you mean "service:t"?
         <service name='s'><appache/></service>                              | did you mean "apache"?
-        <service name='s'><ip address='10.0.0.1'><nfsexport name='x'/></ip></service> | nfsexport cannot stand below ip
+        <service name='s'><ip address='10.0.0.1'><nfsexport name='x'/></ip></service> | nfsexport is not allowed \
+        inside ip
         """)
     void aMessageSaysWhatWasPerhapsMeant(String rm, String words) {
         assertThat(validate(NODES + "<rm>" + rm + "</rm>")).singleElement()

@@ -112,9 +112,9 @@ class AgentTroubleTest {
         var next = Files.writeString(one.root().resolve("next.conf"), Files.readString(one.conf())
                 .replace("config_version=\"1\"", "config_version=\"2\"").replace("<rm>", device + "<rm>"));
         assertThat(one.run("ccs_tool", "update", "--dry-run", next.toString()).out())
-                .containsPattern("10\\.77\\.0\\.1: would take it\n    it has no fence agent fence_nowhere .*\n"
+                .containsPattern("10\\.77\\.0\\.1: would accept it\n    it has no fence agent fence_nowhere .*\n"
                         + "    it has no resource agent jobqueue for jobqueue \"q1\" .*\n"
-                        + "  10\\.77\\.0\\.2: would take it\n    it has no fence agent fence_nowhere .*\n[^ ]");
+                        + "  10\\.77\\.0\\.2: would accept it\n    it has no fence agent fence_nowhere .*\n[^ ]");
         assertThat(one.run("ccs_tool", "update", next.toString()).err())
                 .contains("10.77.0.1 has no resource agent jobqueue", "10.77.0.2 has no fence agent fence_nowhere")
                 .doesNotContain("10.77.0.2 has no resource agent");

@@ -89,8 +89,8 @@ class ConfigurationTroubleTest {
                         ":1:1: error: config_version \"x\"", ":3:1: error: votes \"much\""),
                 new Fault("a node number twice", "<cluster name=\"trouble\" config_version=\"1\">\n" + NODES
                         + "<clusternode name=\"10.77.0.2\" nodeid=\"1\"/>\n</clusternodes></cluster>\n",
-                        ":4:1: error: nodeid 1 of \"10.77.0.2\" is already that of \"10.77.0.1\" (line 3); "
-                        + "give it one of its own"),
+                        ":4:1: error: nodeid 1 of \"10.77.0.2\" is already used by \"10.77.0.1\" (line 3); "
+                        + "choose another"),
                 new Fault("a node without a number", "<cluster name=\"trouble\" config_version=\"1\">\n" + NODES
                         + "<clusternode name=\"10.77.0.2\"/>\n</clusternodes></cluster>\n", ":4:1: error: "));
     }

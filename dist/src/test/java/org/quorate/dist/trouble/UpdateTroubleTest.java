@@ -196,7 +196,7 @@ class UpdateTroubleTest {
         two.run("rm", disk + "/filler").well();
         two.run("mount", "-o", "remount,ro", disk).well();
         assertThat(one.run("ccs_tool", "update", "--dry-run", write(2).toString()).plain().out())
-                .contains("10.77.0.1: would take it", "10.77.0.2: cannot write ", "Read-only file system");
+                .contains("10.77.0.1: would accept it", "10.77.0.2: cannot write ", "Read-only file system");
         one.run("ccs_tool", "update", write(2).toString())
                 .refusedInLines(2, 1, "10.77.0.2: cannot write ", "Read-only file system");
         two.run("mount", "-o", "remount,rw", disk).well();

@@ -40,7 +40,7 @@ final class CmanVersion {
                 now = active.poll(until - System.nanoTime(), TimeUnit.NANOSECONDS);
             }
             if (now == null) {
-                throw new IOException("cmand goes on with version " + cman.status().configVersion());
+                throw new IOException("cmand still uses version " + cman.status().configVersion());
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -33,14 +33,14 @@ final class DryRun {
         var rehearsed = client.rehearse(bytes);
         out.println("Version " + rehearsed.from() + " to " + rehearsed.to() + ":");
         rehearsed.verdicts().forEach(one -> {
-            out.println("  " + one.node() + ": " + (one.refusal().isEmpty() ? "would take it" : one.refusal()));
+            out.println("  " + one.node() + ": " + (one.refusal().isEmpty() ? "would accept it" : one.refusal()));
             one.lacks().forEach(what -> out.println("    it has no " + what));
         });
         out.println("Settings:");
         var changes = ChangedSettings.between(ClusterFile.parse(current.document()).root().orElseThrow(),
                 ClusterFile.parse(bytes).root().orElseThrow());
         if (changes.isEmpty()) {
-            out.println("  none changes");
+            out.println("  no changes");
         }
         changes.forEach(change -> out.println("  " + change.line()));
         var change = RunningCluster.change(paths, current.document(), bytes);

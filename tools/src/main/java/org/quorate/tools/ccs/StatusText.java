@@ -68,7 +68,7 @@ final class StatusText {
             var same = holders.keySet().stream().filter(copy -> copy.version() == version).toList();
             if (same.size() > 1) {
                 findings.add("Conflict: version " + version + " is in force with " + same.size()
-                        + " contents; once these nodes are quorate together, one of them stays");
+                        + " different contents; one is chosen when these nodes are quorate together");
                 same.forEach(copy -> findings.add("  " + HistoryText.checksum(copy.digest()) + " on "
                         + holders.get(copy).stream().map(NodeState::node).toList() + ", "
                         + HistoryText.origin(holders.get(copy).getFirst().change())));
@@ -86,7 +86,7 @@ final class StatusText {
                     + HistoryText.checksum(node.onDisk().digest()) + ") is not version " + active.version()
                     + " in force (" + HistoryText.checksum(active.digest()) + ", "
                     + HistoryText.origin(node.change()) + "). The one in force stays; 'ccs_tool diff active disk' on "
-                    + name + " shows what differs; give the file config_version " + (active.version() + 1)
+                    + name + " shows the differences; give the file config_version " + (active.version() + 1)
                     + " and run 'ccs_tool update' to bring it into force");
         } else if (node.onDisk().version() > active.version()) {
             findings.add(name + ": version " + node.onDisk().version() + " on its disk is not in force; "
@@ -108,11 +108,11 @@ final class StatusText {
                     .allMatch(one -> one.answered() && !one.active().equals(node.interrupted()));
             findings.add(name + ": an update to version " + node.interrupted().version() + " ("
                     + HistoryText.checksum(node.interrupted().digest()) + ") was interrupted and "
-                    + (nowhere ? "is in force nowhere" : "may be in force on a node that is away")
+                    + (nowhere ? "is in force nowhere" : "may be in force on an absent node")
                     + "; bring the same file into force again (kept there as /etc/cluster/cluster.conf-interrupted), "
                     + "or give the next one a version of " + (node.interrupted().version() + 1) + " or more");
         }
         node.setAside().forEach(file -> findings.add(name + ": " + file
-                + " had to give way to the cluster's; remove it once it is not needed"));
+                + " was replaced by the cluster's version; remove it when you no longer need it"));
     }
 }

@@ -54,13 +54,14 @@ public final class Updates implements Edits.Update {
             version = current.version();
             edited = !Arrays.equals(current.document(), before);
         } catch (IOException missing) {
-            out.println(file + " is changed; ccsd does not run on this node, so it counts when the cluster is started");
+            out.println(file + " was changed; ccsd is not running on this node, so the change takes effect when the "
+                    + "cluster starts");
             return Edits.Outcome.AT_START;
         }
         unsafe = false;
         int status = update(forced ? List.of(FORCE, file.toString()) : List.of(file.toString()), false);
         if (status == SUCCESS && edited) {
-            err.println("The file had other changes too, which were not in force before; 'ccs_tool diff " + version
+            err.println("The file also had earlier changes that were not yet in force; 'ccs_tool diff " + version
                     + "' shows them all.");
         }
         return unsafe ? Edits.Outcome.UNSAFE : status == SUCCESS ? Edits.Outcome.IN_FORCE : Edits.Outcome.REFUSED;
@@ -152,8 +153,8 @@ public final class Updates implements Edits.Update {
     private static String otherContent(CcsClient client, int version, Path file) throws IOException {
         var whose = client.history().stream().filter(one -> one.version() == version).reduce((_, later) -> later)
                 .map(HistoryText::origin).orElse("");
-        return "Version " + version + " is in force with other content" + (whose.isEmpty() ? "" : ", " + whose)
-                + ".\n'ccs_tool diff active " + file + "' shows what differs; give this file config_version "
+        return "Version " + version + " is in force with different content" + (whose.isEmpty() ? "" : ", " + whose)
+                + ".\n'ccs_tool diff active " + file + "' shows the differences; give this file config_version "
                 + (version + 1) + ".";
     }
 
@@ -164,7 +165,7 @@ public final class Updates implements Edits.Update {
             return fail("Too few arguments.\nTry 'ccs_tool help' for help.");
         }
         if (!words.getFirst().matches("[0-9]{1,9}")) {
-            return fail(words.getFirst() + " is no version.\nccs_tool history shows which there are.");
+            return fail(words.getFirst() + " is not a version number.\n'ccs_tool history' lists the versions.");
         }
         return withDaemon(client -> {
             var current = client.document();
@@ -231,11 +232,11 @@ public final class Updates implements Edits.Update {
             return conversation.with(client);
         } catch (RefusedException refused) {
             unsafe = refused.refused().code().equals(ClusterChange.UNSAFE);
-            var remedy = unsafe ? "\nNothing was changed; --force brings it into force all the same."
+            var remedy = unsafe ? "\nNothing was changed; use --force to apply it anyway."
                     : RunningCluster.remedy(paths, refused.refused());
             return fail(refused.getMessage() + remedy);
         } catch (IOException gone) {
-            return fail("Unable to get an answer of the CCS daemon: " + Errno.inWords(gone));
+            return fail("No answer from the CCS daemon: " + Errno.inWords(gone));
         }
     }
 

@@ -70,7 +70,7 @@ public final class VersionCommands {
      */
     public int diff(List<String> arguments) {
         if (arguments.isEmpty() || arguments.size() > 2) {
-            return fail("Two versions are wanted.\nTry 'ccs_tool help' for help.");
+            return fail("Two versions are required.\nTry 'ccs_tool help' for help.");
         }
         return withDaemon(client -> print(client, arguments.getFirst(),
                 arguments.size() == 2 ? arguments.getLast() : "active"));

@@ -58,8 +58,8 @@ public final class Changes {
             boolean before = client.status().present().quorate();
             client.ask(new CmanRequest.SetExpectedVotes(options.expected().orElse(0)));
             if (!before && client.status().present().quorate()) {
-                err.println("The cluster is quorate without " + absent(client.nodes()) + ". Make sure that what is "
-                        + "absent is off or has lost quorum: two clusters would run.");
+                err.println("The cluster is quorate without " + absent(client.nodes())
+                        + ". Make sure that the absent nodes are off or inquorate; otherwise two clusters will run.");
             }
         } catch (RefusedException refused) {
             throw Failure.refused("can't set expected votes", refused);

@@ -92,7 +92,7 @@ public final class CmanDaemon {
                 if (next == null) {
                     throw Failure.timedOut();
                 }
-                epoch = next.epoch().orElseThrow(() -> Failure.of("cman daemon ended while it was waited for; see "
+                epoch = next.epoch().orElseThrow(() -> Failure.of("cmand exited during the wait; see "
                         + paths.logFile("cmand")));
             }
         } catch (InterruptedException interrupted) {

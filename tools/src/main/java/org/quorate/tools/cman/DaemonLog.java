@@ -27,7 +27,7 @@ public final class DaemonLog {
     public static void print(Paths paths, String daemon, String program, PrintStream out) throws IOException {
         var settings = InForce.read(paths, program).logging().of(daemon);
         if (!settings.toLogfile()) {
-            throw new IOException("cluster.conf has " + daemon + " log to syslog alone; look there");
+            throw new IOException("cluster.conf has " + daemon + " log only to syslog; look there");
         }
         Path file = paths.at(settings.logfile());
         try (var log = Files.newByteChannel(file)) {

@@ -55,7 +55,7 @@ public final class CheckReport {
         for (var node : ReservationKey.complete(config)) {
             say("Testing " + node.name() + " fencing");
             if (node.methods().isEmpty()) {
-                say("Testing " + node.name() + ": no method is configured, nobody can cut it off");
+                say("Testing " + node.name() + ": no method is configured, so it cannot be fenced");
                 failed.add(node.name() + " has no method");
             }
             for (int method = 0; method < node.methods().size(); method++) {

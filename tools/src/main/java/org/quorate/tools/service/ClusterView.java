@@ -138,10 +138,10 @@ public record ClusterView(CmanReply.Status status, List<Node> members, Optional<
         var groups = status.present().member(new NodeId(status.nodeId())).map(m -> m.groups().keySet())
                 .orElse(Set.of());
         if (groups.contains(MANAGERS)) {
-            return "the resource managers have not told each other yet what runs where";
+            return "the resource managers are still exchanging service states";
         }
         return groups.contains(FENCE_DOMAIN) ? "the resource manager has not joined the others yet"
-                : "this node is not in the fence domain; fence_tool join";
+                : "this node is not in the fence domain; run fence_tool join";
     }
 
     /** The node with this name. */

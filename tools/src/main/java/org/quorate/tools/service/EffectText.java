@@ -28,9 +28,9 @@ public final class EffectText {
         try (var rgmanager = RgClient.connect(paths, "ccs_tool")) {
             return lines(rgmanager.effectOf(document), document);
         } catch (RefusedException refused) {
-            return List.of("Services: rgmanager does not tell what becomes of them: " + refused.getMessage());
+            return List.of("Services: rgmanager cannot predict the effect: " + refused.getMessage());
         } catch (IOException missing) {
-            return List.of("Services: no rgmanager answers on this node, so nothing is known of what becomes of them");
+            return List.of("Services: effect unknown, because rgmanager does not answer on this node");
         }
     }
 
@@ -45,7 +45,7 @@ public final class EffectText {
         effect.remarks().forEach(remark -> lines.add(INDENT + "note: " + remark));
         String interrupted = effect.services().stream().filter(ServiceChange::interrupts)
                 .map(change -> change.service().text()).collect(Collectors.joining(", "));
-        lines.add(interrupted.isEmpty() ? "Nothing that runs is interrupted." : "Interrupted: " + interrupted);
+        lines.add(interrupted.isEmpty() ? "No running service is interrupted." : "Interrupted: " + interrupted);
         return lines;
     }
 

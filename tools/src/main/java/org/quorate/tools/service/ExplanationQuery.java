@@ -20,7 +20,7 @@ public sealed interface ExplanationQuery {
         try (var rgmanager = RgClient.connect(paths, "clustat")) {
             return new Why(rgmanager.explain(service));
         } catch (IOException missing) {
-            return new Unknown("rgmanager does not answer on this node, and nobody else knows why: "
+            return new Unknown("cannot reach rgmanager on this node: "
                     + missing.getMessage());
         } catch (RefusedException refused) {
             return new Unknown(refused.refused().remedy());

@@ -60,7 +60,7 @@ final class JsonText {
                 }
                 out.writeEndObject();
             }
-            default -> throw new IllegalArgumentException("not for JSON: " + value.getClass());
+            default -> throw new IllegalArgumentException("cannot be written as JSON: " + value.getClass());
         }
     }
 }

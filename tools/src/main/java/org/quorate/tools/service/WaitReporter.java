@@ -46,7 +46,7 @@ public final class WaitReporter implements Closeable {
         return switch (explained) {
             case ExplanationQuery.Unknown(var line) -> line;
             case ExplanationQuery.Why(var why) when !why.ready() ->
-                    "the resource managers have not told each other yet what runs where";
+                    "the resource managers are still exchanging service states";
             case ExplanationQuery.Why(var why) when why.waitsFor().isEmpty()
                     || why.waitsFor().startsWith(TO_BE_ASKED) ->
                     state(why);

@@ -38,9 +38,9 @@ public final class WhyText {
                 n.online() ? "online" : "offline", scoreOf(n), n.why()));
         text.append("\nPolicy:\n");
         policy(explanation.policy());
-        text.append("\nLast decisions, the newest last:\n");
+        text.append("\nRecent decisions, newest last:\n");
         if (explanation.decisions().isEmpty()) {
-            text.append("  none that any member of the cluster remembers\n");
+            text.append("  none recorded by any member\n");
         }
         explanation.decisions().forEach(this::decision);
         return text.toString();
@@ -53,13 +53,13 @@ public final class WhyText {
     private void state(ServiceRecord record) {
         line("Service:     %s", record.name());
         if (!explanation.ready()) {
-            line("State:       not known: the cluster is not quorate, or its members have not told each other yet");
+            line("State:       unknown");
             return;
         }
-        line("State:       %s%s", record.state().text(), record.partial() ? ", without a part of it" : "");
+        line("State:       %s%s", record.state().text(), record.partial() ? ", partially running" : "");
         line("Owner:       %s", view.nameOf(record.owner()));
         line("Last owner:  %s", view.nameOf(record.lastOwner()));
-        line("Since:       %s", record.transition() == 0 ? "ever" : ClockText.of(record.transition(), zone));
+        line("Since:       %s", record.transition() == 0 ? "cluster start" : ClockText.of(record.transition(), zone));
     }
 
     /** A node with a good score that is taken by what runs there is none to start it on. */

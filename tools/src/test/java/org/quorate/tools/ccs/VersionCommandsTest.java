@@ -111,7 +111,7 @@ class VersionCommandsTest {
         assertThat(updates().rollback(List.of("x"))).isEqualTo(1);
         assertThat(err.text().lines()).containsExactly("no such version",
                 root.resolve("none.conf") + ": No such file or directory", "no such version",
-                "Version 7 is in force.", "x is no version.", "ccs_tool history shows which there are.");
+                "Version 7 is in force.", "x is not a version number.", "'ccs_tool history' lists the versions.");
         assertThat(printed()).isEmpty();
     }
 
@@ -132,7 +132,7 @@ class VersionCommandsTest {
     void aRehearsalTellsWhoWouldTakeItAndWhatWouldChangeWhen() {
         verdicts = List.of(new Verdict("node1", ""), new Verdict("node2", "cannot write: disk full"));
         assertThat(updates().rollback(List.of("--dry-run", "5"))).isEqualTo(1);
-        assertThat(printed()).contains("Version 7 to 8:\n  node1: would take it\n  node2: cannot write: disk full\n",
+        assertThat(printed()).contains("Version 7 to 8:\n  node1: would accept it\n  node2: cannot write: disk full\n",
                 "Settings:\n  clusternodes, clusternode node1: votes \"7\" -> \"5\" [at once]\n",
                 "Services: no rgmanager answers on this node", "Nothing was changed.\n");
         assertThat(updates).isEmpty();

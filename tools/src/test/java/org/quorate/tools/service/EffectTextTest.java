@@ -72,20 +72,20 @@ class EffectTextTest {
     @Test
     void itIsSaidWhereNothingIsInterrupted() throws Exception {
         assertThat(told(new RgReply.Effect(List.of(change("db", Kind.RECONFIGURED, 2, "")), List.of())))
-                .endsWith("Nothing that runs is interrupted.");
+                .endsWith("No running service is interrupted.");
         assertThat(told(new RgReply.Effect(List.of(), List.of()))).containsExactly("Services: there are none");
     }
 
     @Test
     void whoDoesNotTellIsToldOf() throws Exception {
         assertThat(told(new RgReply.Ended(ServiceResult.NO_QUORUM, 0, "the managers have not agreed yet")))
-                .containsExactly("Services: rgmanager does not tell what becomes of them: Operation requires quorum;"
+                .containsExactly("Services: rgmanager cannot predict the effect: Operation requires quorum;"
                         + " the managers have not agreed yet");
     }
 
     @Test
     void withoutARunningManagerNothingIsKnown() {
         assertThat(EffectText.of(new Paths(root), DOCUMENT)).containsExactly(
-                "Services: no rgmanager answers on this node, so nothing is known of what becomes of them");
+                "Services: effect unknown, because rgmanager does not answer on this node");
     }
 }

@@ -27,7 +27,7 @@ final class AttributeEdits {
     }
 
     private static void set(ConfFile file, EditOptions options) throws Refusal {
-        exactly(2, options, "a value with blanks needs quotes");
+        exactly(2, options, "quote a value that contains spaces");
         var attribute = attribute(file, options);
         try {
             file.edit().set(attribute.element(), attribute.name(), options.words().get(1));
@@ -56,7 +56,7 @@ final class AttributeEdits {
     private static AttributePath attribute(ConfFile file, EditOptions options) throws Refusal {
         var attribute = AttributePath.find(file.root(), options.words().getFirst());
         if (attribute.element() == file.root() && attribute.name().equals("config_version")) {
-            throw Refusal.of("config_version goes up by itself with each change");
+            throw Refusal.of("config_version is incremented automatically with each change");
         }
         return attribute;
     }
@@ -71,7 +71,7 @@ final class AttributeEdits {
         boolean wanted = switch (options.words().get(1)) {
             case "on" -> true;
             case "off" -> false;
-            default -> throw Refusal.of("maintenance is on or off, not " + options.words().get(1));
+            default -> throw Refusal.of("maintenance must be on or off, not " + options.words().get(1));
         };
         if (wanted && !isMaintained(node)) {
             file.edit().set(node, MAINTENANCE, "1");

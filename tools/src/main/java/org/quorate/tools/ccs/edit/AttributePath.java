@@ -40,7 +40,7 @@ record AttributePath(Element element, String name) {
             throw search.nothing(parts.group(1), "/@" + name);
         }
         if (found.size() > 1) {
-            throw Refusal.of(path + " fits " + found.size() + " elements; give one of "
+            throw Refusal.of(path + " matches " + found.size() + " elements; use one of "
                     + search.shown(found, "/@" + name));
         }
         return new AttributePath(found.getFirst(), name);
@@ -57,7 +57,7 @@ record AttributePath(Element element, String name) {
             try {
                 return query.elements(expression);
             } catch (IllegalArgumentException wrong) {
-                throw Refusal.of(path + " is no path of an attribute; write for example "
+                throw Refusal.of(path + " is not an attribute path; for example, use "
                         + "'/cluster/clusternodes/clusternode[@name=\"node1\"]/@votes'");
             }
         }
@@ -69,7 +69,7 @@ record AttributePath(Element element, String name) {
                         + one.name())));
             }
             if (!there.isEmpty()) {
-                return Refusal.of(path + " names no single attribute; give one of " + cut(there));
+                return Refusal.of(path + " does not select a single attribute; use one of " + cut(there));
             }
             return nothing(path, "");
         }
@@ -115,7 +115,7 @@ record AttributePath(Element element, String name) {
         }
 
         private Refusal refusal(String instead) {
-            return Refusal.of(path + " fits nothing; there is " + instead);
+            return Refusal.of(path + " matches nothing; candidates: " + instead);
         }
 
         String shown(List<Element> elements, String rest) {

@@ -138,7 +138,7 @@ final class ConfFile {
         try {
             AtomicFile.write(Path.of(output), content, MODE);
         } catch (IOException failed) {
-            throw Refusal.of("Error writing " + output + "; what it had is in " + output + ".old");
+            throw Refusal.of("Error writing " + output + "; its previous content is in " + output + ".old");
         }
     }
 

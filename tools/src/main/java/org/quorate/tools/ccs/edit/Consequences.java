@@ -52,7 +52,7 @@ final class Consequences {
         Optional<Problem> error = fresh.stream().filter(Problem::isError).findFirst();
         if (error.isPresent() && !(draft && forced)) {
             throw refusal(error.get(), draft
-                    ? " (--force writes it all the same, to be mended by another change)" : "");
+                    ? " (--force writes it anyway, so that a later change can fix it)" : "");
         }
         return fresh.stream().filter(problem -> problem.severity() != Problem.Severity.NOTICE).toList();
     }

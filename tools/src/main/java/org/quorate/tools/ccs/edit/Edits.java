@@ -191,7 +191,7 @@ public final class Edits {
         boolean updates = edit.updates() && !output.equals("-") && (live && !options.has('C') || options.has('F'));
         boolean whole = edit.force() == Force.AT_ONCE_OR_NOT;
         if (whole && output.equals(input) && !file.isChanged() && (!updates || update.isInForce(file.original()))) {
-            out.println(input + " says so already; nothing was changed");
+            out.println(input + " already has this setting; nothing was changed");
             return 0;
         }
         List<Problem> found = List.of();

@@ -32,7 +32,7 @@ public final class ConfQuery {
         try {
             document = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder().newDocument();
         } catch (ParserConfigurationException impossible) {
-            throw new IllegalStateException("the platform's own parser makes plain documents", impossible);
+            throw new IllegalStateException("the JDK's default XML parser is unavailable", impossible);
         }
         document.appendChild(node(root));
     }
@@ -82,12 +82,12 @@ public final class ConfQuery {
                 if (node.getNodeType() == Node.ELEMENT_NODE) {
                     elements.add(original(node));
                 } else if (node != document) {
-                    throw new IllegalArgumentException(expression + " selects more than elements");
+                    throw new IllegalArgumentException(expression + " selects nodes that are not elements");
                 }
             }
             return elements;
         } catch (XPathExpressionException wrong) {
-            throw new IllegalArgumentException("no XPath expression of elements: " + expression, wrong);
+            throw new IllegalArgumentException("not an XPath expression for elements: " + expression, wrong);
         }
     }
 
@@ -152,7 +152,7 @@ public final class ConfQuery {
         try {
             return xpath.evaluate(expression, document);
         } catch (XPathExpressionException wrong) {
-            throw new IllegalArgumentException("no XPath expression: " + expression, wrong);
+            throw new IllegalArgumentException("invalid XPath expression: " + expression, wrong);
         }
     }
 

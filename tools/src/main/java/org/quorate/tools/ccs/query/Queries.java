@@ -34,7 +34,7 @@ public final class Queries {
         for (String expression : expressions) {
             try {
                 if (simple && !ConfQuery.isSimple(expression)) {
-                    throw new IllegalArgumentException("not for the simple parser: " + expression);
+                    throw new IllegalArgumentException("not supported without full XPath: " + expression);
                 }
                 List<String> found = query.all(expression);
                 if (found.isEmpty()) {

@@ -89,28 +89,29 @@ class AttributeEditsTest {
         'N[@name="n1"]/@votes', 'N[@name="n2"]/@votes', 'N[@name="n3"]/@votes'`
         //clusternode[@name="n4"]/@votes           | `P fits nothing; there is \
         'N[@name="n1"]/@votes', 'N[@name="n2"]/@votes', 'N[@name="n3"]/@votes'`
-        /cluster/clusternodes/clusternode[@name=n1]/@votes | `P fits nothing; there is \
+        /cluster/clusternodes/clusternode[@name=n1]/@votes | `P matches nothing; candidates: \
         'N[@name="n1"]/@votes', 'N[@name="n2"]/@votes', 'N[@name="n3"]/@votes'`
-        /cman/@expected_votes                      | P fits nothing; there is /cluster/cman/@expected_votes
-        cman/@expected_votes                       | P fits nothing; there is /cluster/cman/@expected_votes
-        /cluster/cman/expected_votes               | P fits nothing; there is /cluster/cman/@expected_votes
-        /cluster/cmann/@expected_votes             | P fits nothing; there is /cluster/cman, /cluster/clusternodes, \
+        /cman/@expected_votes                      | P matches nothing; candidates: /cluster/cman/@expected_votes
+        cman/@expected_votes                       | P matches nothing; candidates: /cluster/cman/@expected_votes
+        /cluster/cman/expected_votes               | P matches nothing; candidates: /cluster/cman/@expected_votes
+        /cluster/cmann/@expected_votes             | P matches nothing; candidates: /cluster/cman, \
+        /cluster/clusternodes, \
         /cluster/rm
-        /cluster/cman/multicast/@addr              | P fits nothing; there is /cluster/cman
-        /cluster/cman                              | P names no single attribute; give one of \
+        /cluster/cman/multicast/@addr              | P matches nothing; candidates: /cluster/cman
+        /cluster/cman                              | P does not select a single attribute; give one of \
         /cluster/cman/@expected_votes, /cluster/cman/@port
-        /cluster/cman/@*                           | P names no single attribute; give one of \
+        /cluster/cman/@*                           | P does not select a single attribute; give one of \
         /cluster/cman/@expected_votes, /cluster/cman/@port
         //@name                                    | `P fits 5 elements; give one of /cluster/@name, \
         'N[@name="n1"]/@name', 'N[@name="n2"]/@name', 'N[@name="n3"]/@name', /cluster/rm/service/@name`
         //@nothing                                 | P fits nothing; there is /cluster
-        /@name                                     | P fits nothing; there is /cluster/@name
-        /                                          | P fits nothing; there is /cluster
-        /cluster/cman[/@x                          | `P is no path of an attribute; write for example \
+        /@name                                     | P matches nothing; candidates: /cluster/@name
+        /                                          | P matches nothing; candidates: /cluster
+        /cluster/cman[/@x                          | `P is not an attribute path; write for example \
         '/cluster/clusternodes/clusternode[@name="node1"]/@votes'`
-        count(//cman)                              | `P is no path of an attribute; write for example \
+        count(//cman)                              | `P is not an attribute path; write for example \
         '/cluster/clusternodes/clusternode[@name="node1"]/@votes'`
-        /cluster/@config_version                   | config_version goes up by itself with each change
+        /cluster/@config_version                   | config_version is incremented automatically with each change
         """)
     void aPathThatDoesNotNameOneAttributeIsRefusedWithWhatWould(String path, String told) throws Exception {
         assertThat(run("set", path, "1")).isEqualTo(1);
@@ -125,17 +126,17 @@ class AttributeEditsTest {
         # command                                     | what is told
         set //cman/@port 70000                        | `port "70000" of cman is not a whole number from 2 to 65535; \
         correct it`
-        set //clusternode[1]/@nodeid 2                | `nodeid 2 of "n2" is already that of "n1" (line 6); give it \
-        one of its own`
-        unset //clusternode[1]/@nodeid                | `clusternode "n1" has no nodeid while others have; ccs_tool \
+        set //clusternode[1]/@nodeid 2                | `nodeid 2 of "n2" is already used by "n1" (line 6); choose \
+        another`
+        unset //clusternode[1]/@nodeid                | `clusternode "n1" has no nodeid, but other nodes do; ccs_tool \
         addnodeids adds it`
         unset //service/@name                         | service has no name; write its name
         unset //service/@domain                       | /cluster/rm/service has no attribute domain; it has name, \
         recovery
-        set //cman/@port 1 2                          | unexpected 2; a value with blanks needs quotes
-        set /cluster/cman/@a&b 1                      | /cluster/cman/@a&b fits nothing; there is /cluster/cman
+        set //cman/@port 1 2                          | unexpected 2; quote a value that contains spaces
+        set /cluster/cman/@a&b 1                      | /cluster/cman/@a&b matches nothing; candidates: /cluster/cman
         maintenance n4 on                             | node n4 does not exist in F; it has n1, n2, n3
-        maintenance n1 yes                            | maintenance is on or off, not yes
+        maintenance n1 yes                            | maintenance must be on or off, not yes
         """)
     void whatCannotBeIsRefusedAndLeavesTheFile(String command, String told) throws Exception {
         var words = List.of(command.split(" "));
@@ -158,7 +159,7 @@ class AttributeEditsTest {
     @Test
     void aDraftMayHaveErrorsWhereSomebodyInsists() throws Exception {
         assertThat(run("set", "-C", "//resources/ip[1]/@address", "10.0.0.7")).isEqualTo(1);
-        assertThat(err.text()).contains("(--force writes it all the same, to be mended by another change)");
+        assertThat(err.text()).contains("(--force writes it anyway, so that a later change can fix it)");
         assertThat(run("set", "-C", "--force", "//resources/ip[1]/@address", "10.0.0.7")).isZero();
         assertThat(run("set", "//service/ip/@ref", "10.0.0.7")).isZero();
         assertThat(update.forced).hasSize(1);
@@ -187,7 +188,7 @@ class AttributeEditsTest {
     void whatIsSoAlreadyIsNotDoneAgainUnlessItIsNotInForce() throws Exception {
         assertThat(run("set", "//cman/@expected_votes", "3")).isZero();
         assertThat(run("maintenance", "n1", "off")).isZero();
-        assertThat(out.text()).isEqualTo((file + " says so already; nothing was changed\n").repeat(2));
+        assertThat(out.text()).isEqualTo((file + " already has this setting; nothing was changed\n").repeat(2));
         assertThat(file).content().isEqualTo(FILE);
         update.inForce = false;
         assertThat(run("set", "//cman/@expected_votes", "3")).isZero();

@@ -152,7 +152,7 @@ class EditsTest {
         addnode -n 3 -v 256 x          | `ccs_tool: votes "256" of clusternode "x" is not a whole \
         number from 0 to 255; correct it`
         addnode -n 3 localhost         | `ccs_tool: node name "localhost" is the loopback interface; \
-        name the address by which the other nodes reach it`
+        use the address that the other nodes connect to`
         addip 10.0.0.300               | `ccs_tool: address "10.0.0.300" of ip is not an IP address; \
         write for example 192.0.2.10/24`
         addscript other /etc/init.d/am | `ccs_tool: script file "/etc/init.d/am" is already used by \
