@@ -75,7 +75,9 @@ public final class MissingPrograms {
     private static boolean runsOn(Optional<String> node, Element service, Element rm) {
         Optional<Element> domain = rm.children("failoverdomains").flatMap(all -> all.children("failoverdomain"))
                 .filter(one -> one.attribute("name").isPresent()
-                        && one.attribute("name").equals(service.attribute("domain"))).findFirst();
+                        && one.attribute("name").equals(service.attribute("domain"))).findFirst()
+                // A service may leave a domain that is not restricted.
+                .filter(one -> one.attribute("restricted", "0").matches("\\s*[-+]?0*[1-9].*"));
         return node.isEmpty() || domain.isEmpty() || domain.get().children("failoverdomainnode")
                 .anyMatch(member -> member.attribute("name").equals(node));
     }

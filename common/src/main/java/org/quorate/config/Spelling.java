@@ -19,6 +19,8 @@ public final class Spelling {
         }
         String word = name.toLowerCase(Locale.ROOT);
         return known.stream()
+                // A name with whitespace at its ends is the mistake itself, and is reported where it is defined.
+                .filter(other -> other.equals(other.strip()))
                 .filter(other -> distance(word, other.toLowerCase(Locale.ROOT)) <= Math.max(1, other.length() / 3))
                 .min(Comparator.comparingInt(other -> distance(word, other.toLowerCase(Locale.ROOT))))
                 .map(other -> "did you mean " + Problem.quoted(other) + "?");

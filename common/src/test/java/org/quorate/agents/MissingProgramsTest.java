@@ -68,6 +68,8 @@ class MissingProgramsTest {
           <service name='s'><ocf name='o' provider='heartbeat' type='Smart'/></service> \
             | resource agent ocf:heartbeat:Smart for ocf "o" (line 1) | the provider has no such agent
           <service name='s' domain='d'><nosuch name='q'/></service> | - | a does not run the service
+          <service name='s' domain='open'><nosuch name='q'/></service> \
+            | resource agent nosuch for nosuch "q" (line 1) | it may fail over to a, outside its domain
           <service name='s'><script name='w' file='/no/such'/></service> | /no/such for script "w" (line 1) | no file
           <service name='s'><fs name='f' device='/dev/no' mountpoint='/no'><script name='w' file='/no/such'/></fs> \
             </service> | /dev/no for fs "f" (line 1) | the script may be on the device
@@ -77,7 +79,9 @@ class MissingProgramsTest {
           <fencedevice name='p' agent='fence_manual'/> | fence agent fence_manual for fencedevice "p" (line 1) | none
         """)
     void isNamed(String part, String missing, String because) {
-        String rm = "<rm><failoverdomains><failoverdomain name='d'><failoverdomainnode name='b'/></failoverdomain>"
+        String rm = "<rm><failoverdomains>"
+                + "<failoverdomain name='d' restricted='1'><failoverdomainnode name='b'/></failoverdomain>"
+                + "<failoverdomain name='open'><failoverdomainnode name='b'/></failoverdomain>"
                 + "</failoverdomains>" + part + "</rm>";
         var root = file(part.startsWith("<fence") ? "<fencedevices>" + part + "</fencedevices>" : rm).root();
         var programs = new MissingPrograms(new InstalledAgents(machine.resolve("cluster")),

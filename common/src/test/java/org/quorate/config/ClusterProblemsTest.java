@@ -36,7 +36,7 @@ class ClusterProblemsTest {
         [two-node-expected-missing]
         <cman transport='tcp'/>                   | 1: error: transport "tcp" of cman is not udp, udpb, udpu or rdma; \
         correct it [enum]
-        <cman broadcast='yes' transport='udpu'/>  | 1: error: broadcast="yes" excludes transport "udpu"; leave out one \
+        <cman broadcast='yes' transport='udpu'/>  | 1: error: broadcast="yes" excludes transport "udpu"; remove one \
         of them [broadcast-transport]
         <cman port='70000'/>                      | 1: error: port "70000" of cman is not a whole number from 2 to \
         65535; correct it [int-range]
@@ -66,8 +66,8 @@ class ClusterProblemsTest {
         [lockspace-duplicate]
         <logging to_syslog='1'/>                  | 1: warning: to_syslog "1" of logging is not yes or no; it is \
         ignored [enum]
-        <logging><logging_daemon name='fencd'/></logging> | 10: warning: logging_daemon "fencd" is no daemon; did you \
-        mean "fenced"? [daemon-unknown]
+        <logging><logging_daemon name='fencd'/></logging> | 10: warning: logging_daemon "fencd" is not a known daemon; \
+        did you mean "fenced"? [daemon-unknown]
         <rm status_poll_interval='0'/>            | 1: warning: status_poll_interval "0" of rm is not a whole number \
         from 1 to 2147483647; it is ignored [int-range]
         <fencedevices><fencedevice name='x'/></fencedevices> | 15: error: fencedevice "x" has no agent; name the fence \
@@ -169,8 +169,7 @@ class ClusterProblemsTest {
                 + node.formatted("b", 2, 2) + "</clusternodes></cluster>");
         assertThat(reading.errors()).extracting(Problem::toString).containsExactly("cluster.conf:3:1: error: multicast "
                 + "address 239.1.1.2 of clusternode \"b\" differs from the cluster's address 239.1.1.1; all nodes "
-                + "need the same "
-                + "[multicast-address]");
+                + "must use the same address [multicast-address]");
     }
 
     @Test

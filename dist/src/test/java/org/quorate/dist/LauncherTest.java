@@ -65,7 +65,7 @@ class LauncherTest {
     @Test
     void aProgramThatIsNotListedSaysSo() throws Exception {
         java("25.0.1", "exit 0");
-        assertThat(run("stranger").err()).startsWith("stranger: not a program of the suite");
+        assertThat(run("stranger").err()).startsWith("stranger: not a Quorate program");
     }
 
     @Test

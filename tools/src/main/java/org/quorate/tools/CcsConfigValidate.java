@@ -10,16 +10,14 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.agents.FileFindings;
 import org.quorate.agents.MissingPrograms;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.config.ClusterFile;
 import org.quorate.config.Problem;
 import org.quorate.config.validation.ClusterValidation;
-import org.quorate.config.validation.SettingAdvice;
-import org.quorate.config.validation.UnusedSettings;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
-import org.quorate.tools.ccs.query.FileFindings;
 import org.quorate.tools.cli.Errno;
 
 /** {@code ccs_config_validate}: tells everything that is wrong with a cluster.conf, all at once. */
@@ -135,8 +133,8 @@ public final class CcsConfigValidate {
             out.println("Configuration fails to validate");
         } else if (!options.quiet()) {
             out.println("Configuration validates");
-            SettingAdvice.withoutFencing(validation.config().orElseThrow()).ifPresent(err::println);
-            UnusedSettings.line(validation.config().orElseThrow().root()).ifPresent(err::println);
+            out.flush();
+            FileFindings.advice(validation.config().orElseThrow()).forEach(err::println);
             missing(validation).forEach(what -> err.println("Warning: this node has no " + what));
         }
     }

@@ -217,6 +217,11 @@ public final class Clustat {
         }
         out.print(xml ? new ClustatXml(view, wanted, clock.getZone()).document()
                 : new ClustatText(view, wanted, columns, clock.getZone()).at(clock.instant().getEpochSecond()));
+        if (!xml && member == null && service == null) {
+            // Not on standard output, where scripts search for node names.
+            out.flush();
+            view.waits().forEach(wait -> err.println("Waiting for: " + wait));
+        }
         return statusOf(view);
     }
 

@@ -19,8 +19,11 @@ import org.quorate.cli.CommandLine;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.WaitReporter;
+import org.quorate.tools.cman.ClusterWaits;
+import org.quorate.tools.service.ClusterView;
 import org.quorate.tools.service.MemberName;
-import org.quorate.tools.service.WaitReporter;
+import org.quorate.tools.service.ServiceWait;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
@@ -235,7 +238,7 @@ public final class Clusvcadm {
             out.println("Could not connect to resource group manager");
             return 1;
         }
-        try (rgmanager; var _ = WaitReporter.watch(paths, name, err)) {
+        try (rgmanager; var _ = WaitReporter.start("clusvcadm", err, () -> ServiceWait.reason(paths, name))) {
             int id = node.map(CmanReply.Node::id).orElse(0);
             boolean said = wanted == ServiceRequest.DISABLE ? stopped : domain;
             var reply = rgmanager.call(new RgRequest.Act(wanted, name, id, said), END);
@@ -266,7 +269,19 @@ public final class Clusvcadm {
         if (ended.result() != ServiceResult.SUCCESS) {
             sayWhy(ended);
         }
+        if (ended.result() == ServiceResult.NO_QUORUM) {
+            sayWhoIsMissing();
+        }
         return ended.result().exitStatus();
+    }
+
+    private void sayWhoIsMissing() {
+        try {
+            ClusterWaits.of(ClusterView.status(paths), false)
+                    .forEach(wait -> err.println("clusvcadm: the cluster is waiting for " + wait));
+        } catch (IOException gone) {
+            err.println("clusvcadm: cmand no longer answers on this node");
+        }
     }
 
     private void sayWhoMay(Exception missing) {

@@ -2,6 +2,7 @@ package org.quorate.tools;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +85,7 @@ public final class CmanTool {
         this.environment = environment;
         this.out = out;
         this.err = err;
-        this.cman = new CmanDaemon(paths);
+        this.cman = new CmanDaemon(paths, err);
     }
 
     /** Runs it. */
@@ -116,11 +117,11 @@ public final class CmanTool {
     private void perform(CmanToolOptions options) throws Failure, IOException {
         switch (options.operation()) {
             case "join" -> new Join(paths, cman, environment, err).run(options);
-            case "leave" -> new Leave(cman).run(options);
+            case "leave" -> new Leave(cman, err).run(options);
             case "kill" -> new Changes(cman, err).kill(options);
             case "expected" -> new Changes(cman, err).expected(options);
             case "votes" -> new Changes(cman, err).votes(options);
-            case "version" -> new Reload(paths, cman, out).run(options);
+            case "version" -> new Reload(paths, cman, out, err).run(options);
             case "wait" -> cman.awaitMembership(options.awaitsQuorum(), Deadline.in(options.limit()));
             case "status" -> status();
             case "nodes" -> nodes(options);
@@ -132,7 +133,7 @@ public final class CmanTool {
 
     private void status() throws Failure, IOException {
         try (var client = cman.connect()) {
-            out.print(CmanStatusText.of(client.status(), client.nodes()));
+            out.print(CmanStatusText.of(client.status(), client.nodes(), Files.exists(paths.socket("rgmanager"))));
         } catch (RefusedException refused) {
             throw Failure.refused("can't get status", refused);
         }

@@ -53,13 +53,13 @@ class CcsConfigValidateTest {
         assertThat(run("-f", file)).isEqualTo(3);
         assertThat(out.text()).isEqualTo("""
                 F:7:1: warning: ocf:acme:Address has no parameter nik; did you mean "nic"? [ocf-parameter]
-                F:7:1: error: ocf:acme:Address needs the parameter ip; write its ip [parameter-missing]
+                F:7:1: error: ocf:acme:Address needs the parameter ip; set its ip [parameter-missing]
                 F:8:1: error: ocf:acme:Stateful is refused: it is for promotable resources (it has a promote action), \
                 and services have no roles; use an agent without roles: mysql or postgres-8 for databases, otherwise \
                 systemd or script [ocf-promotable]
-                F:10:1: error: ocf has no name; write its name [parameter-missing]
-                F:10:1: error: ocf has no provider; write its provider [parameter-missing]
-                F:12:1: warning: monitor of depth 20 never runs without an interval and a timeout; write both \
+                F:10:1: error: ocf has no name; set its name [parameter-missing]
+                F:10:1: error: ocf has no provider; set its provider [parameter-missing]
+                F:12:1: warning: monitor of depth 20 never runs without an interval and a timeout; set both \
                 [ocf-depth]
                 Configuration fails to validate
                 """.replace("F:", file + ":"));
@@ -84,7 +84,7 @@ class CcsConfigValidateTest {
         assertThat(run("-f", file)).isEqualTo(3);
         assertThat(out.text()).isEqualTo("""
                 F:8:1: warning: ocf:acme:Elsewhere ip "10.0.0.9" is already used by "e" (line 7), and the agent is \
-        not available here to check whether that is allowed; validate on a node that has the agent [ocf-unique]
+                not available here to check whether that is allowed; validate on a node that has the agent [ocf-unique]
                 F:12:1: error: ocf:acme:Address ip "10.0.0.9" is already used by "a" (line 6); define it once in \
                 resources and refer to it [resource-unique]
                 Configuration fails to validate

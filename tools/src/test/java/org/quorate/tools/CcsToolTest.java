@@ -110,7 +110,7 @@ class CcsToolTest {
         var first = Files.readAllBytes(paths.authKey());
         assertThat(run("genkey")).isEqualTo(1);
         assertThat(Files.readAllBytes(paths.authKey())).isEqualTo(first);
-        assertThat(err.text()).contains("authkey exists; remove it first");
+        assertThat(err.text()).contains("authkey exists; to replace the key on all nodes");
     }
 
     @Test

@@ -132,7 +132,7 @@ class ClustatWhyTest {
                 State:       stopped
                 Owner:       none
                 Last owner:  none
-                Since:       ever
+                Since:       cluster start
 
                 Scores:
 
@@ -228,15 +228,15 @@ class ClustatWhyTest {
     void withoutRgmanagerNobodyKnowsWhy() {
         assertThat(clustat("--why", "amapp")).isEqualTo(255);
         assertThat(printed()).isEmpty();
-        assertThat(complained()).startsWith("clustat: rgmanager does not answer on this node, and nobody else knows")
+        assertThat(complained()).startsWith("clustat: cannot reach rgmanager on this node")
                 .hasLineCount(1);
     }
 
     @Test
-    void withoutQuorumTheStateIsNotKnown() throws IOException {
+    void saysWhyTheStateIsUnknown() throws IOException {
         serve(false);
         assertThat(clustat("--why", "amweb")).isEqualTo(255);
-        assertThat(printed()).contains("State:       unknown\n");
+        assertThat(printed()).contains("State:       unknown: this node is not in the fence domain");
         assertThat(clustat("--json", "--why", "amweb")).isEqualTo(255);
         assertThat(schema().validate(JSON.readTree(printed()))).as(printed()).isEmpty();
         assertThat(JSON.readTree(printed()).path("servicesKnown").asBoolean(true)).isFalse();

@@ -2,6 +2,8 @@ package org.quorate.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,10 +37,39 @@ class CmanToolTest {
 
     @Test
     void withoutANumberTheFileOfThisNodeIsDistributedFirst() throws Exception {
+        onDisk("");
         terminal.cmand();
         terminal.ccsd(7);
         assertThat(terminal.run("version", "-r")).isZero();
         assertThat(terminal.asked).containsExactly(new CmanRequest.ActivateConfiguration(0));
+    }
+
+    private void onDisk(String sections) throws IOException {
+        Files.createDirectories(terminal.paths.clusterConf().getParent());
+        Files.writeString(terminal.paths.clusterConf(), "<cluster name='c' config_version='7'><clusternodes>"
+                + "<clusternode name='a' nodeid='1'/></clusternodes>" + sections + "</cluster>");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        <totem join="60"/>                                | 0 | no effect: join of totem
+        <rm><service name="s" domain="none"/></rm>        | 0 | [domain-undefined]
+        <rm><resources><ip address="x"/></resources></rm> | 1 | [ip-address]
+        """)
+    void reloadShowsTheValidatorsFindings(String sections, int status, String finding) throws Exception {
+        onDisk(sections);
+        terminal.cmand();
+        terminal.ccsd(7);
+        assertThat(terminal.run("version", "-r")).isEqualTo(status);
+        assertThat(terminal.err()).contains(finding);
+    }
+
+    @Test
+    void aLeaveThatIsHeldUpSaysWhy() throws Exception {
+        terminal.refusal = new Refused("EBUSY", "dlmd has open lockspaces");
+        terminal.cmand();
+        assertThat(terminal.run("leave", "-w", "-t", "5")).isEqualTo(2);
+        assertThat(terminal.err()).startsWith("cman_tool: still waiting: dlmd has open lockspaces\n");
     }
 
     @Test

@@ -121,8 +121,8 @@ class DlmToolTest {
     @CsvSource(delimiter = '|', textBlock = """
             # words        | what is told
             lockdump       | lockspace name required
-            lockdump gfs   | dlm_tool: no lockspace gfs is open on this node; there is clvmd, rgmanager
-            ls gfs         | dlm_tool: no lockspace gfs is open on this node; there is clvmd, rgmanager
+            lockdump gfs   | dlm_tool: no lockspace gfs is open on this node; open lockspaces: clvmd, rgmanager
+            ls gfs         | dlm_tool: no lockspace gfs is open on this node; open lockspaces: clvmd, rgmanager
             join gfs       | dlm_tool: join is not supported: a lockspace is open as long as a program uses it
             """)
     void saysWhatItCannotDo(String words, String told) {

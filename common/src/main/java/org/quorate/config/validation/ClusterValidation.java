@@ -49,6 +49,9 @@ public record ClusterValidation(Optional<ClusterConfig> config, List<Problem> pr
         QuorumDiskRules.check(cluster, config);
         SecondRingRules.check(cluster, config);
         for (Section node : cluster.child("clusternodes").children("clusternode")) {
+            node.text("name").filter(name -> !name.equals(name.strip())).ifPresent(name ->
+                    node.error("node-name", "node name " + Problem.quoted(name) + " can never resolve",
+                            "use " + Problem.quoted(name.strip())));
             if (node.child("fence").children("method").isEmpty()) {
                 problems.add(node.element().orElseThrow().at(), Problem.Severity.NOTICE, "node-unfenced",
                         node.subject() + " has no fence method", "if it fails, recovery waits for fence_ack_manual");

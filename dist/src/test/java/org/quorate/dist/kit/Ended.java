@@ -9,7 +9,8 @@ public record Ended(List<String> command, int status, String out, String err) {
     /** It did what it should, without a word of complaint. */
     public Ended well() {
         assertThat(status).as("%s", this).isZero();
-        assertThat(err).as("%s", this).isEmpty();
+        // Whether a join takes long enough to report its progress depends on the load of the machine.
+        assertThat(err.lines().filter(line -> !line.startsWith("cman_tool: still waiting: "))).as("%s", this).isEmpty();
         return this;
     }
 

@@ -58,6 +58,13 @@ class UpgradeTest {
             }
             assertThat(machines.owner().equals(at)).as("it moves only when its node is upgraded: %s", machine)
                     .isEqualTo(!machine.equals(at));
+            if (machine.equals(order.getFirst())) {
+                // From an old node to a new one, and back.
+                for (Blade target : List.of(machine, owner)) {
+                    machines.sh(target, "clusvcadm -r web -m amcluster" + target.number());
+                    assertThat(machines.owner()).isEqualTo(target);
+                }
+            }
             // Old and new nodes go on working together.
             machines.sh(machine, "cd /etc/cluster && version=$(sed -n 's/.*config_version=\"\\([0-9]*\\)\".*/\\1/p'"
                     + " cluster.conf) && sed s/config_version=.$version./config_version=\\\"$((version + 1))\\\"/"

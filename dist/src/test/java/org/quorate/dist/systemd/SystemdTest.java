@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.dist.kit.Machines;
 import org.quorate.dist.site.Blade;
 import org.quorate.dist.site.Output;
@@ -128,11 +128,14 @@ class SystemdTest {
 
     /** Also when the machine goes off, where systemd wants all units to stop at once. */
     @ParameterizedTest
-    @ValueSource(strings = {"stop quorate.target", "start shutdown.target"})
+    @CsvSource(delimiter = '|', textBlock = """
+        systemctl stop quorate.target   | systemctl start cman && systemctl start rgmanager
+        systemctl start shutdown.target | systemctl start quorate.target
+        """)
     @Order(6)
-    void aNodeStopsFromWithinAndHandsItOver(String how) {
+    void aNodeStopsFromWithinAndHandsItOver(String how, String start) {
         Blade owner = nodes.owner();
-        owner.run(STOPPING, "sh", "-c", "systemctl " + how).text();
+        owner.run(STOPPING, "sh", "-c", how).text();
         nodes.await("no process of any unit", () -> owner.run("grep", "-q", "populated 0",
                 "/sys/fs/cgroup/system.slice/cgroup.events").success());
         assertThat(moments(owner, List.of("app", "web"), "ActiveExit", "InactiveEnter")).isSorted();
@@ -143,12 +146,28 @@ class SystemdTest {
         }
         assertThat(nodes.owner()).isEqualTo(nodes.other(owner));
         assertThat(nodes.switched()).as("nobody was fenced").isEmpty();
-        owner.run(STOPPING, "systemctl", "start", "quorate.target").text();
+        nodes.sh(owner, start);
         nodes.settle();
     }
 
     @Test
     @Order(7)
+    void initScriptsDriveTheUnitsInBothOrders() {
+        Blade idle = nodes.other(nodes.owner());
+        String states = "systemctl show -P ActiveState " + String.join(" ", DAEMONS) + " | grep . | sort -u";
+        nodes.sh(idle, "for s in rgmanager fenced cman ccsd; do /etc/init.d/$s stop || exit; done");
+        assertThat(nodes.sh(idle, states)).isEqualTo("inactive\n");
+        nodes.sh(idle, "/etc/init.d/cman start && /etc/init.d/rgmanager start");
+        assertThat(nodes.sh(idle, states)).isEqualTo("active\n");
+        nodes.sh(idle, "/etc/init.d/rgmanager stop && /etc/init.d/cman stop");
+        assertThat(nodes.sh(idle, states)).isEqualTo("inactive\n");
+        nodes.sh(idle, "for s in ccsd cman fenced rgmanager; do /etc/init.d/$s start || exit; done");
+        nodes.settle();
+        assertThat(nodes.switched()).as("nobody was fenced").isEmpty();
+    }
+
+    @Test
+    @Order(8)
     void itsNodeLosesItsPowerAndTheOtherStartsItAfterFencing() {
         Blade owner = nodes.owner();
         Blade other = nodes.other(owner);

@@ -122,6 +122,6 @@ class PeerTroubleTest {
         assertThat(kept.getFirst()).content().isIn(mine, Host.good("trouble", 3))
                 .isNotEqualTo(Files.readString(ours.conf()));
         assertThat(ours.run("ccs_tool", "status").well().out())
-                .contains("cluster.conf.local-3 had to give way to the cluster's");
+                .contains("cluster.conf.local-3 was replaced by the cluster's version");
     }
 }

@@ -160,7 +160,7 @@ class InitScriptTest {
         node.script("rgmanager", "start");
         var outcome = node.script("cman", "stop");
         assertThat(outcome.status()).isEqualTo(1);
-        assertThat(outcome.output()).contains("rgmanager", "still runs; stop it first");
+        assertThat(outcome.output()).contains("rgmanager", "is still running; stop it first");
         assertThat(node.status("cman")).isZero();
     }
 

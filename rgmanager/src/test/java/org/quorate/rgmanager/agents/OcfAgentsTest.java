@@ -180,7 +180,7 @@ class OcfAgentsTest {
     void aPromotableAgentIsRefusedWithTheReason(String type) throws Exception {
         TreeNode promotable = resource("<ocf provider='heartbeat' type='" + type + "' name='s'/>");
         assertThat(promotable.resource().refusal()).get().asString()
-                .contains("it has the action promote", "use an agent without roles");
+                .contains("it has a promote action", "use an agent without roles");
     }
 
     @ParameterizedTest

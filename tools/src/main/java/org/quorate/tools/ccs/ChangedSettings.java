@@ -66,9 +66,16 @@ final class ChangedSettings {
     private static Changed whole(String path, Optional<ElementRule> parent, Element element, String what) {
         var rule = parent.flatMap(one -> one.child(element.name()));
         // What takes longest of its settings is when all of it is in effect.
-        var live = element.attributes().stream().flatMap(one -> live(rule, element.name(), one.name()).stream())
-                .filter(one -> one != Live.NEVER).max(Comparator.naturalOrder());
+        var all = lives(rule, element).toList();
+        var live = all.stream().filter(one -> one != Live.NEVER).max(Comparator.naturalOrder())
+                .or(() -> all.stream().findFirst());
         return new Changed(join(path, element), what, live);
+    }
+
+    private static Stream<Live> lives(Optional<ElementRule> rule, Element element) {
+        return Stream.concat(
+                element.attributes().stream().flatMap(one -> live(rule, element.name(), one.name()).stream()),
+                element.children().stream().flatMap(child -> lives(rule.flatMap(r -> r.child(child.name())), child)));
     }
 
     private static boolean isSame(Element one, Element other) {

@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.quorate.agents.FileFindings;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.api.ccs.CcsReply;
 import org.quorate.api.ccs.CcsRequest;
@@ -13,10 +14,8 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterFile;
 import org.quorate.config.Problem;
 import org.quorate.config.edit.ClusterEdit;
-import org.quorate.config.validation.SettingAdvice;
 import org.quorate.system.Paths;
 import org.quorate.tools.ccs.edit.Edits;
-import org.quorate.tools.ccs.query.FileFindings;
 import org.quorate.tools.cli.Errno;
 import org.quorate.wire.RefusedException;
 
@@ -131,7 +130,7 @@ public final class Updates implements Edits.Update {
         if (validation.config().isEmpty()) {
             return fail("Unable to parse " + file.toAbsolutePath());
         }
-        SettingAdvice.withoutFencing(validation.config().get()).ifPresent(err::println);
+        FileFindings.advice(validation.config().get()).forEach(err::println);
         return withDaemon(client -> {
             var current = client.document();
             int proposed = validation.config().get().version();

@@ -1,6 +1,7 @@
 package org.quorate.tools.cman;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -12,6 +13,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.WaitReporter;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.RefusedException;
 
@@ -21,10 +23,12 @@ public final class CmanDaemon {
     private static final Duration RETRY = Duration.ofMillis(100);
 
     private final Paths paths;
+    private final PrintStream err;
 
-    /** The daemon whose socket lies there. */
-    public CmanDaemon(Paths paths) {
+    /** The daemon under these paths; the reasons for long waits go to {@code err}. */
+    public CmanDaemon(Paths paths, PrintStream err) {
         this.paths = paths;
+        this.err = err;
     }
 
     /** What a waiting command is told: an epoch, or that the connection is over. */
@@ -82,7 +86,7 @@ public final class CmanDaemon {
                 told.add(new Told(Optional.empty()));
             }
         };
-        try (var client = connect(listener)) {
+        try (var client = connect(listener); var _ = WaitReporter.start(PROGRAM, err, this::waitsFor)) {
             var status = client.status();
             var self = new NodeId(status.nodeId());
             var epoch = status.present();
@@ -102,6 +106,14 @@ public final class CmanDaemon {
             throw unreachable(gone);
         } catch (RefusedException refused) {
             throw Failure.refused("can't wait", refused);
+        }
+    }
+
+    private String waitsFor() {
+        try (var client = CmanClient.connect(paths, PROGRAM)) {
+            return client.status().waitsFor();
+        } catch (IOException | RefusedException silent) {
+            return "cmand does not answer";
         }
     }
 

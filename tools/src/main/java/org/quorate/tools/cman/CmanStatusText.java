@@ -12,7 +12,7 @@ public final class CmanStatusText {
     private CmanStatusText() {}
 
     /** All lines. */
-    public static String of(CmanReply.Status status, List<CmanReply.Node> nodes) {
+    public static String of(CmanReply.Status status, List<CmanReply.Node> nodes, boolean managerRuns) {
         var epoch = status.present();
         var text = new StringBuilder();
         line(text, "Version: " + PROTOCOL);
@@ -46,9 +46,7 @@ public final class CmanStatusText {
             line(text, "Disallowed nodes: " + each(disallowed));
         }
         // Last, and with a name of its own: scripts look for the lines above.
-        if (!status.waitsFor().isEmpty()) {
-            line(text, "Waiting for: " + status.waitsFor());
-        }
+        ClusterWaits.of(status, managerRuns).forEach(wait -> line(text, "Waiting for: " + wait));
         return text.toString();
     }
 

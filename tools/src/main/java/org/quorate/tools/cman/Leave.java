@@ -1,7 +1,9 @@
 package org.quorate.tools.cman;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.time.Duration;
+import org.quorate.tools.cli.WaitReporter;
 import org.quorate.wire.RefusedException;
 
 /** {@code cman_tool leave}. */
@@ -9,10 +11,14 @@ public final class Leave {
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     private final CmanDaemon daemon;
+    private final PrintStream err;
+    /** Why the last attempt was refused; empty before the first answer. */
+    private volatile String refusal = "";
 
-    /** Of this daemon. */
-    public Leave(CmanDaemon daemon) {
+    /** Leaves through this daemon; the reason for a long wait goes to {@code err}. */
+    public Leave(CmanDaemon daemon, PrintStream err) {
         this.daemon = daemon;
+        this.err = err;
     }
 
     /**
@@ -22,10 +28,12 @@ public final class Leave {
      */
     public void run(CmanToolOptions options) throws Failure, IOException {
         var deadline = Deadline.in(options.limit());
-        while (!agreed(options)) {
-            CmanDaemon.pause(deadline, RETRY);
-            if (!daemon.answers()) {
-                return;
+        try (var _ = WaitReporter.start("cman_tool", err, () -> refusal)) {
+            while (!agreed(options)) {
+                CmanDaemon.pause(deadline, RETRY);
+                if (!daemon.answers()) {
+                    return;
+                }
             }
         }
         if (options.waits()) {
@@ -40,6 +48,7 @@ public final class Leave {
         } catch (RefusedException refused) {
             boolean busy = refused.refused().code().equals("EBUSY") || refused.refused().code().equals("EALREADY");
             if (options.waits() && busy) {
+                refusal = refused.getMessage();
                 return false;
             }
             throw Failure.refused("Error leaving cluster", refused);

@@ -2,8 +2,10 @@ package org.quorate.tools.cman;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import org.quorate.agents.FileFindings;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.api.cman.CmanRequest;
+import org.quorate.config.ClusterFile;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 
@@ -12,16 +14,19 @@ public final class Reload {
     private final Paths paths;
     private final CmanDaemon daemon;
     private final PrintStream out;
+    private final PrintStream err;
 
     /**
      * Asked of this daemon, and of the ccsd of this node.
      *
      * @param out where the versions are printed
+     * @param err where findings about the file are printed
      */
-    public Reload(Paths paths, CmanDaemon daemon, PrintStream out) {
+    public Reload(Paths paths, CmanDaemon daemon, PrintStream out, PrintStream err) {
         this.paths = paths;
         this.daemon = daemon;
         this.out = out;
+        this.err = err;
     }
 
     /**
@@ -56,12 +61,23 @@ public final class Reload {
         }
     }
 
+    private void validate() throws Failure {
+        var validation = FileFindings.of(ClusterFile.read(paths.clusterConf()), paths);
+        FileFindings.lines(validation, "cluster.conf").forEach(line -> err.println("cman_tool: " + line));
+        if (!validation.accepted()) {
+            throw Failure.of("Not reloading, configuration is not valid");
+        }
+    }
+
     /** What stands in this node's file comes to all members before it is used, or to none. */
     private void distribute() throws Failure {
         try (var ccsd = CcsClient.connect(paths, "cman_tool")) {
             var status = ccsd.status();
             if (status.onDisk() >= 0 && status.onDisk() < status.active()) {
                 throw Failure.of("Not reloading, config version older or equal the running config");
+            }
+            if (status.onDisk() > status.active()) {
+                validate();
             }
             ccsd.reload(0);
         } catch (RefusedException refused) {

@@ -17,6 +17,7 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.system.Paths;
+import org.quorate.tools.cman.ClusterWaits;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
@@ -142,6 +143,11 @@ public record ClusterView(CmanReply.Status status, List<Node> members, Optional<
         }
         return groups.contains(FENCE_DOMAIN) ? "the resource manager has not joined the others yet"
                 : "this node is not in the fence domain; run fence_tool join";
+    }
+
+    /** The reasons why services cannot start, each with its remedy. */
+    public List<String> waits() {
+        return ClusterWaits.of(status, !ready);
     }
 
     /** The node with this name. */

@@ -53,7 +53,8 @@ public final class WhyText {
     private void state(ServiceRecord record) {
         line("Service:     %s", record.name());
         if (!explanation.ready()) {
-            line("State:       unknown");
+            line("State:       unknown: %s", view.quorate() ? view.whyNotReady() : "the cluster is not quorate");
+            view.waits().forEach(wait -> line("Waits for:   %s", wait));
             return;
         }
         line("State:       %s%s", record.state().text(), record.partial() ? ", partially running" : "");

@@ -134,7 +134,7 @@ class VersionCommandsTest {
         assertThat(updates().rollback(List.of("--dry-run", "5"))).isEqualTo(1);
         assertThat(printed()).contains("Version 7 to 8:\n  node1: would accept it\n  node2: cannot write: disk full\n",
                 "Settings:\n  clusternodes, clusternode node1: votes \"7\" -> \"5\" [at once]\n",
-                "Services: no rgmanager answers on this node", "Nothing was changed.\n");
+                "Services: effect unknown, because rgmanager does not answer", "Nothing was changed.\n");
         assertThat(updates).isEmpty();
     }
 
@@ -156,10 +156,11 @@ class VersionCommandsTest {
                 "node3|8 (cc)|7 (bbbbbbbbbbbb)|-|not quorate",
                 "node4|-|-|-|no answer",
                 "node4 does not answer: Connection refused");
-        assertThat(printed()).contains("Conflict: version 7 is in force with 2 contents",
+        assertThat(printed()).contains("Conflict: version 7 is in force with 2 different contents",
                 "Conflict: node2: version 7 on its disk (bbbbbbbbbbbb) is not version 7 in force (aaaaaaaaaaaa, update "
                         + "by root (alice) on node1 at ", "node3: version 8 on its disk is not in force",
-                "node3: an update to version 9 (dd) was interrupted", "node3: /etc/cluster/cluster.conf.local-7 had");
+                "node3: an update to version 9 (dd) was interrupted",
+                "node3: /etc/cluster/cluster.conf.local-7 was replaced");
     }
 
     @Test

@@ -1,11 +1,19 @@
 package org.quorate.tools.ccs.edit;
 
+import java.util.ArrayList;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.config.Element;
+import org.quorate.config.edit.NewElement;
+import org.quorate.config.schema.ElementRule;
+import org.quorate.config.schema.Occurs;
+import org.quorate.config.schema.Schema;
 
 /** The commands that change one attribute of what is there. */
 final class AttributeEdits {
+    private static final Pattern SECTION_ATTRIBUTE = Pattern.compile("/cluster/([\\w/]+)/@(\\w+)");
     private static final String MAINTENANCE = "maintenance";
     private static final String PATH = """
             The path is an XPath, as for ccs_test and query, in quotes for the shell:
@@ -28,12 +36,43 @@ final class AttributeEdits {
 
     private static void set(ConfFile file, EditOptions options) throws Refusal {
         exactly(2, options, "quote a value that contains spaces");
+        if (addWithSection(file, options.words().getFirst(), options.words().get(1))) {
+            return;
+        }
         var attribute = attribute(file, options);
         try {
             file.edit().set(attribute.element(), attribute.name(), options.words().get(1));
         } catch (IllegalArgumentException unwritable) {
             throw Refusal.of(unwritable.getMessage());
         }
+    }
+
+    /** Sets an attribute of an optional section that the file lacks, such as totem; false if the path is not one. */
+    private static boolean addWithSection(ConfFile file, String path, String value) throws Refusal {
+        var parts = SECTION_ATTRIBUTE.matcher(path);
+        if (!parts.matches()) {
+            return false;
+        }
+        Element parent = file.root();
+        Optional<ElementRule> rule = Optional.of(Schema.cluster());
+        var missing = new ArrayList<String>();
+        for (String step : parts.group(1).split("/")) {
+            rule = rule.flatMap(above -> above.child(step)).filter(one -> one.occurs() != Occurs.ANY);
+            if (missing.isEmpty() && parent.child(step).isPresent()) {
+                parent = parent.child(step).get();
+            } else {
+                missing.add(step);
+            }
+        }
+        if (missing.isEmpty() || rule.flatMap(one -> one.attribute(parts.group(2))).isEmpty()) {
+            return false;
+        }
+        var section = NewElement.of(missing.removeLast()).with(parts.group(2), value);
+        for (String name : missing.reversed()) {
+            section = NewElement.of(name).with(section);
+        }
+        file.append(parent, section);
+        return true;
     }
 
     private static void unset(ConfFile file, EditOptions options) throws Refusal {

@@ -34,15 +34,19 @@ final class ConfFile {
         byte[] bytes;
         try {
             bytes = ClusterFile.bytes(Path.of(name));
-        } catch (IOException | InvalidPathException unreadable) {
+        } catch (InvalidPathException invalid) {
+            throw Refusal.of("cannot read " + name + ": " + invalid.getReason());
+        } catch (IOException unreadable) {
             throw unreadable.getCause() instanceof IOException why && Errno.isDenied(why)
-                    ? Refusal.of("cannot read " + name + ": " + Errno.EACCES.words()) : unparsable();
+                    ? Refusal.of("cannot read " + name + ": " + Errno.EACCES.words()) : unparsable(name);
         }
-        return new ConfFile(name, bytes, ClusterEdit.of(bytes).orElseThrow(ConfFile::unparsable));
+        return new ConfFile(name, bytes, ClusterEdit.of(bytes).orElseThrow(() -> unparsable(name)));
     }
 
-    private static Refusal unparsable() {
-        return Refusal.of("Error: unable to parse requested configuration file\n");
+    private static Refusal unparsable(String name) {
+        String cause = ClusterFile.read(Path.of(name)).problems().stream().findFirst()
+                .map(problem -> problem.line(name)).orElse("");
+        return Refusal.of("Error: unable to parse requested configuration file\n" + cause);
     }
 
     String name() {

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.agents.FileFindings;
 import org.quorate.config.ClusterFile;
 import org.quorate.config.Problem;
 import org.quorate.config.validation.ClusterValidation;
 import org.quorate.system.Paths;
-import org.quorate.tools.ccs.query.FileFindings;
 
 /** What a change makes wrong in a file. */
 final class Consequences {

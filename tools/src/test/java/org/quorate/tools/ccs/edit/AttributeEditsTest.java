@@ -1,10 +1,12 @@
 package org.quorate.tools.ccs.edit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +79,47 @@ class AttributeEditsTest {
         assertThat(out.text() + err.text()).isEqualTo("running ccs_tool update...\n");
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        /cluster/totem/@token         | 3000      | <totem token="3000"/></cluster>
+        /cluster/cman/multicast/@addr | 239.1.1.1 | <cman><multicast addr="239.1.1.1"/></cman></cluster>
+        """)
+    void setAddsAMissingSection(String path, String value, String end) throws Exception {
+        Files.writeString(file, FILE.replaceFirst("<cman[^>]*>", ""));
+        assertThat(run("set", path, value)).as(err.text()).isZero();
+        assertThat(Files.readString(file).replaceAll(">\\s+", ">")).endsWith(end);
+    }
+
+    @Test
+    void refusesANodeNameThatEndsWithASpace() throws Exception {
+        assertThat(run("set", "//clusternode[1]/@name", "n1 ")).isEqualTo(1);
+        assertThat(err.text()).isEqualTo("ccs_tool: node name \"n1 \" can never resolve; use \"n1\"\n");
+    }
+
+    @Test
+    void namesAnEmptyLineBeforeTheDeclaration() throws Exception {
+        Files.writeString(file, "\n" + FILE);
+        assertThat(run("set", "//@port", "5999")).isEqualTo(1);
+        assertThat(err.text()).contains(file + ":2:1: error", "<?xml is not at the start of the file");
+    }
+
+    @Test
+    void addfsDetectsTheTypeUnlessItIsGiven() throws Exception {
+        assumeTrue(Stream.of("/sbin/mkfs.ext4", "/sbin/blkid").map(Path::of).allMatch(Files::isExecutable),
+                "needs mkfs.ext4 and blkid");
+        String image = Files.write(root.resolve("image"), new byte[4 << 20]).toString();
+        assertThat(typeAdded("data", image, "/data")).as("nothing to detect").isEqualTo("ext3");
+        assertThat(new ProcessBuilder("/sbin/mkfs.ext4", "-qF", image).start().waitFor()).isZero();
+        assertThat(typeAdded("data", image, "/data")).isEqualTo("ext4");
+        assertThat(typeAdded("-t", "xfs", "data", image, "/data")).isEqualTo("xfs");
+    }
+
+    private String typeAdded(String... arguments) throws Exception {
+        Files.writeString(file, FILE);
+        assertThat(run("addfs", arguments)).as(err.text()).isZero();
+        return Files.readString(file).replaceFirst("(?s).*fstype=\"(\\w+)\".*", "$1");
+    }
+
     /** A value that begins with a quote stands in two of them. */
     private static String bare(String text) {
         return text.startsWith("'") ? text.substring(1, text.length() - 1) : text;
@@ -85,9 +128,9 @@ class AttributeEditsTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         # path, the value being 1                  | what is told; P is the path, N that of all nodes
-        /cluster/clusternodes/clusternode/@votes   | `P fits 3 elements; give one of \
+        /cluster/clusternodes/clusternode/@votes   | `P matches 3 elements; use one of \
         'N[@name="n1"]/@votes', 'N[@name="n2"]/@votes', 'N[@name="n3"]/@votes'`
-        //clusternode[@name="n4"]/@votes           | `P fits nothing; there is \
+        //clusternode[@name="n4"]/@votes           | `P matches nothing; candidates: \
         'N[@name="n1"]/@votes', 'N[@name="n2"]/@votes', 'N[@name="n3"]/@votes'`
         /cluster/clusternodes/clusternode[@name=n1]/@votes | `P matches nothing; candidates: \
         'N[@name="n1"]/@votes', 'N[@name="n2"]/@votes', 'N[@name="n3"]/@votes'`
@@ -95,21 +138,20 @@ class AttributeEditsTest {
         cman/@expected_votes                       | P matches nothing; candidates: /cluster/cman/@expected_votes
         /cluster/cman/expected_votes               | P matches nothing; candidates: /cluster/cman/@expected_votes
         /cluster/cmann/@expected_votes             | P matches nothing; candidates: /cluster/cman, \
-        /cluster/clusternodes, \
-        /cluster/rm
-        /cluster/cman/multicast/@addr              | P matches nothing; candidates: /cluster/cman
-        /cluster/cman                              | P does not select a single attribute; give one of \
+        /cluster/clusternodes, /cluster/rm
+        /cluster/cman/multicast/@adr               | P matches nothing; candidates: /cluster/cman
+        /cluster/cman                              | P does not select a single attribute; use one of \
         /cluster/cman/@expected_votes, /cluster/cman/@port
-        /cluster/cman/@*                           | P does not select a single attribute; give one of \
+        /cluster/cman/@*                           | P does not select a single attribute; use one of \
         /cluster/cman/@expected_votes, /cluster/cman/@port
-        //@name                                    | `P fits 5 elements; give one of /cluster/@name, \
+        //@name                                    | `P matches 5 elements; use one of /cluster/@name, \
         'N[@name="n1"]/@name', 'N[@name="n2"]/@name', 'N[@name="n3"]/@name', /cluster/rm/service/@name`
-        //@nothing                                 | P fits nothing; there is /cluster
+        //@nothing                                 | P matches nothing; candidates: /cluster
         /@name                                     | P matches nothing; candidates: /cluster/@name
         /                                          | P matches nothing; candidates: /cluster
-        /cluster/cman[/@x                          | `P is not an attribute path; write for example \
+        /cluster/cman[/@x                          | `P is not an attribute path; for example, use \
         '/cluster/clusternodes/clusternode[@name="node1"]/@votes'`
-        count(//cman)                              | `P is not an attribute path; write for example \
+        count(//cman)                              | `P is not an attribute path; for example, use \
         '/cluster/clusternodes/clusternode[@name="node1"]/@votes'`
         /cluster/@config_version                   | config_version is incremented automatically with each change
         """)
@@ -130,11 +172,12 @@ class AttributeEditsTest {
         another`
         unset //clusternode[1]/@nodeid                | `clusternode "n1" has no nodeid, but other nodes do; ccs_tool \
         addnodeids adds it`
-        unset //service/@name                         | service has no name; write its name
+        unset //service/@name                         | service has no name; set its name
         unset //service/@domain                       | /cluster/rm/service has no attribute domain; it has name, \
         recovery
         set //cman/@port 1 2                          | unexpected 2; quote a value that contains spaces
         set /cluster/cman/@a&b 1                      | /cluster/cman/@a&b matches nothing; candidates: /cluster/cman
+        set /cluster/totem/@token 1                   | `token 1 ms is too short for nodes to respond; use 300 or more`
         maintenance n4 on                             | node n4 does not exist in F; it has n1, n2, n3
         maintenance n1 yes                            | maintenance must be on or off, not yes
         """)

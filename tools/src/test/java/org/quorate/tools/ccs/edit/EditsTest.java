@@ -154,12 +154,13 @@ class EditsTest {
         addnode -n 3 localhost         | `ccs_tool: node name "localhost" is the loopback interface; \
         use the address that the other nodes connect to`
         addip 10.0.0.300               | `ccs_tool: address "10.0.0.300" of ip is not an IP address; \
-        write for example 192.0.2.10/24`
+        for example, use 192.0.2.10/24`
         addscript other /etc/init.d/am | `ccs_tool: script file "/etc/init.d/am" is already used by \
         "am" (line 27); define it once in resources and refer to it`
         create -c F x                  | ccs_tool: F already exists
         create -c - harbour-in-the-west | `ccs_tool: cluster name "harbour-in-the-west" has 19 bytes; at most 15`
-        lsnode -c none                 | `ccs_tool: Error: unable to parse requested configuration file\u005cn`
+        lsnode -c none                 | `ccs_tool: Error: unable to parse requested configuration file\u005cn\
+        none:1:1: error: cannot read the file: no such file [unreadable]`
         """)
     void whatCannotBeDoneIsToldAndLeavesTheFile(String command, String told) throws Exception {
         assertThat(run(command.replace("-c F", "-c " + file).split(" "))).isEqualTo(1);

@@ -1,0 +1,43 @@
+package org.quorate.agents;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.ClusterFile;
+import org.quorate.config.Problem;
+import org.quorate.config.schema.ResourceType;
+import org.quorate.config.validation.ClusterValidation;
+import org.quorate.config.validation.SettingAdvice;
+import org.quorate.config.validation.UnusedSettings;
+import org.quorate.system.Paths;
+
+/** All findings about a cluster.conf on this node. The commands and the log of ccsd show the same ones. */
+public final class FileFindings {
+    private FileFindings() {}
+
+    /** Errors, warnings and notices, those about installed resource agents among them. */
+    public static ClusterValidation of(ClusterFile file, Paths paths) {
+        var agents = InstalledAgents.of(paths);
+        // A file may name a type thousands of times.
+        Map<String, Optional<ResourceType>> asked = new HashMap<>();
+        var validation = ClusterValidation.of(file, name -> asked.computeIfAbsent(name, agents::own))
+                .and(file.root().map(root -> OcfProblems.of(root, OcfFolder.of(paths))).orElse(List.of()));
+        return validation.and(validation.config().map(SettingAdvice::of).orElse(List.of()));
+    }
+
+    /** Advice about the file as a whole: no fencing, and settings without effect. */
+    public static List<String> advice(ClusterConfig config) {
+        return Stream.concat(SettingAdvice.withoutFencing(config).stream(), UnusedSettings.line(config.root()).stream())
+                .toList();
+    }
+
+    /** The errors and warnings, then the advice, one line each. */
+    public static List<String> lines(ClusterValidation validation, String fileName) {
+        var problems = validation.problems().stream().filter(problem -> problem.severity() != Problem.Severity.NOTICE);
+        return Stream.concat(problems.map(problem -> problem.line(fileName)),
+                validation.config().stream().flatMap(config -> advice(config).stream())).toList();
+    }
+}
