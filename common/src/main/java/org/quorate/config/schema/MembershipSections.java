@@ -36,9 +36,9 @@ final class MembershipSections {
                         ttl | int 0..255 | 1 | cluster | multicast time to live, in hops
                         """),
                 ElementRule.of("altmulticast", AT_MOST_ONCE, "cmand", "second ring; ignored", """
-                        addr | multicast address | derived | cluster | destination of cluster messages
-                        port | int 2..65535 | 5405, with broadcast 5407 | cluster | receive port
-                        ttl | int 0..255 | that of multicast | cluster | multicast time to live, in hops
+                        addr | multicast address | derived | old never | destination of cluster messages
+                        port | int 2..65535 | 5405, with broadcast 5407 | old never | receive port
+                        ttl | int 0..255 | that of multicast | old never | multicast time to live, in hops
                         """));
     }
 
@@ -71,11 +71,11 @@ final class MembershipSections {
                 transport | none | - | old cluster | not allowed here; set it on cman
                 """,
                 ElementRule.of("interface", ANY, "cmand", "a ring's network; ignored, node names select it", """
-                        ringnumber | int 0..1 | 0 | cluster | number of the ring
-                        bindnetaddr | address | - | cluster | network of the ring
-                        mcastaddr | multicast address | - | cluster | destination of cluster messages
-                        mcastport | int 1..65535 | - | cluster | receive port
-                        broadcast | word yes no | no | cluster | use broadcast instead of multicast
+                        ringnumber | int 0..1 | 0 | old never | number of the ring
+                        bindnetaddr | address | - | old never | network of the ring
+                        mcastaddr | multicast address | - | old never | destination of cluster messages
+                        mcastport | int 1..65535 | - | old never | receive port
+                        broadcast | word yes no | no | old never | use broadcast instead of multicast
                         """));
     }
 
@@ -115,10 +115,10 @@ final class MembershipSections {
 
     static ElementRule clusternodes() {
         ElementRule altname = ElementRule.of("altname", AT_MOST_ONCE, "cmand", "address on a second ring; ignored", """
-                name | host name | - | required cluster | the node's name or address on that ring
-                port | int 2..65535 | altmulticast/@port | cluster | receive port
-                mcast | multicast address | altmulticast/@addr | cluster | destination of cluster messages
-                ttl | int 0..255 | altmulticast/@ttl | cluster | multicast time to live, in hops
+                name | host name | - | required old never | the node's name or address on that ring
+                port | int 2..65535 | altmulticast/@port | old never | receive port
+                mcast | multicast address | altmulticast/@addr | old never | destination of cluster messages
+                ttl | int 0..255 | altmulticast/@ttl | old never | multicast time to live, in hops
                 """);
         ElementRule multicast = ElementRule.of("multicast", AT_MOST_ONCE, "cmand", "per-node multicast of RHEL 4", """
                 addr | multicast address | - | old never | must match cman/multicast
@@ -129,7 +129,7 @@ final class MembershipSections {
                         name | host name | - | required now | node name; must resolve to a non-loopback address
                         nodeid | 1 to 2147483647 | - | required cluster | unique; 1 to 16 with a quorum disk
                         votes | 0 to 255 | 1 | now | the node's votes
-                        weight | int 0.. | 1 | daemon | share of lock mastering; ignored
+                        weight | int 0.. | 1 | old never | share of lock mastering; ignored
                         maintenance | flag | 0 | now newer | move services off this node and keep it empty
                         """, altname, multicast,
                         ElementRule.of("fence", AT_MOST_ONCE, "fenced", "how to fence the node", "",

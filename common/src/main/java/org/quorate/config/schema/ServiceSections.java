@@ -15,14 +15,14 @@ final class ServiceSections {
             debug | word on off | off | now | add debug messages
             """;
     private static final String OLD_LOCKS = """
-            enable_withdraw | flag | 1 | daemon | accepted for compatibility, ignored
-            enable_plock | flag | 1 | daemon | fallback for the same attribute of dlm
-            plock_debug | flag | 0 | now | fallback for the same attribute of dlm
-            plock_rate_limit | int 0.. | 0 | now | fallback for the same attribute of dlm
-            plock_ownership | flag | 1 | cluster | fallback for the same attribute of dlm
-            drop_resources_time | ms 0.. | 10000 | now | fallback for the same attribute of dlm
-            drop_resources_count | int 0.. | 10 | now | fallback for the same attribute of dlm
-            drop_resources_age | ms 0.. | 10000 | now | fallback for the same attribute of dlm
+            enable_withdraw | flag | 1 | old never | accepted for compatibility, ignored
+            enable_plock | flag | 1 | old never | fallback for the same attribute of dlm
+            plock_debug | flag | 0 | old never | fallback for the same attribute of dlm
+            plock_rate_limit | int 0.. | 0 | old never | fallback for the same attribute of dlm
+            plock_ownership | flag | 1 | old never | fallback for the same attribute of dlm
+            drop_resources_time | ms 0.. | 10000 | old never | fallback for the same attribute of dlm
+            drop_resources_count | int 0.. | 10 | old never | fallback for the same attribute of dlm
+            drop_resources_age | ms 0.. | 10000 | old never | fallback for the same attribute of dlm
             """;
 
     private ServiceSections() {}
@@ -50,15 +50,15 @@ final class ServiceSections {
 
     static ElementRule fenceXvmd() {
         return ElementRule.of("fence_xvmd", AT_MOST_ONCE, "-", "host side of fence_xvm (RHEL 5)", """
-                debug | int 0.. | 0 | daemon | level of debug messages
-                port | int 1..65535 | 1229 | daemon | UDP port
-                use_uuid | flag | 0 | daemon | identify VMs by UUID
-                multicast_address | multicast address | 225.0.0.12 | daemon | address that receives requests
-                multicast_interface | interface | - | daemon | interface that receives requests
-                auth | text | - | daemon | authentication of clients
-                hash | text | - | daemon | authentication of packets
-                uri | text | - | daemon | hypervisor
-                key_file | path | - | daemon | file of the shared key
+                debug | int 0.. | 0 | old never | level of debug messages
+                port | int 1..65535 | 1229 | old never | UDP port
+                use_uuid | flag | 0 | old never | identify VMs by UUID
+                multicast_address | multicast address | 225.0.0.12 | old never | address that receives requests
+                multicast_interface | interface | - | old never | interface that receives requests
+                auth | text | - | old never | authentication of clients
+                hash | text | - | old never | authentication of packets
+                uri | text | - | old never | hypervisor
+                key_file | path | - | old never | file of the shared key
                 """);
     }
 
@@ -79,12 +79,12 @@ final class ServiceSections {
                 drop_resources_age | ms 0.. | 10000 | old never | idle time before an ownership is given up
                 """,
                 ElementRule.of("lockspace", ANY, "dlmd", "a namespace for locks; ignored", """
-                        name | text | - | required daemon | unique
-                        nodir | flag | 0 | daemon | choose masters by a fixed rule instead of a directory
+                        name | text | - | required old never | unique
+                        nodir | flag | 0 | old never | choose masters by a fixed rule instead of a directory
                         """,
                         ElementRule.of("master", ANY, "dlmd", "a node that masters its locks; ignored", """
-                                name | node | - | required daemon | name of a clusternode
-                                weight | int 0.. | 1 | daemon | the node's share of the lock resources
+                                name | node | - | required old never | name of a clusternode
+                                weight | int 0.. | 1 | old never | the node's share of the lock resources
                                 """)));
     }
 
@@ -100,7 +100,7 @@ final class ServiceSections {
 
     static ElementRule clvmd() {
         return ElementRule.of("clvmd", AT_MOST_ONCE, "-", "cluster logical volumes", """
-                interface | word cman corosync openais | - | daemon | cluster interface that clvmd uses
+                interface | word cman corosync openais | - | old never | cluster interface that clvmd uses
                 """);
     }
 

@@ -104,8 +104,9 @@ final class ParameterRules {
 
     private void autostart(Element service, String value) {
         if (!value.equals("0") && !value.equals("1")) {
-            boolean on = value.matches("[0-9]*[1-9][0-9]*");
-            boolean meantOn = on || !List.of("no", "off", "false").contains(value.toLowerCase(Locale.ROOT));
+            // As rgmanager reads it: only "no" and a leading number of zero turn it off.
+            boolean on = !value.equalsIgnoreCase("no") && !value.matches("0+([^0-9].*)?");
+            boolean meantOn = on && !List.of("no", "off", "false").contains(value.toLowerCase(Locale.ROOT));
             problems.warning(service, "autostart-word", "autostart " + Problem.quoted(value) + " means "
                     + (on ? "on" : "off") + " to rgmanager", "write " + (meantOn ? 1 : 0));
         }

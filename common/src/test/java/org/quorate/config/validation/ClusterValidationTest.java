@@ -183,6 +183,9 @@ class ClusterValidationTest {
         <resources><script name='lab-feed' file='/f'/></resources><service name='s'><script ref='lab-feeds'/>\
         </service> | \
         did you mean "lab-feed"?
+        <service name='lab' autostart='off'/> | autostart "off" means on to rgmanager; write 0
+        <service name='lab' autostart='yes'/> | autostart "yes" means on to rgmanager; write 1
+        <service name='lab' autostart='no'/> | autostart "no" means off to rgmanager; write 0
         <service name='lab' depend='records'/><service name='records'/> | depends on "records"; write service:records
         <vm name='v' depend='service:s'/><service name='t'/>                | did you mean "service:t"?
         <service name='s'><appache/></service>                              | did you mean "apache"?
