@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.dist.kit.Build;
 import org.quorate.dist.kit.Needs;
+import org.quorate.dist.site.Output;
 
 /** What a program's short help and its manual page say of its options: the same. */
 class HelpTest {
@@ -40,6 +42,15 @@ class HelpTest {
         Needs.tree();
         assertThat(options(help(program))).as("options of %s -h and of its page", program)
                 .isEqualTo(optionsOfPage(program));
+    }
+
+    @ParameterizedTest
+    @MethodSource("programs")
+    void acceptsLongHelp(String program) {
+        Needs.tree();
+        var help = Output.of(Duration.ofSeconds(30), List.of(PROGRAMS.resolve(program).toString(), "--help"));
+        assertThat(help.text()).containsIgnoringCase("usage");
+        assertThat(help.err()).isEmpty();
     }
 
     @Test

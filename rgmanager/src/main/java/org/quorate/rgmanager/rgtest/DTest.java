@@ -39,8 +39,9 @@ public final class DTest {
             throws IOException, InterruptedException {
         boolean graph = words.size() == 3 && words.getLast().equals("dot");
         if (words.size() != 2 && !graph) {
-            err.println("usage: dtest <agent_path> <config> [dot]");
-            return 1;
+            boolean help = words.equals(List.of("--help"));
+            (help ? out : err).println("usage: dtest <agent_path> <config> [dot]");
+            return help ? 0 : 1;
         }
         String name = words.get(1);
         ClusterFile file = ClusterFile.read(Path.of(name));

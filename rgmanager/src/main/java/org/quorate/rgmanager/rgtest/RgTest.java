@@ -76,7 +76,7 @@ public final class RgTest {
         }
         if (rest.isEmpty() || !isMode(rest.getFirst())) {
             out.print(HELP);
-            return USAGE;
+            return rest.equals(List.of("--help")) ? SUCCESS : USAGE;
         }
         List<String> arguments = rest.subList(1, rest.size());
         return switch (rest.getFirst()) {
