@@ -65,6 +65,7 @@ final class CcsdLoop implements Closeable {
     private final Map<Long, Consumer<Optional<Refused>>> stagers = new ConcurrentHashMap<>();
     private final Map<Long, Asker> askers = new ConcurrentHashMap<>();
     private final MissingOnNodes lacking;
+    private final FindingsLog findings;
     private final Set<Session<CcsReply, CcsEvent>> subscribers = ConcurrentHashMap.newKeySet();
     private final ExecutorService scribe =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("history").factory());
@@ -100,6 +101,7 @@ final class CcsdLoop implements Closeable {
         this.history = history;
         this.peers = peers;
         this.lacking = new MissingOnNodes(paths, name);
+        this.findings = new FindingsLog(paths);
         this.files = new InForceFiles(paths, store, start.active());
         this.core = new Distribution(self, start.active().candidate(), start.basis(), StartupChoice.interrupted(store));
         look();
@@ -113,6 +115,7 @@ final class CcsdLoop implements Closeable {
         files.watch();
         loop.start();
         cman.start();
+        findings.log(active.document());
         return this;
     }
 
@@ -316,6 +319,7 @@ final class CcsdLoop implements Closeable {
         Logs.use(given.document().config().logging().of("ccsd"));
         told(given.document().candidate(), failure);
         record(given);
+        findings.log(given.document());
     }
 
     private void record(Given given) {
@@ -379,6 +383,7 @@ final class CcsdLoop implements Closeable {
     public void close() throws IOException {
         cman.close();
         loop.close();
+        findings.close();
         scribe.close();
         files.close();
     }

@@ -182,16 +182,21 @@ final class CmandLoop implements Closeable {
     private void answer(long client, long request, CmanReply reply) {
         var session = clients.get(client);
         if (session != null && request != 0) {
-            session.reply(request, reply instanceof CmanReply.Status status && !obstacle.isEmpty()
-                    ? withObstacle(status) : reply);
+            session.reply(request, reply instanceof CmanReply.Status status ? withObstacle(status) : reply);
         }
     }
 
     private CmanReply withObstacle(CmanReply.Status status) {
+        String waitsFor = obstacle.isEmpty() ? status.waitsFor() : obstacle;
+        var mismatches = group.keyMismatches();
+        if (!mismatches.isEmpty()) {
+            waitsFor += (waitsFor.isEmpty() ? "" : "; ") + "the same cluster key as " + String.join(", ", mismatches)
+                    + " (copy one /etc/cluster/authkey to all nodes, and restart ccsd and cman where it changed)";
+        }
         return new CmanReply.Status(status.state(), status.configVersion(), status.clusterName(), status.clusterId(),
                 status.epoch(), status.expectedVotes(), status.deviceVotes(), status.nodeVotes(), status.flags(),
                 status.subsystems(), status.ports(), status.nodeName(), status.nodeId(), status.multicast(),
-                status.addresses(), status.present(), obstacle);
+                status.addresses(), status.present(), waitsFor);
     }
 
     /** What programs of this node ask. */

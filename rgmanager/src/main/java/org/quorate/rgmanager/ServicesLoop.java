@@ -103,7 +103,7 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.DropArrival(var guest, _) -> links.locks().dropArrival(guest);
             case ServicesEffect.TryArrival(var guest, long number) -> links.locks().tryArrival(guest, number);
             case ServicesEffect.RunTheAgent(var service, var agent) -> links.agents().start(service.text(), agent,
-                    code -> tell(new ServicesEvent.AgentEnded(service, agent.node(), code)));
+                    (code, output) -> tell(new ServicesEvent.AgentEnded(service, agent.node(), code, output)));
             case ServicesEffect.Remember(var services, int version, var others) -> {
                 var kept = others.entrySet().stream().map(k -> new RunningFile.Kept(k.getKey(),
                         links.documents().of(k.getValue()))).toList();

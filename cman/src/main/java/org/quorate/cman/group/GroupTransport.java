@@ -1,6 +1,7 @@
 package org.quorate.cman.group;
 
 import java.io.Closeable;
+import java.util.List;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Peer;
 
@@ -17,6 +18,9 @@ public interface GroupTransport extends Closeable {
 
     /** A member is known to have no power: it fails at once. */
     void isOff(String node);
+
+    /** The addresses that recently sent messages with a different cluster key. */
+    List<String> keyMismatches();
 
     /** Leaves: the others see it at once, without having to find out. */
     @Override

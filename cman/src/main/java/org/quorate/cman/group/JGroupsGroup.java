@@ -208,6 +208,12 @@ public final class JGroupsGroup implements GroupTransport {
                 .forEach(ring::isOff);
     }
 
+    @Override
+    public List<String> keyMismatches() {
+        Seal seal = channel.getProtocolStack().findProtocol(Seal.class);
+        return seal == null ? List.of() : seal.keyMismatches();
+    }
+
     private void send(Address to, CmanMessage message) {
         try {
             channel.send(new BytesMessage(to, GroupWire.MESSAGES.pack(message)));

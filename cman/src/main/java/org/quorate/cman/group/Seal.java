@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -49,6 +50,7 @@ public final class Seal extends Protocol {
     private final Function<Address, Optional<InetAddress>> origin;
     private final SecureRandom random = new SecureRandom();
     private final AtomicLong lastNumber = new AtomicLong();
+    private final KeyMismatches mismatches = new KeyMismatches(System::nanoTime);
     private final ReplayFilter replays = new ReplayFilter();
     /** Addresses that the log has named, each once. */
     private final Set<String> strangers = new HashSet<>();
@@ -89,6 +91,10 @@ public final class Seal extends Protocol {
         }
     }
 
+    List<String> keyMismatches() {
+        return mismatches.recent();
+    }
+
     Message seal(Message message) {
         try {
             if (message.src() == null) {
@@ -125,6 +131,7 @@ public final class Seal extends Protocol {
             var plain = cipher.doFinal(sealed, from + NONCE_BYTES, length - NONCE_BYTES);
             return Optional.ofNullable(read(plain, message));
         } catch (AEADBadTagException otherKey) {
+            origin.apply(message.src()).map(InetAddress::getHostAddress).ifPresent(mismatches::heard);
             tellOfStranger(message.src(), "it has a different cluster key; compare /etc/cluster/authkey on both nodes");
         } catch (Exception foreign) {
             tellOfStranger(message.src(), foreign.getMessage());

@@ -9,7 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.function.IntConsumer;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,17 +42,22 @@ public final class AgentRuns {
      * Runs an agent.
      *
      * @param service for the log
-     * @param ended   given the exit code, by a thread of its own
+     * @param ended   given the exit code and the last lines of output, by a thread of its own
      */
-    public void start(String service, RunAgent run, IntConsumer ended) {
+    public void start(String service, RunAgent run, BiConsumer<Integer, String> ended) {
+        var tail = new OutputTail();
         Thread.ofVirtual().name("agent-" + run.type() + "-" + run.name() + "-" + run.operation())
-                .start(() -> ended.accept(exitCodeOf(service, run)));
+                .start(() -> ended.accept(exitCodeOf(service, run, tail), tail.text()));
     }
 
-    private int exitCodeOf(String service, RunAgent run) {
+    private int exitCodeOf(String service, RunAgent run, OutputTail tail) {
         String what = service + ": " + run.type() + ":" + run.name() + " " + run.operation();
+        Consumer<String> log = line -> {
+            LOG.info("{}: {}", what, line);
+            tail.add(line);
+        };
         try {
-            return leavesChildren(run) ? runIntoFile(what, run) : runIntoPipe(what, run);
+            return leavesChildren(run) ? runIntoFile(what, run, log) : runIntoPipe(what, run, log);
         } catch (NoSuchFileException missing) {
             LOG.error("{}: there is no agent {}", what, missing.getMessage());
             return ResourceAgentProcess.NOT_INSTALLED;
@@ -69,31 +75,29 @@ public final class AgentRuns {
         return run.operation().equals("start") || run.operation().equals("recover");
     }
 
-    private int runIntoPipe(String what, RunAgent run) throws IOException, InterruptedException {
+    private int runIntoPipe(String what, RunAgent run, Consumer<String> log) throws IOException, InterruptedException {
         var process = ResourceAgentProcess.start(folder, run, ProcessBuilder.Redirect.PIPE);
         try (BufferedReader output = process.output()) {
-            var reader = Thread.ofVirtual().name("agent-output").start(() -> logLines(what, output));
+            var reader = Thread.ofVirtual().name("agent-output").start(() -> logLines(what, output, log));
             int code = await(what, process, run.timeout());
             reader.join(LAST_WORDS);
             return code;
         }
     }
 
-    private static void logLines(String what, BufferedReader lines) {
+    private static void logLines(String what, BufferedReader lines, Consumer<String> log) {
         try {
-            OutputExcerpt.of(lines, line -> LOG.info("{}: {}", what, line));
+            OutputExcerpt.of(lines, log);
         } catch (IOException closed) {
             LOG.trace("{}: output ended: {}", what, closed.getMessage());
         }
     }
 
-    private int runIntoFile(String what, RunAgent run) throws IOException, InterruptedException {
+    private int runIntoFile(String what, RunAgent run, Consumer<String> log) throws IOException, InterruptedException {
         Path file = logs.resolve("agent-" + run.type() + "-" + run.name().replaceAll("[^A-Za-z0-9._-]", "_") + ".log");
         var process = ResourceAgentProcess.start(folder, run, emptied(file));
         int code = await(what, process, run.timeout());
-        for (String line : firstLines(file)) {
-            LOG.info("{}: {}", what, line);
-        }
+        firstLines(file).forEach(log);
         return code;
     }
 

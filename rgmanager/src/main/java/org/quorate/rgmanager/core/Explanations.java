@@ -19,6 +19,7 @@ import org.quorate.rgmanager.core.policy.Suitability;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.tree.Threshold;
+import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.worker.StartBlocker;
 
 /** Why a service is where it is, for those who ask. */
@@ -48,6 +49,11 @@ final class Explanations {
 
     /** Who has removed the cause of a failure expects it to start by itself. */
     private String nobodyStartsIt() {
+        var lacking = context.configuration().root(service).flatMap(TreeNode::lacking);
+        if (record.is(STOPPED) && lacking.isPresent()) {
+            return lacking.get() + " on " + context.nameOf(context.self())
+                    + "; install it and restart rgmanager there, or enable the service on a node that has it";
+        }
         boolean atRest = record.is(STOPPED) && record.transition() != 0 && !context.locked();
         boolean nowhere = context.online().stream()
                 .allMatch(n -> context.score(service, n, context.online()) == Score.ILLEGAL);

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
@@ -21,6 +22,8 @@ final class ManagerLifecycle {
     private Optional<String> endWhy = Optional.empty();
     /** Whether cmand or dlmd went away; implies {@link #endWhy} and is never reset. */
     private boolean lost;
+    /** Whether the log already says that the fence domain is missing; false whenever it is not. */
+    private boolean domainWaitLogged;
 
     ManagerLifecycle(CoreContext context, Workers workers) {
         this.context = context;
@@ -70,6 +73,11 @@ final class ManagerLifecycle {
     void joinIfReady() {
         boolean domain = context.members().inFenceDomain();
         boolean safe = domain || !context.configuration().hasFenceDevice(context.self());
+        boolean waitsForDomain = phase == Phase.WAITING && context.quorate() && !safe;
+        if (waitsForDomain && !domainWaitLogged) {
+            context.say(Weight.EVENT, "waiting for this node to join the fence domain; see fence_tool ls");
+        }
+        domainWaitLogged = waitsForDomain;
         if (phase == Phase.WAITING && context.quorate() && safe) {
             phase = Phase.JOINING;
             context.put(new ServicesEffect.JoinGroup("the cluster is quorate"

@@ -92,7 +92,7 @@ public final class Services {
             case ServicesEvent.PartRefused(var part, long number, var why) ->
                     context.parts().refused(part, number, why);
             case ServicesEvent.ReportsLate(long epoch, int round) -> agreement.late(epoch, round);
-            case ServicesEvent.AgentEnded(var service, var node, int code) -> agentEnded(service, node, code);
+            case ServicesEvent.AgentEnded ended -> agentEnded(ended);
             case ServicesEvent.Asked(long client, var request) -> router.clientAsks(client, request);
             case ServicesEvent.EffectAsked(long client, var other) -> router.effectAsked(client, other);
             case ServicesEvent.PatienceOver(long client) -> router.patienceOver(client);
@@ -172,8 +172,8 @@ public final class Services {
         }
     }
 
-    private void agentEnded(ServiceName service, String node, int exitCode) {
-        workers.of(service).agentEnded(node, exitCode);
+    private void agentEnded(ServicesEvent.AgentEnded ended) {
+        workers.of(ended.service()).agentEnded(ended.node(), ended.exitCode(), ended.output());
         // It may have been what another service's walk waits for.
         workers.each(Worker::resume);
     }

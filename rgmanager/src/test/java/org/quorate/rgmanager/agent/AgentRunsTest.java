@@ -29,7 +29,7 @@ class AgentRunsTest {
         var ended = new CompletableFuture<Integer>();
         var run = new RunAgent("service:web/test:a", "test.sh", "test", "a", operation, List.of(arguments), 0,
                 Map.of("OCF_RESKEY_name", "a b"), timeout);
-        new AgentRuns(folder, folder.resolve("log")).start("service:web", run, ended::complete);
+        new AgentRuns(folder, folder.resolve("log")).start("service:web", run, (code, _) -> ended.complete(code));
         return ended.get(20, TimeUnit.SECONDS);
     }
 

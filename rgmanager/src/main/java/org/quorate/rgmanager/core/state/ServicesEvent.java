@@ -64,7 +64,12 @@ public sealed interface ServicesEvent {
     record ReportsLate(long epoch, int round) implements ServicesEvent {}
 
     /** An agent ended; {@code node} is its place in the tree. */
-    record AgentEnded(ServiceName service, String node, int exitCode) implements ServicesEvent {}
+    record AgentEnded(ServiceName service, String node, int exitCode, String output) implements ServicesEvent {
+        /** The agent printed nothing. */
+        public AgentEnded(ServiceName service, String node, int exitCode) {
+            this(service, node, exitCode, "");
+        }
+    }
 
     /** A client on this node asks. */
     record Asked(long client, RgRequest request) implements ServicesEvent {}

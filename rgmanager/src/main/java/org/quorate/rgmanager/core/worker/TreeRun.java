@@ -55,9 +55,9 @@ final class TreeRun {
     }
 
     /** Goes on after an agent; the result if that was all. */
-    Optional<Outcome> agentEnded(String node, int exitCode) {
+    Optional<Outcome> agentEnded(String node, int exitCode, String output) {
         if (exitCode != 0) {
-            running.ifPresent(agent -> failures.add(agent.failure(exitCode)));
+            running.ifPresent(agent -> failures.add(agent.failure(exitCode) + (output.isEmpty() ? "" : ": " + output)));
         }
         return advance(walk.on(new OperationEnded(node, exitCode), context.now()));
     }

@@ -416,13 +416,13 @@ public final class Worker {
         }
     }
 
-    public void agentEnded(String node, int exitCode) {
+    public void agentEnded(String node, int exitCode, String output) {
         switch (runner.waiting()) {
             case WaitCondition.Tree(var run, var then) ->
-                    run.agentEnded(node, exitCode).ifPresent(r -> runner.go(then.apply(r)));
+                    run.agentEnded(node, exitCode, output).ifPresent(r -> runner.go(then.apply(r)));
             case WaitCondition.Agent(var then) -> runner.go(then.apply(exitCode));
             case WaitCondition.AgentToDiscard(var run) -> emergency.discarded(run, node, exitCode);
-            case WaitCondition.AllStopped(var run) -> run.agentEnded(node, exitCode).ifPresent(emergency::over);
+            case WaitCondition.AllStopped(var run) -> run.agentEnded(node, exitCode, output).ifPresent(emergency::over);
             case WaitCondition.Nothing _, WaitCondition.Synced _, WaitCondition.Lock _, WaitCondition.Alone _,
                     WaitCondition.Written _, WaitCondition.Reply _, WaitCondition.Pause _, WaitCondition.Turnover _ ->
                     throw new AssertionError(service + ": an agent ended that was not run");

@@ -34,7 +34,7 @@ final class ResourceEdits {
                 + "<mount point>", 3, ResourceEdits::addFileSystem)
                 .with("t:p:kus", "type=t", "options=p", "force_fsck=k", "force_unmount=u", "self_fence=s")
                 .explained("""
-                          -t, --type <type>         the file system type; default ext3
+                          -t, --type <type>         the file system type; default: as detected, or else ext3
                           -p, --options <options>   mount options, such as noatime,discard
                           -k, --force_fsck          check the file system before it is mounted
                           -u, --force_unmount       kill processes that prevent unmounting
