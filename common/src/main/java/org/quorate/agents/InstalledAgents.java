@@ -31,11 +31,12 @@ public final class InstalledAgents {
     /** Those of the system; those beside this program where its tree is tried before it is installed. */
     public static InstalledAgents of(Paths paths) {
         Path installed = paths.agentFolder();
-        var source = InstalledAgents.class.getProtectionDomain().getCodeSource();
+        // Not this class's code source: a class from the start-up cache may have no location.
+        Path jar = Path.of(System.getProperty("java.class.path").split(":")[0]);
+        Path beside = jar.resolve("../../../share/cluster").normalize();
         // Packages of fence agents make the folder too.
-        boolean isInstalled = Files.exists(installed.resolve("service.sh"));
-        return new InstalledAgents(isInstalled || source == null ? installed
-                : Path.of(source.getLocation().getPath()).resolve("../../../share/cluster").normalize());
+        return new InstalledAgents(Stream.of(installed, beside)
+                .filter(folder -> Files.exists(folder.resolve("service.sh"))).findFirst().orElse(installed));
     }
 
     /** Whether there is an agent for resources of this type. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.daemon.Daemon;
 import org.quorate.dist.kit.Build;
 import org.quorate.dist.kit.Needs;
+import org.quorate.dist.site.Output;
 
 /** The start-up cache serves wherever the tree has been put: it was made where the tree is installed. */
 class StartUpCacheTest {
@@ -38,6 +40,14 @@ class StartUpCacheTest {
         var moved = moved();
         assertThatClassesComeFromTheCache(moved, "tools.aot", "org.quorate.tools.CcsTool", "ccs_tool", "help");
         assertThatClassesComeFromTheCache(moved, "daemons.jsa", "org.quorate.dlm.Dlmd", "dlmd", "-V");
+    }
+
+    @Test
+    void theValidatorFindsItsAgentsInATreeThatIsNotInstalled() throws Exception {
+        var validated = Output.of(Duration.ofSeconds(30), List.of(moved() + "/usr/sbin/ccs_config_validate", "-f",
+                Build.HOME + "/etc/cluster/two-nodes.conf"));
+        assertThat(validated.text()).endsWith("Configuration validates");
+        assertThat(validated.err()).doesNotContain("resource agent");
     }
 
     /** As after each update of the JDK. */
