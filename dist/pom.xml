@@ -84,7 +84,7 @@
               <!-- So that one short class path does for every program. -->
               <addClasspath>true</addClasspath>
               <classpathLayoutType>custom</classpathLayoutType>
-              <customClasspathLayout>${artifact.artifactId}.${artifact.extension}</customClasspathLayout>
+              <customClasspathLayout>${artifact.artifactId}${dashClassifier?}.${artifact.extension}</customClasspathLayout>
             </manifest>
           </archive>
         </configuration>

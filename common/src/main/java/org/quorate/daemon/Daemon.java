@@ -160,7 +160,7 @@ public final class Daemon {
     }
 
     /** Ends the process, its last lines logged. */
-    static void exit(int status) {
+    public static void exit(int status) {
         Logs.flush();
         Runtime.getRuntime().halt(status);
     }

@@ -68,6 +68,8 @@ public final class Logs {
         context.getLogger("org.jgroups.blocks.cs").setLevel(Level.ERROR);
         // A node without a link is told so by cmand itself.
         context.getLogger("org.jgroups.stack.Configurator").setLevel(Level.ERROR);
+        // Netty probes the platform at start and logs every miss with a stack trace.
+        context.getLogger("io.netty").setLevel(Level.WARN);
         context.getLogger("org.quorate").setLevel(
                 fileLevel.isGreaterOrEqual(Level.INFO) ? Level.INFO : Level.DEBUG);
         var fresh = Stream.of(

@@ -18,7 +18,7 @@ public record Frame(Kind kind, int type, long id, byte[] payload) {
     public static final int MAXIMUM_BYTES = 17 * 1024 * 1024;
 
     /** Bytes of a header without the length field itself. */
-    static final int HEADER_BYTES = 1 + 1 + 2 + 8;
+    public static final int HEADER_BYTES = 1 + 1 + 2 + 8;
 
     /** What a frame is for; the ordinal is its number on the wire. */
     public enum Kind {
@@ -35,7 +35,7 @@ public record Frame(Kind kind, int type, long id, byte[] payload) {
     }
 
     /** The whole frame, length field included, ready to be written. */
-    ByteBuffer bytes() {
+    public ByteBuffer bytes() {
         if (payload.length > MAXIMUM_BYTES - HEADER_BYTES) {
             throw new IllegalArgumentException("message " + type + " is too large: " + payload.length + " bytes");
         }
@@ -54,7 +54,7 @@ public record Frame(Kind kind, int type, long id, byte[] payload) {
      *
      * @throws MalformedFrameException when that is no frame
      */
-    static Frame parse(byte[] afterLength) throws MalformedFrameException {
+    public static Frame parse(byte[] afterLength) throws MalformedFrameException {
         if (afterLength.length < HEADER_BYTES) {
             throw new MalformedFrameException(
                     "invalid frame length: " + afterLength.length + " bytes is shorter than a header");

@@ -13,8 +13,24 @@ public final class Greeting {
      * @throws MalformedFrameException when the other is of another cluster or speaks something else
      */
     public static Hello exchange(Connection connection, Hello self) throws IOException {
-        connection.send(new Frame(Frame.Kind.EVENT, Hello.TYPE, 0, Cbor.write(self)));
+        connection.send(of(self));
         var frame = connection.receive().orElseThrow(() -> new EOFException("connection closed before the greeting"));
+        var other = check(frame, self);
+        connection.greeted();
+        return other;
+    }
+
+    /** The first frame to send. */
+    public static Frame of(Hello self) {
+        return new Frame(Frame.Kind.EVENT, Hello.TYPE, 0, Cbor.write(self));
+    }
+
+    /**
+     * Reads the first frame received.
+     *
+     * @throws MalformedFrameException if it is no greeting, or one from another cluster
+     */
+    public static Hello check(Frame frame, Hello self) throws MalformedFrameException {
         if (frame.type() != Hello.TYPE || frame.kind() != Frame.Kind.EVENT) {
             throw new MalformedFrameException("message " + frame.type() + " before any greeting");
         }
@@ -23,7 +39,6 @@ public final class Greeting {
             throw new MalformedFrameException(other.program() + " of node " + other.node() + " belongs to cluster "
                     + other.cluster() + ", not to " + self.cluster());
         }
-        connection.greeted();
         return other;
     }
 }

@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -21,14 +20,15 @@ import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.Logs;
 import org.quorate.daemon.StartFailure;
 import org.quorate.daemon.ThisNode;
+import org.quorate.dlm.core.Tuning;
 import org.quorate.dlm.core.state.EpochMembers;
+import org.quorate.dlm.net.Reactor;
+import org.quorate.dlm.net.Transport;
 import org.quorate.dlm.peer.Peers;
 import org.quorate.system.Paths;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.peer.PeerSockets;
-import org.quorate.wire.server.FrameServer;
-import org.quorate.wire.server.LocalAcceptor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +49,7 @@ public final class Dlmd {
         Logs.use(config.logging().of("dlm_controld"));
         UnusedSettings.line(config.root(), "dlmd").ifPresent(LOG::info);
         // At once: who hears nothing of new epochs must not grant anything any more.
-        return open(context.paths(), config.name(), config.totem().token(),
+        return open(context.paths(), config.name(), Tuning.of(config.totem().token()), Transport.available(),
                 ThisNode.sockets(context.paths(), config), DlmProtocol.PORT,
                 why -> context.halt(ExitStatus.FAILED, "lost the connection to cmand: " + why));
     }
@@ -66,12 +66,11 @@ public final class Dlmd {
     /**
      * Opens all links and joins the group.
      *
-     * @param token  how long a node may be silent before it is taken for failed
      * @param port   that all dlmds use
      * @param orphan called with the reason when cmand is gone
      */
-    static Closeable open(Paths paths, String cluster, Duration token, PeerSockets sockets, int port,
-            Consumer<String> orphan) throws StartFailure {
+    static Closeable open(Paths paths, String cluster, Tuning tuning, Transport transport, PeerSockets sockets,
+            int port, Consumer<String> orphan) throws StartFailure {
         var loop = new AtomicReference<DlmdLoop>();
         var ending = new AtomicBoolean();
         CmanClient cman;
@@ -85,26 +84,29 @@ public final class Dlmd {
             throw new StartFailure(ExitStatus.DAEMON_MISSING,
                     "cmand does not answer (" + missing.getMessage() + "); start it first: cman_tool join");
         }
+        LOG.debug("socket transport: {}", transport);
+        var reactor = new Reactor("dlm", transport);
         try {
             var status = cman.status();
-            loop.set(new DlmdLoop(new NodeId(status.nodeId()), token));
+            loop.set(new DlmdLoop(reactor, new NodeId(status.nodeId()), tuning));
             var self = new Hello(Hello.PROTOCOL, cluster, status.nodeName(), "dlmd");
             var local = new InetSocketAddress(InetAddress.ofLiteral(status.addresses().getFirst()), port);
-            var peers = new Peers(sockets, local, self, loop.get()::heard);
+            var peers = new Peers(reactor, sockets, local, self, loop.get()::handle);
             loop.get().start(cman, peers);
             cman.subscribe(true);
             cman.joinGroup(EpochMembers.GROUP, false);
-            var server = FrameServer.open(LocalAcceptor.at(paths.socket("dlmd")), DlmProtocol.LOCAL, self,
-                    loop.get().programs());
+            var server = reactor.listen(paths.socket("dlmd"), () -> loop.get().programs().newConnection(self));
             return () -> {
                 ending.set(true);
                 server.close();
+                loop.get().disconnectPrograms();
                 leave(loop.get(), cman);
-                loop.get().close();
                 peers.close();
+                loop.get().close();
                 cman.close();
             };
         } catch (IOException | RefusedException failed) {
+            reactor.close();
             ending.set(true);
             throw new StartFailure(ExitStatus.FAILED, "dlmd cannot start: " + failed.getMessage());
         }

@@ -1,15 +1,12 @@
 package org.quorate.dlm;
 
 import java.io.Closeable;
-import java.time.Duration;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
-import org.quorate.api.dlm.DlmEvent;
-import org.quorate.api.dlm.DlmReply;
-import org.quorate.api.dlm.DlmRequest;
-import org.quorate.daemon.CoreLoop;
+import org.quorate.daemon.Daemon;
+import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.GroupClient;
 import org.quorate.dlm.core.LockDaemon;
 import org.quorate.dlm.core.Tuning;
@@ -17,57 +14,83 @@ import org.quorate.dlm.core.message.GroupMessage;
 import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.dlm.net.Reactor;
 import org.quorate.dlm.peer.Peers;
 import org.quorate.time.Clock;
-import org.quorate.wire.server.FrameServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns events into effects. Its thread owns the core; everybody else only drops events into the event queue. */
+/** Feeds events to the core and carries out its effects, all on the reactor's thread. */
 final class DlmdLoop implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(DlmdLoop.class);
 
-    private final CoreLoop<LockEvent, LockEffect> loop;
+    private final Reactor reactor;
+    private final LockDaemon core;
     private final LocalRequests programs;
     private GroupClient<GroupMessage> cman;
     private Peers peers;
     private volatile boolean holdsState;
 
-    DlmdLoop(NodeId self, Duration token) {
-        var core = new LockDaemon(self, Tuning.of(token));
-        loop = new CoreLoop<>("dlm-" + self, (event, now) -> {
-            if (event instanceof LockEvent.EpochInstalled(var epoch)) {
-                // Before the core speaks in the new epoch.
-                peers.enter(epoch);
-            }
-            return core.on(event, now);
-        }, this::carryOut, Clock.MONOTONIC);
-        programs = new LocalRequests(loop::tell);
+    private boolean stopped;
+    DlmdLoop(Reactor reactor, NodeId self, Tuning tuning) {
+        this.reactor = reactor;
+        core = new LockDaemon(self, tuning);
+        programs = new LocalRequests(reactor, this::handle);
     }
 
     /** Begins, with the links that effects go out by. */
     void start(CmanClient toCman, Peers toPeers) {
         cman = new GroupClient<>(toCman, EpochMembers.GROUP, GroupWire.ALL);
         peers = toPeers;
-        loop.start();
     }
 
-    FrameServer.Handler<DlmRequest, DlmReply, DlmEvent> programs() {
+    LocalRequests programs() {
         return programs;
     }
 
-    void heard(LockEvent.Heard heard) {
-        loop.tell(heard);
+    /** Runs the core. Only the reactor's thread may call this. */
+    void handle(LockEvent event) {
+        if (stopped) {
+            return;
+        }
+        try {
+            if (event instanceof LockEvent.EpochInstalled(var epoch)) {
+                // Before the core sends anything in the new epoch.
+                peers.enter(epoch);
+            }
+            for (var effect : core.on(event, Clock.MONOTONIC.now())) {
+                carryOut(effect);
+            }
+        } catch (RuntimeException | Error bug) {
+            // Netty would log it and go on. The cluster survives the loss of a dlmd, but not a corrupt one.
+            stopped = true;
+            LOG.error("dlmd: internal error, aborting", bug);
+            Daemon.exit(ExitStatus.CONTRADICTION.number());
+        }
+    }
+
+    private void post(LockEvent event) {
+        reactor.execute(() -> handle(event));
+    }
+
+    /** Disconnects all programs. Locks that they hold are not released: the programs may still rely on them. */
+    void disconnectPrograms() {
+        reactor.executeAndWait(() -> {
+            stopped = core.hasLocksInUse();
+            programs.disconnectAll();
+        });
+        // A task of its own, so that it runs after the core has been told of the disconnects.
+        reactor.executeAndWait(() -> stopped = true);
     }
 
     void told(CmanEvent event) {
         switch (event) {
-            case CmanEvent.EpochInstalled(var epoch) -> loop.tell(new LockEvent.EpochInstalled(epoch));
-            case CmanEvent.NodeFenced fenced -> loop.tell(new LockEvent.NodeFenced(fenced.node(), fenced.through()));
+            case CmanEvent.EpochInstalled(var epoch) -> post(new LockEvent.EpochInstalled(epoch));
+            case CmanEvent.NodeFenced fenced -> post(new LockEvent.NodeFenced(fenced.node(), fenced.through()));
             case CmanEvent.ShutdownAsked(var attempt, _) ->
                     cman.tell(new CmanRequest.AnswerShutdown(attempt, !holdsState));
             case CmanEvent.Delivered delivered -> cman.unpack(delivered).ifPresent(
-                    message -> loop.tell(new LockEvent.Told(delivered.epoch(), delivered.from(), message)));
+                    message -> post(new LockEvent.Told(delivered.epoch(), delivered.from(), message)));
             case CmanEvent.ConfigurationActive _ -> { /* no concern of locks */ }
         }
     }
@@ -83,12 +106,13 @@ final class DlmdLoop implements Closeable {
             case LockEffect.Answer answer -> programs.answer(answer);
             case LockEffect.Refuse refuse -> programs.refuse(refuse);
             case LockEffect.Tell tell -> programs.tell(tell);
-            case LockEffect.WakeAt(var when, var then) -> loop.wakeAt(when, then);
+            case LockEffect.WakeAt(var when, var then) ->
+                reactor.schedule(Clock.MONOTONIC.now().until(when), () -> handle(then));
             case LockEffect.HoldState hold -> {
                 LOG.debug("{}", hold.line());
                 holdsState = hold.held();
                 cman.client().ask(new CmanRequest.HoldState(cman.group(), hold.held()),
-                        _ -> loop.tell(new LockEvent.StateHeld(hold.number())),
+                        _ -> post(new LockEvent.StateHeld(hold.number())),
                         refused -> LOG.error("cmand did not record that locks are open: {}", refused.getMessage()));
             }
             case LockEffect.Say(var epoch, var message) -> cman.broadcast(epoch, message);
@@ -105,6 +129,6 @@ final class DlmdLoop implements Closeable {
 
     @Override
     public void close() {
-        loop.close();
+        reactor.close();
     }
 }

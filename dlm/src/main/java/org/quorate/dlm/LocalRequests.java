@@ -1,70 +1,108 @@
 package org.quorate.dlm;
 
+import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.quorate.api.dlm.DlmEvent;
-import org.quorate.api.dlm.DlmReply;
-import org.quorate.api.dlm.DlmRequest;
+import org.quorate.api.dlm.DlmProtocol;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.dlm.net.Credentials;
+import org.quorate.dlm.net.FrameChannel;
+import org.quorate.dlm.net.Reactor;
+import org.quorate.wire.Cbor;
+import org.quorate.wire.Frame;
+import org.quorate.wire.Hello;
 import org.quorate.wire.Refused;
-import org.quorate.wire.server.FrameServer;
-import org.quorate.wire.server.Session;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The programs of this node that use locks: each connection is a client of the core, under a number of its own. */
-final class LocalRequests implements FrameServer.Handler<DlmRequest, DlmReply, DlmEvent> {
-    private final Consumer<LockEvent> eventQueue;
-    private final AtomicLong lastClient = new AtomicLong();
-    private final Map<Session<DlmReply, DlmEvent>, Long> numbers = new ConcurrentHashMap<>();
-    private final Map<Long, Session<DlmReply, DlmEvent>> sessions = new ConcurrentHashMap<>();
+/** The connections of this node's programs. Each is one client of the core. Used on the reactor's thread only. */
+final class LocalRequests {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalRequests.class);
 
-    LocalRequests(Consumer<LockEvent> eventQueue) {
-        this.eventQueue = eventQueue;
+    /** Unread output at which a client is disconnected: over a million answers. */
+    private static final int BACKLOG_MIB = 32;
+
+    private final Reactor reactor;
+    private final Consumer<LockEvent> core;
+    private final Map<Long, Program> programs = new HashMap<>();
+    private long lastClient;
+
+    LocalRequests(Reactor reactor, Consumer<LockEvent> core) {
+        this.reactor = reactor;
+        this.core = core;
     }
 
-    @Override
-    public void opened(Session<DlmReply, DlmEvent> session) {
-        long client = lastClient.incrementAndGet();
-        numbers.put(session, client);
-        sessions.put(client, session);
-    }
-
-    @Override
-    public void received(Session<DlmReply, DlmEvent> session, long id, DlmRequest request) {
-        if (session.caller().root()) {
-            eventQueue.accept(new LockEvent.Asked(numbers.get(session), id, request));
-        } else {
-            session.refuse(id, new Refused("EACCES", "only root may use locks"));
-        }
-    }
-
-    @Override
-    public void closed(Session<DlmReply, DlmEvent> session) {
-        long client = numbers.remove(session);
-        sessions.remove(client);
-        eventQueue.accept(new LockEvent.ClientGone(client));
+    FrameChannel newConnection(Hello self) {
+        return new Program(self);
     }
 
     void answer(LockEffect.Answer answer) {
-        var session = sessions.get(answer.client());
-        if (session != null) {
-            session.reply(answer.request(), answer.reply());
+        var frame = DlmProtocol.LOCAL.replies().frame(Frame.Kind.REPLY, answer.request(), answer.reply());
+        if (frame.payload().length > Frame.MAXIMUM_BYTES - Frame.HEADER_BYTES) {
+            refuse(new LockEffect.Refuse(answer.client(), answer.request(),
+                    new Refused("E2BIG", "too many locks to list in one answer", "use dlm_tool lockdump")));
+        } else {
+            deliver(answer.client(), frame);
         }
     }
 
     void refuse(LockEffect.Refuse refuse) {
-        var session = sessions.get(refuse.client());
-        if (session != null) {
-            session.refuse(refuse.request(), refuse.refused());
-        }
+        deliver(refuse.client(), new Frame(Frame.Kind.ERROR, 1, refuse.request(), Cbor.write(refuse.refused())));
     }
 
     void tell(LockEffect.Tell tell) {
-        var session = sessions.get(tell.client());
-        if (session != null) {
-            session.tell(tell.event());
+        deliver(tell.client(), DlmProtocol.LOCAL.events().frame(Frame.Kind.EVENT, 0, tell.event()));
+    }
+
+    private void deliver(long client, Frame frame) {
+        var program = programs.get(client);
+        if (program == null) {
+            return;
+        }
+        program.send(frame);
+        if (program.backlogBytes() > BACKLOG_MIB << 20) {
+            LOG.warn("disconnecting {}: it has not read {} MiB of answers", program.name, BACKLOG_MIB);
+            program.close();
+        }
+    }
+
+    void disconnectAll() {
+        programs.values().forEach(Program::close);
+    }
+
+    private final class Program extends FrameChannel {
+        private final long client = ++lastClient;
+        private String name;
+        private Credentials caller;
+
+        Program(Hello self) {
+            super(reactor, self);
+        }
+
+        @Override
+        protected void opened(Hello other) throws IOException {
+            name = other.program();
+            caller = credentials();
+            programs.put(client, this);
+        }
+
+        @Override
+        protected void received(Frame frame) throws IOException {
+            long request = frame.kind() == Frame.Kind.REQUEST ? frame.id() : 0;
+            if (caller.privileged()) {
+                core.accept(new LockEvent.Asked(client, request, DlmProtocol.LOCAL.requests().message(frame)));
+            } else {
+                refuse(new LockEffect.Refuse(client, request, new Refused("EACCES", "only root may use locks")));
+            }
+        }
+
+        @Override
+        protected void ended() {
+            if (programs.remove(client) != null) {
+                core.accept(new LockEvent.ClientGone(client));
+            }
         }
     }
 }

@@ -30,6 +30,8 @@ import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
+import org.quorate.dlm.core.Tuning;
+import org.quorate.dlm.net.Transport;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.peer.ClusterKey;
 import org.quorate.wire.peer.PeerSockets;
@@ -65,7 +67,8 @@ class DlmdTest {
 
     private void boot(int node) throws Exception {
         var paths = cluster.boot(node, root);
-        daemons.put(node, Dlmd.open(paths, "c", TOKEN, sockets, port, why -> { }));
+        var transport = node == 2 ? Transport.NIO : Transport.available();
+        daemons.put(node, Dlmd.open(paths, "c", Tuning.of(TOKEN), transport, sockets, port, why -> { }));
         clients.put(node, client(node));
     }
 

@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.net.StandardSocketOptions;
 import java.time.Duration;
 import java.util.Optional;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import org.quorate.wire.Connection;
 import org.quorate.wire.server.Acceptor;
@@ -77,6 +78,16 @@ public final class PeerSockets {
             throw new IOException("cannot listen on " + address + ": " + taken.getMessage(), taken);
         }
         return new TcpAcceptor(server);
+    }
+
+    /** The TLS engine for one connection of an event loop; empty if links are not encrypted. */
+    public Optional<SSLEngine> engine(boolean client) {
+        return tls.map(keyed -> {
+            var engine = keyed.context().createSSLEngine();
+            engine.setUseClientMode(client);
+            engine.setSSLParameters(KeyedTls.parameters());
+            return engine;
+        });
     }
 
     private Connection connection(Socket socket, boolean client) throws IOException {

@@ -29,11 +29,7 @@ public final class LocalAcceptor implements Acceptor {
      * @throws IOException when it cannot be made, or another daemon answers there
      */
     public static LocalAcceptor at(Path path) throws IOException {
-        Files.createDirectories(path.getParent());
-        if (Files.exists(path)) {
-            refuseIfAnswered(path);
-            Files.delete(path);
-        }
+        prepare(path);
         var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             server.bind(UnixDomainSocketAddress.of(path));
@@ -43,6 +39,19 @@ public final class LocalAcceptor implements Acceptor {
             throw failed;
         }
         return new LocalAcceptor(path, server);
+    }
+
+    /**
+     * Creates the socket's directory and removes a stale socket.
+     *
+     * @throws IOException if another daemon listens there
+     */
+    public static void prepare(Path path) throws IOException {
+        Files.createDirectories(path.getParent());
+        if (Files.exists(path)) {
+            refuseIfAnswered(path);
+            Files.delete(path);
+        }
     }
 
     private static void refuseIfAnswered(Path path) throws IOException {

@@ -229,4 +229,9 @@ public final class LockDaemon {
     int locksHere() {
         return localLocks.all().size();
     }
+
+    /** Whether a program may still rely on a lock of this node. */
+    public boolean hasLocksInUse() {
+        return localLocks.all().stream().anyMatch(lock -> !lock.isBeingUnlocked());
+    }
 }

@@ -1,217 +1,141 @@
 package org.quorate.dlm.peer;
 
-import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.quorate.dlm.core.message.PeerMessage;
-import org.quorate.wire.FrameClient;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.quorate.dlm.net.FrameChannel;
+import org.quorate.dlm.net.Reactor;
+import org.quorate.wire.Frame;
+import org.quorate.wire.Hello;
 
 /**
- * What this node sends to one other. Messages of the present epoch are kept until the other has said that they came;
- * after a break they are sent again, and the other knows those that it has by their numbers.
+ * The outgoing messages to one node. Those of the current epoch are kept until the node confirms them, and are sent
+ * again after a reconnect; the receiver drops duplicates by their sequence numbers.
  */
-final class PeerLink implements Closeable {
-    private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
+final class PeerLink {
     private static final long FIRST_PAUSE_MILLIS = 5;
     private static final long LONGEST_PAUSE_MILLIS = 500;
 
-    private final String name;
-    private final Dialer dialer;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    /** For connecting, the handshake and the first confirmation together. */
+    private static final Duration OPENING_LIMIT = Duration.ofSeconds(12);
+
+    private final Reactor reactor;
+    private final Hello self;
+    private final Supplier<String> name;
+    private final Consumer<FrameChannel> dialer;
     private final ArrayDeque<SequencedMessage> unsent = new ArrayDeque<>();
     private final ArrayDeque<SequencedMessage> unconfirmed = new ArrayDeque<>();
-    private volatile Optional<FrameClient<SequencedMessage, Void, SequencedMessage.Received>> connection =
-            Optional.empty();
-    private long dialledAt = System.nanoTime() - TimeUnit.HOURS.toNanos(1);
-    private volatile long pauseMillis = FIRST_PAUSE_MILLIS;
+
+    /** The connection that is open, being opened or about to be; null if there is none. */
+    private Outgoing connection;
+    private long pauseMillis;
     private long epoch;
     private long lastSequence;
-    private volatile boolean broken;
-    private boolean closed;
 
-    /** How a connection to the other node is made. */
-    @FunctionalInterface
-    interface Dialer {
-        /**
-         * Connects.
-         *
-         * @throws IOException when the node cannot be reached
-         */
-        FrameClient<SequencedMessage, Void, SequencedMessage.Received> dial(
-                FrameClient.Listener<SequencedMessage.Received> listener)
-                throws IOException;
-    }
-
-    PeerLink(String name, Dialer dialer) {
+    /**
+     * Creates a link that connects when it has something to send.
+     *
+     * @param name   the node's current name
+     * @param dialer connects a channel to the node, or closes it
+     */
+    PeerLink(Reactor reactor, Hello self, Supplier<String> name, Consumer<FrameChannel> dialer) {
+        this.reactor = reactor;
+        this.self = self;
         this.name = name;
         this.dialer = dialer;
-        Thread.ofVirtual().name("link-" + name).start(this::run);
     }
 
-    /** Sends in an epoch, which is the last that was sent in or a later one; what was said in earlier ones is void. */
+    /** Sends a message. A new epoch discards those of the previous one. */
     void send(long newEpoch, PeerMessage message) {
-        lock.lock();
-        try {
-            if (newEpoch != epoch) {
-                epoch = newEpoch;
-                lastSequence = 0;
-                unsent.clear();
-                unconfirmed.clear();
-            }
-            unsent.add(new SequencedMessage(epoch, ++lastSequence, message));
-            changed.signal();
-        } finally {
-            lock.unlock();
+        if (newEpoch != epoch) {
+            epoch = newEpoch;
+            lastSequence = 0;
+            unsent.clear();
+            unconfirmed.clear();
+        }
+        unsent.add(new SequencedMessage(epoch, ++lastSequence, message));
+        if (connection == null) {
+            connect(Duration.ZERO);
+        } else {
+            connection.drained();
         }
     }
 
-    private void run() {
-        try {
-            while (awaitWork()) {
-                try {
-                    var to = connected();
-                    var next = next();
-                    if (next.isPresent()) {
-                        to.tell(next.get());
-                    }
-                } catch (IOException unreachable) {
-                    LOG.debug("{}: {}", name, unreachable.getMessage());
-                    disconnect();
-                }
-            }
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Waits until there is something to send, or to send again; false once the link is closed. */
-    private boolean awaitWork() throws InterruptedException {
-        lock.lock();
-        try {
-            while (!closed && unsent.isEmpty() && !broken) {
-                changed.await();
-            }
-            return !closed;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** The next message to send, in whichever epoch; nothing if what there was is void. */
-    private Optional<SequencedMessage> next() {
-        lock.lock();
-        try {
-            var next = Optional.ofNullable(unsent.poll());
-            next.ifPresent(unconfirmed::add);
-            return next;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private FrameClient<SequencedMessage, Void, SequencedMessage.Received> connected()
-            throws IOException, InterruptedException {
-        // One that has ended would swallow what is written: it is asked before, and tells when it ends after.
-        if (connection.isPresent() && connection.get().isOpen() && !broken) {
-            return connection.get();
-        }
-        disconnect();
-        pauseIfRecent();
-        dialledAt = System.nanoTime();
-        var confirmations = new Confirmations();
-        var made = dialer.dial(confirmations);
-        connection = Optional.of(made);
-        // First it says how much it has: only the rest is sent again, however often the line breaks.
-        if (!confirmations.first.await(LONGEST_PAUSE_MILLIS * 4, TimeUnit.MILLISECONDS)) {
-            throw new IOException("it sends no acknowledgement");
-        }
-        lock.lock();
-        try {
-            broken = false;
-            while (!unconfirmed.isEmpty()) {
-                unsent.addFirst(unconfirmed.removeLast());
-            }
-            if (closed) {
-                made.close();
-            }
-        } finally {
-            lock.unlock();
-        }
-        return made;
-    }
-
-    /** One that cannot be reached, or does not want to hear us yet, is not asked without end. */
-    private void pauseIfRecent() throws InterruptedException {
-        boolean recent = System.nanoTime() - dialledAt < TimeUnit.MILLISECONDS.toNanos(2 * LONGEST_PAUSE_MILLIS);
-        pauseMillis = recent ? Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS) : FIRST_PAUSE_MILLIS;
-        if (recent) {
-            Thread.sleep(pauseMillis);
-        }
-    }
-
-    private void disconnect() {
-        connection.ifPresent(one -> {
-            try {
-                one.close();
-            } catch (IOException closing) {
-                LOG.debug("{}: {}", name, closing.getMessage());
+    private void connect(Duration pause) {
+        var attempt = new Outgoing();
+        connection = attempt;
+        reactor.schedule(pause, () -> dialer.accept(attempt));
+        reactor.schedule(pause.plus(OPENING_LIMIT), () -> {
+            if (!attempt.ready) {
+                attempt.close();
             }
         });
-        connection = Optional.empty();
     }
 
-    private final class Confirmations implements FrameClient.Listener<SequencedMessage.Received> {
-        final CountDownLatch first = new CountDownLatch(1);
-
-        @Override
-        public void told(SequencedMessage.Received received) {
-            // It hears us: a break is no reason to wait.
-            pauseMillis = FIRST_PAUSE_MILLIS;
-            lock.lock();
-            try {
-                if (received.epoch() == epoch) {
-                    while (!unconfirmed.isEmpty() && unconfirmed.peek().sequence() <= received.sequence()) {
-                        unconfirmed.remove();
-                    }
-                }
-            } finally {
-                lock.unlock();
-            }
-            first.countDown();
-        }
-
-        @Override
-        public void ended(String why) {
-            lock.lock();
-            try {
-                // The sender may wait for nothing while what it sent last is lost.
-                if (!unconfirmed.isEmpty()) {
-                    broken = true;
-                    changed.signal();
-                }
-            } finally {
-                lock.unlock();
-            }
+    void close() {
+        unsent.clear();
+        unconfirmed.clear();
+        if (connection != null) {
+            connection.close();
         }
     }
 
-    @Override
-    public void close() {
-        lock.lock();
-        try {
-            closed = true;
-            changed.signal();
-        } finally {
-            lock.unlock();
+    private final class Outgoing extends FrameChannel {
+        /** Whether the receiver has said what it already has. Nothing is sent before. */
+        private boolean ready;
+
+        Outgoing() {
+            super(reactor, self);
         }
-        disconnect();
+
+        @Override
+        protected void opened(Hello other) throws IOException {
+            if (!other.node().equals(name.get())) {
+                throw new IOException(remoteAddress() + " answers as " + other.node() + ", not as " + name.get());
+            }
+        }
+
+        @Override
+        protected void received(Frame frame) throws IOException {
+            var received = PeerLayout.PROTOCOL.events().message(frame);
+            pauseMillis = 0;
+            while (received.epoch() == epoch && !unconfirmed.isEmpty()
+                    && unconfirmed.peek().sequence() <= received.sequence()) {
+                unconfirmed.remove();
+            }
+            if (!ready) {
+                ready = true;
+                while (!unconfirmed.isEmpty()) {
+                    unsent.addFirst(unconfirmed.removeLast());
+                }
+                drained();
+            }
+        }
+
+        @Override
+        protected void drained() {
+            while (ready && !unsent.isEmpty() && isWritable()) {
+                var next = unsent.remove();
+                unconfirmed.add(next);
+                var frame = PeerLayout.PROTOCOL.requests().frame(Frame.Kind.EVENT, 0, next);
+                if (next.message().isUrgent()) {
+                    send(frame);
+                } else {
+                    sendLazily(frame);
+                }
+            }
+        }
+
+        @Override
+        protected void ended() {
+            connection = null;
+            if (!unsent.isEmpty() || !unconfirmed.isEmpty()) {
+                pauseMillis = Math.clamp(2 * pauseMillis, FIRST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS);
+                connect(Duration.ofMillis(pauseMillis));
+            }
+        }
     }
 }

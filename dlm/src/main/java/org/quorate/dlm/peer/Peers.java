@@ -3,175 +3,153 @@ package org.quorate.dlm.peer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.state.LockEvent;
-import org.quorate.wire.FrameClient;
+import org.quorate.dlm.net.FrameChannel;
+import org.quorate.dlm.net.Reactor;
+import org.quorate.dlm.peer.SequencedMessage.Received;
+import org.quorate.wire.Frame;
 import org.quorate.wire.Hello;
 import org.quorate.wire.peer.PeerSockets;
-import org.quorate.wire.server.FrameServer;
-import org.quorate.wire.server.Session;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The other dlmds: links to those of the present epoch, and the acceptor for theirs. */
+/** The links to and from the other dlmds. {@link #enter} and {@link #send} belong to the reactor's thread. */
 public final class Peers implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Peers.class);
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
 
+    /** Messages are confirmed in batches of this size. */
+    private static final int CONFIRMED = 256;
+    private static final Received NOTHING = new Received(0, 0);
+
+    private final Reactor reactor;
     private final PeerSockets sockets;
     private final InetSocketAddress local;
     private final Hello self;
-    private final EventQueue eventQueue;
-    private final FrameServer<SequencedMessage, Void, SequencedMessage.Received> server;
-    private final Map<NodeId, PeerLink> links = new ConcurrentHashMap<>();
-    private final Map<NodeId, Incoming> incoming = new ConcurrentHashMap<>();
-    private volatile Epoch epoch = Epoch.NONE;
+    private final Consumer<LockEvent.Heard> receiver;
+    private final Closeable listener;
+    private final Map<NodeId, PeerLink> links = new HashMap<>();
 
-    /** Where messages go. */
-    @FunctionalInterface
-    public interface EventQueue {
-        /** A message of another dlmd has come, in order. */
-        void heard(LockEvent.Heard heard);
-    }
+    /** The last message delivered from each node, over whichever connection. */
+    private final Map<NodeId, Received> delivered = new HashMap<>();
+    private final Map<String, Member> members = new HashMap<>();
+    private Epoch epoch = Epoch.NONE;
 
     /**
-     * Opens the acceptor.
+     * Starts listening.
      *
-     * @param local  this node's address in the cluster, and the port that all dlmds use
-     * @param self   what this dlmd says of itself
-     * @throws IOException when the port is taken
+     * @param local    this node's cluster address, and the port that all dlmds use
+     * @param receiver gets each message once and in order, on the reactor's thread
+     * @throws IOException if the port is in use
      */
-    public Peers(PeerSockets sockets, InetSocketAddress local, Hello self, EventQueue eventQueue) throws IOException {
+    public Peers(Reactor reactor, PeerSockets sockets, InetSocketAddress local, Hello self,
+            Consumer<LockEvent.Heard> receiver) throws IOException {
+        this.reactor = reactor;
         this.sockets = sockets;
         this.local = local;
         this.self = self;
-        this.eventQueue = eventQueue;
-        this.server = FrameServer.open(sockets.listen(local), PeerLayout.PROTOCOL, self, new IncomingMessages());
+        this.receiver = receiver;
+        listener = reactor.listen(local, sockets, Incoming::new);
     }
 
-    /** Another epoch: links to those who are not in it end. */
+    /** Enters an epoch, and closes the links to nodes that are not in it. */
     public void enter(Epoch installed) {
         epoch = installed;
-        links.entrySet().removeIf(link -> {
-            boolean gone = !installed.has(link.getKey());
-            if (gone) {
-                link.getValue().close();
+        members.clear();
+        installed.members().forEach(member -> members.put(member.name().name(), member));
+        for (var node : List.copyOf(links.keySet())) {
+            if (!installed.has(node)) {
+                links.remove(node).close();
             }
-            return gone;
-        });
+        }
     }
 
-    /** Sends to a member of the present epoch. */
+    /** Sends to a member of the current epoch. */
     public void send(NodeId to, long number, PeerMessage message) {
-        epoch.member(to).ifPresent(member -> links.computeIfAbsent(to,
-                _ -> new PeerLink(member.name().name(), listener -> dial(to, listener))).send(number, message));
-    }
-
-    private FrameClient<SequencedMessage, Void, SequencedMessage.Received> dial(NodeId to,
-            FrameClient.Listener<SequencedMessage.Received> listener) throws IOException {
-        var member = epoch.member(to).orElseThrow(() -> new IOException("node " + to + " is not a member"));
-        if (member.addresses().isEmpty()) {
-            throw new IOException("node " + to + " has no address");
-        }
-        var address = new InetSocketAddress(member.addresses().getFirst(), local.getPort());
-        var connection = sockets.connect(address, Optional.of(new InetSocketAddress(local.getAddress(), 0)),
-                CONNECT_LIMIT);
-        var client = FrameClient.over(connection, PeerLayout.PROTOCOL, self, listener);
-        if (!client.server().node().equals(member.name().name())) {
-            client.close();
-            throw new IOException(address + " answers as " + client.server().node() + ", not as " + member.name());
-        }
-        return client;
-    }
-
-    /** How far a node's messages have come. */
-    private static final class Incoming {
-        private long epoch;
-        private long sequence;
-
-        /** Whether the message is the next one; one that came before is none. */
-        synchronized boolean isNext(SequencedMessage numbered) throws GapException {
-            if (numbered.epoch() < epoch || numbered.epoch() == epoch && numbered.sequence() <= sequence) {
-                return false;
-            }
-            long expected = numbered.epoch() == epoch ? sequence + 1 : 1;
-            if (numbered.sequence() != expected) {
-                throw new GapException();
-            }
-            epoch = numbered.epoch();
-            sequence = numbered.sequence();
-            return true;
-        }
-
-        synchronized SequencedMessage.Received soFar() {
-            return new SequencedMessage.Received(epoch, sequence);
+        if (links.containsKey(to) || epoch.has(to)) {
+            links.computeIfAbsent(to, this::link).send(number, message);
         }
     }
 
-    private static final class GapException extends Exception {
-        private static final long serialVersionUID = 1L;
+    private PeerLink link(NodeId to) {
+        return new PeerLink(reactor, self, () -> epoch.member(to).map(member -> member.name().name()).orElse(""),
+                connection -> dial(to, connection));
     }
 
-    /** Takes the others' links in. */
-    private final class IncomingMessages
-            implements FrameServer.Handler<SequencedMessage, Void, SequencedMessage.Received> {
-        /** Confirmed are this many messages at a time: the sender can well keep so few. */
-        private static final int CONFIRMED = 32;
-
-        @Override
-        public void opened(Session<Void, SequencedMessage.Received> session) {
-            // A name that is not a member's (yet) has sent nothing that we have.
-            session.tell(epoch.members().stream()
-                    .filter(member -> member.name().name().equals(session.client().node())).findFirst()
-                    .map(member -> incoming.computeIfAbsent(member.id(), _ -> new Incoming()).soFar())
-                    .orElse(new SequencedMessage.Received(0, 0)));
-        }
-
-        @Override
-        public void received(Session<Void, SequencedMessage.Received> session, long id, SequencedMessage numbered) {
-            var from = epoch.members().stream()
-                    .filter(member -> member.name().name().equals(session.client().node())).findFirst();
-            if (from.isEmpty() || !speaksFrom(from.get(), session.caller().user())) {
-                // Perhaps we shall hear of the epoch that it is in; then it will have tried again.
-                LOG.debug("{} at {} is not a member (yet)", session.client().node(), session.caller().user());
-                session.close();
-                return;
-            }
-            var node = from.get().id();
-            var known = incoming.computeIfAbsent(node, _ -> new Incoming());
-            try {
-                // Under its lock, so that a link that came back cannot overtake what the old one still delivers.
-                synchronized (known) {
-                    if (known.isNext(numbered)) {
-                        eventQueue.heard(new LockEvent.Heard(node, numbered.epoch(), numbered.message()));
-                    }
-                }
-            } catch (GapException gap) {
-                LOG.info("message {} of epoch {} from {} came too early: asking for all again", numbered.sequence(),
-                        numbered.epoch(), from.get().name());
-                session.close();
-                return;
-            }
-            if (numbered.sequence() % CONFIRMED == 0) {
-                session.tell(new SequencedMessage.Received(numbered.epoch(), numbered.sequence()));
-            }
-        }
-
-        private static boolean speaksFrom(Member member, String address) {
-            return member.addresses().isEmpty() || member.addresses().contains(address);
+    private void dial(NodeId to, FrameChannel connection) {
+        var addresses = epoch.member(to).map(Member::addresses).orElse(List.of());
+        if (addresses.isEmpty()) {
+            connection.close();
+        } else {
+            reactor.connect(local.getAddress(), new InetSocketAddress(addresses.getFirst(), local.getPort()), sockets,
+                    connection);
         }
     }
 
+    /** Stops listening. Connections end with the reactor. */
     @Override
     public void close() throws IOException {
-        server.close();
-        links.values().forEach(PeerLink::close);
+        listener.close();
+    }
+
+    private final class Incoming extends FrameChannel {
+        private String name;
+        private String address;
+
+        Incoming() {
+            super(reactor, self);
+        }
+
+        @Override
+        protected void opened(Hello other) {
+            name = other.node();
+            address = remoteAddress();
+            var member = members.get(name);
+            confirm(member == null ? NOTHING : delivered.getOrDefault(member.id(), NOTHING));
+        }
+
+        @Override
+        protected void received(Frame frame) throws IOException {
+            var next = PeerLayout.PROTOCOL.requests().message(frame);
+            var from = members.get(name);
+            if (from == null || !from.addresses().isEmpty() && !from.addresses().contains(address)) {
+                // It may be in an epoch that we have not heard of yet; it will reconnect.
+                throw new IOException(name + " at " + address + " is not a member");
+            }
+            var last = delivered.getOrDefault(from.id(), NOTHING);
+            long expected = next.epoch() == last.epoch() ? last.sequence() + 1 : 1;
+            if (next.epoch() < last.epoch() || next.sequence() < expected) {
+                return;
+            }
+            if (next.sequence() > expected) {
+                LOG.info("message {} of epoch {} from {} is out of order: reconnecting", next.sequence(),
+                        next.epoch(), name);
+                close();
+                return;
+            }
+            var received = new Received(next.epoch(), next.sequence());
+            delivered.put(from.id(), received);
+            // Reports are large, so the sender should not keep them until the batch is full.
+            if (next.sequence() % CONFIRMED == 0 || next.message() instanceof PeerMessage.Ready) {
+                confirm(received);
+            }
+            receiver.accept(new LockEvent.Heard(from.id(), next.epoch(), next.message()));
+        }
+
+        private void confirm(Received received) {
+            send(PeerLayout.PROTOCOL.events().frame(Frame.Kind.EVENT, 0, received));
+        }
+
+        @Override
+        protected void ended() {
+            LOG.debug("connection from {} ended", name);
+        }
     }
 }

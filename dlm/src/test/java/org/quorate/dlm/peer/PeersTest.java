@@ -17,6 +17,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.api.cman.Epoch;
@@ -26,6 +28,8 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.dlm.net.Reactor;
+import org.quorate.dlm.net.Transport;
 import org.quorate.wire.Hello;
 import org.quorate.wire.peer.PeerSockets;
 
@@ -33,6 +37,18 @@ import org.quorate.wire.peer.PeerSockets;
 class PeersTest {
     private static final NodeId ONE = new NodeId(1);
     private static final NodeId TWO = new NodeId(2);
+
+    private final Reactor reactor = new Reactor("test", Transport.available());
+
+    @AfterEach
+    void stopReactor() {
+        reactor.close();
+    }
+
+    private Peers peers(PeerSockets sockets, InetSocketAddress local, Hello self, Consumer<LockEvent.Heard> receiver)
+            throws IOException {
+        return new Peers(reactor, sockets, local, self, receiver);
+    }
 
     private static Member member(NodeId id, String address) {
         return new Member(id, new NodeName("node" + id), 1, 1, 1, new TreeMap<>(), List.of(address), 0);
@@ -118,22 +134,23 @@ class PeersTest {
         var one = member(ONE, "127.0.0.31");
         var two = member(TWO, "127.0.0.32");
         var far = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.32"), realAt);
-        try (var receiver = new Peers(sockets, far, node(TWO), heard::add);
+        try (var receiver = peers(sockets, far, node(TWO), heard::add);
                 var line = new BreakingLine(new InetSocketAddress(far.getAddress(), lineAt), far, 3000);
-                var sender = new Peers(sockets, new InetSocketAddress(InetAddress.ofLiteral("127.0.0.31"), lineAt),
+                var sender = peers(sockets, new InetSocketAddress(InetAddress.ofLiteral("127.0.0.31"), lineAt),
                         node(ONE), never -> { })) {
-            receiver.enter(epoch(7, one, two));
-            sender.enter(epoch(7, one, two));
+            reactor.executeAndWait(() -> receiver.enter(epoch(7, one, two)));
+            reactor.executeAndWait(() -> sender.enter(epoch(7, one, two)));
             for (int i = 0; i < 1000; i++) {
-                sender.send(TWO, 7, new PeerMessage.Blocking(i, LockMode.EX));
+                var message = new PeerMessage.Blocking(i, LockMode.EX);
+                reactor.execute(() -> sender.send(TWO, 7, message));
             }
             for (int i = 0; i < 1000; i++) {
                 assertThat(heard.poll(10, TimeUnit.SECONDS)).isEqualTo(
                         new LockEvent.Heard(ONE, 7, new PeerMessage.Blocking(i, LockMode.EX)));
             }
             assertThat(line.breaks.get()).isGreaterThan(5);
-            sender.enter(epoch(8, one, two));
-            sender.send(TWO, 8, new PeerMessage.Ready());
+            reactor.executeAndWait(() -> sender.enter(epoch(8, one, two)));
+            reactor.executeAndWait(() -> sender.send(TWO, 8, new PeerMessage.Ready()));
             assertThat(heard.poll(10, TimeUnit.SECONDS)).isEqualTo(
                     new LockEvent.Heard(ONE, 8, new PeerMessage.Ready()));
         }
@@ -145,19 +162,19 @@ class PeersTest {
         var heard = new LinkedBlockingQueue<LockEvent.Heard>();
         var one = member(ONE, "127.0.0.31");
         var two = member(TWO, "127.0.0.32");
-        try (var receiver = new Peers(PeerSockets.open(), new InetSocketAddress(two.addresses().getFirst(), port),
+        try (var receiver = peers(PeerSockets.open(), new InetSocketAddress(two.addresses().getFirst(), port),
                 node(TWO), heard::add);
-                var sender = new Peers(PeerSockets.open(), new InetSocketAddress(one.addresses().getFirst(), port),
+                var sender = peers(PeerSockets.open(), new InetSocketAddress(one.addresses().getFirst(), port),
                         node(ONE), never -> { })) {
-            receiver.enter(epoch(1, two));
-            sender.enter(epoch(2, one, two));
-            sender.send(TWO, 2, new PeerMessage.Ready());
+            reactor.executeAndWait(() -> receiver.enter(epoch(1, two)));
+            reactor.executeAndWait(() -> sender.enter(epoch(2, one, two)));
+            reactor.executeAndWait(() -> sender.send(TWO, 2, new PeerMessage.Ready()));
             assertThat(heard.poll(200, TimeUnit.MILLISECONDS)).isNull();
-            receiver.enter(epoch(2, one, two));
+            reactor.executeAndWait(() -> receiver.enter(epoch(2, one, two)));
             assertThat(heard.poll(10, TimeUnit.SECONDS)).isNotNull();
             // A member's name from an address that is not its own.
-            receiver.enter(epoch(3, member(ONE, "127.0.0.99"), two));
-            sender.send(TWO, 3, new PeerMessage.Ready());
+            reactor.executeAndWait(() -> receiver.enter(epoch(3, member(ONE, "127.0.0.99"), two)));
+            reactor.executeAndWait(() -> sender.send(TWO, 3, new PeerMessage.Ready()));
             assertThat(heard.poll(200, TimeUnit.MILLISECONDS)).isNull();
         }
     }

@@ -15,6 +15,11 @@ import org.quorate.api.dlm.ValueBlock;
  * the order in which they were sent, each once.
  */
 public sealed interface PeerMessage {
+    /** Whether a client may be waiting for this message. Others can wait to share a packet with the next one. */
+    default boolean isUrgent() {
+        return !(this instanceof Answer answer && answer.status() == LockStatus.EINPROG);
+    }
+
     /**
      * First word in an epoch.
      *
