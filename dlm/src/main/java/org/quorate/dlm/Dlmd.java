@@ -49,9 +49,14 @@ public final class Dlmd {
         Logs.use(config.logging().of("dlm_controld"));
         UnusedSettings.line(config.root(), "dlmd").ifPresent(LOG::info);
         // At once: who hears nothing of new epochs must not grant anything any more.
-        return open(context.paths(), config.name(), Tuning.of(config.totem().token()), Transport.available(),
+        return open(context.paths(), config.name(), tuning(config), Transport.available(),
                 ThisNode.sockets(context.paths(), config), DlmProtocol.PORT,
                 why -> context.halt(ExitStatus.FAILED, "lost the connection to cmand: " + why));
+    }
+
+    private static Tuning tuning(ClusterConfig config) {
+        var usual = Tuning.of(config.totem().token());
+        return config.dlm().enableDeadlk() ? usual.checkingDeadlocks(config.dlm().timewarn()) : usual;
     }
 
     private static ClusterConfig configuration(Paths paths) throws StartFailure {

@@ -123,6 +123,7 @@ final class DlmdLoop implements Closeable {
             }
             case LockEffect.HeldUp heldUp -> LOG.error("{}", heldUp.line());
             case LockEffect.Opened opened -> LOG.info("{}", opened.line());
+            case LockEffect.DeadlockBroken broken -> LOG.warn("{}", broken.line());
             case LockEffect.Freed freed -> LOG.info("{}", freed.line());
         }
     }

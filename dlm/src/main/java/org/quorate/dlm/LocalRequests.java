@@ -86,6 +86,7 @@ final class LocalRequests {
             name = other.program();
             caller = credentials();
             programs.put(client, this);
+            core.accept(new LockEvent.ClientConnected(client, caller.pid()));
         }
 
         @Override

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +58,7 @@ public final class DlmClient implements Closeable {
 
     private void told(DlmEvent event) {
         switch (event) {
+            case DlmEvent.QuorumLost() -> { /* this client does not ask for it */ }
             case DlmEvent.Blocking(var number, var mode) -> {
                 var lock = locks.get(number);
                 if (lock != null) {
@@ -120,7 +122,33 @@ public final class DlmClient implements Closeable {
 
     /** The locks of this node, and with {@code mastered} those of others that it masters. */
     public List<DlmReply.LockLine> locks(String lockspace, boolean mastered) throws IOException, RefusedException {
-        return ((DlmReply.Locks) call(new DlmRequest.LocksQuery(lockspace, mastered))).locks();
+        var page = ((DlmReply.Locks) call(new DlmRequest.LocksQuery(lockspace, mastered))).locks();
+        var all = new ArrayList<>(page);
+        while (page.size() == DlmReply.Locks.PAGE) {
+            page = ((DlmReply.Locks) call(new DlmRequest.MoreLocksQuery(lockspace, mastered, all.size()))).locks();
+            all.addAll(page);
+        }
+        return List.copyOf(all);
+    }
+
+    /** Opens a lockspace that stays on this node after this client ends; {@code exclusive}: only if it is new. */
+    public void createLockspace(String name, boolean exclusive) throws IOException, RefusedException {
+        call(new DlmRequest.CreateLockspace(name, exclusive));
+    }
+
+    /** Undoes one {@link #createLockspace} of any client; see {@link DlmRequest.ReleaseLockspace}. */
+    public void releaseLockspace(String name, boolean force) throws IOException, RefusedException {
+        call(new DlmRequest.ReleaseLockspace(name, force));
+    }
+
+    /** Makes a lock that is held or requested part of a cluster-wide transaction, for deadlock detection. */
+    public void joinTransaction(DlmLock lock, long transaction) throws IOException, RefusedException {
+        call(new DlmRequest.JoinTransaction(lock.number(), transaction));
+    }
+
+    /** Starts a search for deadlocks between transactions. One request of each cycle ends with EDEADLK. */
+    public void checkDeadlocks(String lockspace) throws IOException, RefusedException {
+        call(new DlmRequest.CheckDeadlocks(lockspace));
     }
 
     private DlmReply call(DlmRequest request) throws IOException, RefusedException {

@@ -9,4 +9,7 @@ public sealed interface DlmEvent {
      * @param mode what is waited for
      */
     record Blocking(int lock, LockMode mode) implements DlmEvent {}
+
+    /** The node has no quorum. Sent only after {@link DlmRequest.WatchQuorum}. */
+    record QuorumLost() implements DlmEvent {}
 }

@@ -26,7 +26,16 @@ public final class DlmProtocol {
                     .with(6, DlmRequest.OrphansQuery.class)
                     .with(7, DlmRequest.Purge.class)
                     .with(8, DlmRequest.LockspacesQuery.class)
-                    .with(9, DlmRequest.LocksQuery.class),
+                    .with(9, DlmRequest.LocksQuery.class)
+                    .with(10, DlmRequest.MoreLocksQuery.class)
+                    .with(11, DlmRequest.CreateLockspace.class)
+                    .with(12, DlmRequest.AttachLockspace.class)
+                    .with(13, DlmRequest.ReleaseLockspace.class)
+                    .with(14, DlmRequest.PurgeProcess.class)
+                    .with(15, DlmRequest.JoinTransaction.class)
+                    .with(16, DlmRequest.CheckDeadlocks.class)
+                    .with(17, DlmRequest.CancelDeadlocked.class)
+                    .with(18, DlmRequest.WatchQuorum.class),
             new Messages<DlmReply>()
                     .with(1, DlmReply.Done.class)
                     .with(2, DlmReply.Completed.class, fixed(DlmProtocol::putCompleted, DlmProtocol::completed))
@@ -36,7 +45,8 @@ public final class DlmProtocol {
             new Messages<DlmEvent>()
                     .with(1, DlmEvent.Blocking.class, fixed(
                             (out, told) -> putMode(out.putInt(told.lock()), told.mode()),
-                            in -> new DlmEvent.Blocking(in.getInt(), mode(in)))));
+                            in -> new DlmEvent.Blocking(in.getInt(), mode(in))))
+                    .with(2, DlmEvent.QuorumLost.class));
 
     /** Bytes of the longest of these layouts. */
     private static final int LONGEST = 512;
@@ -84,15 +94,15 @@ public final class DlmProtocol {
 
     /** Reads a resource. */
     public static LockResource resource(ByteBuffer in) {
-        return new LockResource(text(in, StandardCharsets.UTF_8), text(in, StandardCharsets.ISO_8859_1));
+        // Interned, so that a million locks do not keep a million copies of the lockspace name.
+        return new LockResource(text(in, StandardCharsets.UTF_8).intern(), text(in, StandardCharsets.ISO_8859_1));
     }
 
     private static ByteBuffer putText(ByteBuffer out, String text, java.nio.charset.Charset charset) {
         var bytes = text.getBytes(charset);
-        if (bytes.length > 127) {
-            throw new IllegalArgumentException("name too long: " + bytes.length + " bytes");
-        }
-        return out.put((byte) bytes.length).put(bytes);
+        // A longer name is still too long after the cut, so dlmd refuses it like any other.
+        int length = Math.min(bytes.length, charset == StandardCharsets.UTF_8 ? 255 : 127);
+        return out.put((byte) length).put(bytes, 0, length);
     }
 
     private static String text(ByteBuffer in, java.nio.charset.Charset charset) {

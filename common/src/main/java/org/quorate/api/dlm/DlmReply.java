@@ -67,6 +67,9 @@ public sealed interface DlmReply {
 
     /** Locks, in no order that means anything but always the same. */
     record Locks(List<LockLine> locks) implements DlmReply {
+        /** The most lines in one answer. After exactly so many, ask {@link DlmRequest.MoreLocksQuery}. */
+        public static final int PAGE = 10_000;
+
         public Locks {
             locks = locks == null ? List.of() : List.copyOf(locks);
         }
@@ -82,7 +85,14 @@ public sealed interface DlmReply {
      * @param granted   what is held
      * @param requested what is asked for, IV if nothing
      * @param orphan    whether its client is gone
+     * @param pid       the process that requested it; 0 if unknown
      */
     record LockLine(long id, int holder, int master, LockResource resource, LockMode granted, LockMode requested,
-            boolean orphan) {}
+            boolean orphan, int pid) {
+        /** A lock of an unknown process. */
+        public LockLine(long id, int holder, int master, LockResource resource, LockMode granted, LockMode requested,
+                boolean orphan) {
+            this(id, holder, master, resource, granted, requested, orphan, 0);
+        }
+    }
 }

@@ -45,4 +45,35 @@ public sealed interface DlmRequest {
 
     /** Asks for {@link DlmReply.Locks}: those of this node, and with {@code mastered} what others hold here. */
     record LocksQuery(String lockspace, boolean mastered) implements DlmRequest {}
+
+    /** Asks for the next {@link DlmReply.Locks} of a long list, after its first {@code skip} lines. */
+    record MoreLocksQuery(String lockspace, boolean mastered, int skip) implements DlmRequest {}
+
+    /** As {@link OpenLockspace}, but the lockspace outlives the client, until a matching {@link ReleaseLockspace}. */
+    record CreateLockspace(String name, boolean exclusive) implements DlmRequest {}
+
+    /** As {@link OpenLockspace}, but refused with {@code ENOENT} unless the lockspace exists on this node. */
+    record AttachLockspace(String name) implements DlmRequest {}
+
+    /**
+     * Undoes one {@link CreateLockspace}. The last one is refused with {@code EBUSY} while this node has locks there.
+     *
+     * @param force release this client's locks and the orphans; locks of other running programs are never taken away
+     */
+    record ReleaseLockspace(String name, boolean force) implements DlmRequest {}
+
+    /** As {@link Purge}, on a node (0: this one) and for the orphans of one process (0: all). */
+    record PurgeProcess(String lockspace, int node, int pid) implements DlmRequest {}
+
+    /** Makes a lock part of a cluster-wide transaction (0: none). Deadlock detection sees only such locks. */
+    record JoinTransaction(int lock, long transaction) implements DlmRequest {}
+
+    /** Starts a search for deadlocks between transactions; {@link DlmReply.Done} means that it has started. */
+    record CheckDeadlocks(String lockspace) implements DlmRequest {}
+
+    /** Cancels what a lock waits for, so that the operation ends with EDEADLK. */
+    record CancelDeadlocked(int lock) implements DlmRequest {}
+
+    /** Asks for a {@link DlmEvent.QuorumLost} in every epoch without quorum. */
+    record WatchQuorum() implements DlmRequest {}
 }

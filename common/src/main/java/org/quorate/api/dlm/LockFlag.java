@@ -39,7 +39,9 @@ public enum LockFlag {
     /** In an unlock: whatever is under way. */
     FORCEUNLOCK(0x20000),
     /** Give up after the time given with the request. */
-    TIMEOUT(0x40000);
+    TIMEOUT(0x40000),
+    /** The holder wants no blocking notifications, which saves a message per handoff. Not in libdlm. */
+    QUIET(0x40000000);
 
     private final int bit;
 

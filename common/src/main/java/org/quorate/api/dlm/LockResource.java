@@ -26,7 +26,16 @@ public record LockResource(String lockspace, String name) implements Comparable<
     /** Whether names have the length that they may have. */
     public boolean isValid() {
         return !name.isEmpty() && name.length() <= NAME_BYTES && !lockspace.isEmpty()
-                && lockspace.length() <= NAME_BYTES && name.chars().allMatch(c -> c < 256);
+                && lockspace.length() <= NAME_BYTES && isBytes(name);
+    }
+
+    private static boolean isBytes(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) > 255) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override

@@ -12,6 +12,7 @@ import static org.quorate.api.dlm.LockFlag.NOQUEUE;
 import static org.quorate.api.dlm.LockFlag.QUECVT;
 import static org.quorate.api.dlm.LockFlag.VALBLK;
 
+import org.quorate.api.dlm.DlmRequest;
 import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
 
@@ -49,5 +50,24 @@ public final class ArgumentRules {
     public static boolean areSensibleForUnlock(LockFlags flags) {
         var known = LockFlags.of(CANCEL, VALBLK, IVVALBLK, FORCEUNLOCK);
         return (flags.bits() & ~known.bits()) == 0 && !(flags.has(CANCEL) && flags.has(FORCEUNLOCK));
+    }
+
+    /** Whether a request lacks its lockspace, which the wire format allows. */
+    static boolean lacksLockspace(DlmRequest request) {
+        return switch (request) {
+            case DlmRequest.OpenLockspace asked -> asked.name() == null;
+            case DlmRequest.CloseLockspace asked -> asked.name() == null;
+            case DlmRequest.CreateLockspace asked -> asked.name() == null;
+            case DlmRequest.AttachLockspace asked -> asked.name() == null;
+            case DlmRequest.ReleaseLockspace asked -> asked.name() == null;
+            case DlmRequest.OrphansQuery asked -> asked.lockspace() == null;
+            case DlmRequest.Purge asked -> asked.lockspace() == null;
+            case DlmRequest.PurgeProcess asked -> asked.lockspace() == null;
+            case DlmRequest.LocksQuery asked -> asked.lockspace() == null;
+            case DlmRequest.MoreLocksQuery asked -> asked.lockspace() == null;
+            case DlmRequest.CheckDeadlocks asked -> asked.lockspace() == null;
+            case DlmRequest.Lock _, DlmRequest.Convert _, DlmRequest.Unlock _, DlmRequest.LockspacesQuery _,
+                    DlmRequest.JoinTransaction _, DlmRequest.CancelDeadlocked _, DlmRequest.WatchQuorum _ -> false;
+        };
     }
 }

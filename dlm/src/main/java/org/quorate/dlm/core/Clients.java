@@ -1,57 +1,59 @@
 package org.quorate.dlm.core;
 
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.quorate.api.dlm.DlmEvent;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.DlmReply.Completed;
 import org.quorate.api.dlm.DlmRequest;
 import org.quorate.api.dlm.LockFlag;
-import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.dlm.core.LocalLock.Phase;
 import org.quorate.dlm.core.message.PeerMessage.Kind;
 import org.quorate.dlm.core.state.LockEffect;
-import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.dlm.core.state.Lockspaces;
 import org.quorate.dlm.core.state.Outbox;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 
 /** The programs of this node that use locks: which lockspaces they have open, and which locks are theirs. */
 final class Clients {
+    /** Clients with fewer locks may exceed the node's limit by 1/16, so that a leak elsewhere stops no service. */
+    private static final int MODEST = 8192;
+
     private final Outbox outbox;
     private final LocalLocks localLocks;
-    /** Connected clients that have opened a lockspace, by connection number. */
+    /** Connected clients by connection number. */
     private final Map<Long, Client> clients = new LinkedHashMap<>();
-    /** Requests to open a lockspace; each is answered only once cmand knows that this node holds state. */
-    private final List<Opening> openings = new ArrayList<>();
-    /** The number of the latest HoldState; only grows. */
-    private long holdAsked;
-    /** The highest HoldState that cmand confirmed; at most {@link #holdAsked}. */
-    private long holdConfirmed;
-    /** The value of the latest HoldState; true whenever a lock exists or a lockspace is open. */
-    private boolean held;
-    /** Whether the lockspaces in use may have changed since {@link #changedSpaces}. */
-    private boolean changed;
+    private final Lockspaces lockspaces;
+    private final AbandonedLocks abandoned;
+    private final Deadlines deadlines;
+    private final int lockLimit;
 
     private static final class Client {
         /** The lockspaces it has open. */
         final TreeSet<String> spaces = new TreeSet<>();
         /** Its locks by its own numbers; each is in one of {@link #spaces}. */
         final Map<Integer, LocalLock> locks = new LinkedHashMap<>();
+        /** Its process; 0 if unknown. */
+        int pid;
+        /** Whether it asked to be told when quorum is lost. */
+        boolean watchesQuorum;
     }
 
-    /** An answer that waits until cmand knows that this node holds state. */
-    private record Opening(long client, long request, long after) {}
-
-    Clients(Outbox outbox, LocalLocks localLocks) {
+    Clients(Outbox outbox, LocalLocks localLocks, Lockspaces lockspaces, AbandonedLocks abandoned,
+            Deadlines deadlines, int lockLimit) {
         this.outbox = outbox;
         this.localLocks = localLocks;
+        this.lockspaces = lockspaces;
+        this.abandoned = abandoned;
+        this.deadlines = deadlines;
+        this.lockLimit = lockLimit;
     }
 
     /** A lock is no more. */
@@ -60,63 +62,100 @@ final class Clients {
         if (client != null) {
             client.locks.remove(lock.clientLock, lock);
         }
-        changed |= lock.client == LocalLock.NOBODY;
+        abandoned.remove(lock);
+        deadlines.forget(lock);
+        lockspaces.release(lock.resource.lockspace());
     }
 
-    /** The lockspaces that clients have open here or left locks in, if that may have changed since the last call. */
-    Optional<List<String>> changedSpaces() {
-        if (!changed) {
-            return Optional.empty();
-        }
-        changed = false;
-        var spaces = new TreeSet<String>();
-        clients.values().forEach(client -> spaces.addAll(client.spaces));
-        localLocks.all().forEach(lock -> spaces.add(lock.resource.lockspace()));
-        return Optional.of(List.copyOf(spaces));
+    /** Records a client's process. */
+    void connected(long id, int pid) {
+        client(id).pid = pid;
     }
 
-    void open(long id, long request, DlmRequest.OpenLockspace asked) {
+    private Client client(long id) {
+        return clients.computeIfAbsent(id, _ -> new Client());
+    }
+
+    void watchQuorum(long id, long request) {
+        client(id).watchesQuorum = true;
+        outbox.answer(id, request, new DlmReply.Done());
+    }
+
+    void quorumLost() {
+        clients.forEach((id, client) -> {
+            if (client.watchesQuorum) {
+                outbox.add(new LockEffect.Tell(id, new DlmEvent.QuorumLost()));
+            }
+        });
+    }
+
+    /** Opens a lockspace; false if that is refused. */
+    boolean open(long id, long request, DlmRequest.OpenLockspace asked) {
         if (asked.name().isEmpty() || asked.name().length() > 64) {
             outbox.add(new LockEffect.Refuse(id, request, new Refused("EINVAL",
                     "a lockspace name must have 1 to 64 characters, not " + asked.name().length())));
-            return;
+            return false;
         }
-        boolean taken = clients.values().stream().anyMatch(client -> client.spaces.contains(asked.name()));
-        if (asked.exclusive() && taken) {
+        if (asked.exclusive() && (lockspaces.creations(asked.name()) > 0
+                || clients.values().stream().anyMatch(client -> client.spaces.contains(asked.name())))) {
             outbox.add(new LockEffect.Refuse(id, request, new Refused("EEXIST",
                     "lockspace " + asked.name() + " is open on this node already")));
-            return;
+            return false;
         }
-        clients.computeIfAbsent(id, _ -> new Client()).spaces.add(asked.name());
-        changed = true;
-        holdStateIfNeeded();
-        openings.add(new Opening(id, request, holdAsked));
-        answerOpenings();
+        if (client(id).spaces.add(asked.name())) {
+            lockspaces.retain(asked.name());
+        }
+        lockspaces.confirm(id, request);
+        return true;
     }
 
-    /** cmand is told before the first lock can be had: a dlmd that dies with locks must take its node with it. */
-    void holdStateIfNeeded() {
-        boolean needed = !localLocks.isEmpty()
-                || clients.values().stream().anyMatch(client -> !client.spaces.isEmpty());
-        if (needed != held) {
-            held = needed;
-            outbox.add(new LockEffect.HoldState(++holdAsked, held));
+    void create(long id, long request, DlmRequest.CreateLockspace asked) {
+        if (open(id, request, new DlmRequest.OpenLockspace(asked.name(), asked.exclusive()))) {
+            lockspaces.create(asked.name());
         }
     }
 
-    void stateHeld(long number) {
-        holdConfirmed = Math.max(holdConfirmed, number);
-        answerOpenings();
+    /** Whether a lockspace exists on this node; if not, the request is refused. */
+    boolean require(long id, long request, String lockspace) {
+        if (!lockspaces.exists(lockspace)) {
+            outbox.add(new LockEffect.Refuse(id, request, notOpen(lockspace)));
+        }
+        return lockspaces.exists(lockspace);
     }
 
-    private void answerOpenings() {
-        openings.removeIf(opening -> {
-            boolean confirmed = opening.after() <= holdConfirmed;
-            if (confirmed) {
-                outbox.answer(opening.client(), opening.request(), new DlmReply.Done());
+    void release(long id, long request, DlmRequest.ReleaseLockspace asked) {
+        var name = asked.name();
+        boolean last = lockspaces.creations(name) <= 1;
+        long inUse = localLocks.all().stream()
+                .filter(lock -> lock.resource.lockspace().equals(name) && !lock.isBeingUnlocked())
+                .filter(lock -> lock.client == LocalLock.NOBODY ? lock.persistent && !asked.force()
+                        : lock.client != id || !asked.force()).count();
+        if (lockspaces.creations(name) == 0) {
+            outbox.add(new LockEffect.Refuse(id, request, new Refused("ENOENT",
+                    "lockspace " + name + " was not joined on this node")));
+        } else if (last && inUse > 0) {
+            outbox.add(new LockEffect.Refuse(id, request, new Refused("EBUSY",
+                    "lockspace " + name + " still has locks on this node", "see dlm_tool lockdump " + name)));
+        } else {
+            if (last) {
+                abandoned.purge(name, 0);
+                leave(client(id), name);
             }
-            return confirmed;
-        });
+            lockspaces.destroy(name);
+            outbox.answer(id, request, new DlmReply.Done());
+        }
+    }
+
+    private void leave(Client client, String lockspace) {
+        for (var lock : List.copyOf(client.locks.values())) {
+            if (lock.resource.lockspace().equals(lockspace)) {
+                client.locks.remove(lock.clientLock);
+                abandoned.add(lock, false);
+            }
+        }
+        if (client.spaces.remove(lockspace)) {
+            lockspaces.release(lockspace);
+        }
     }
 
     void close(long id, long request, DlmRequest.CloseLockspace asked) {
@@ -126,19 +165,13 @@ final class Clients {
             return;
         }
         var locks = client.locks.values().stream()
-                .filter(lock -> lock.resource.lockspace().equals(asked.name())).toList();
+                .filter(lock -> lock.resource.lockspace().equals(asked.name()) && !lock.isBeingUnlocked()).toList();
         if (!locks.isEmpty() && !asked.force()) {
             outbox.add(new LockEffect.Refuse(id, request, new Refused("EBUSY",
                     locks.size() + " locks are left in lockspace " + asked.name(), "unlock them first")));
             return;
         }
-        locks.forEach(lock -> {
-            lock.persistent = false;
-            client.locks.remove(lock.clientLock);
-            localLocks.leaveBehind(lock);
-        });
-        client.spaces.remove(asked.name());
-        changed = true;
+        leave(client, asked.name());
         outbox.answer(id, request, new DlmReply.Done());
     }
 
@@ -147,11 +180,10 @@ final class Clients {
     }
 
     void gone(long id) {
-        openings.removeIf(opening -> opening.client() == id);
-        changed = true;
         var client = clients.remove(id);
         if (client != null) {
-            List.copyOf(client.locks.values()).forEach(localLocks::leaveBehind);
+            client.locks.values().forEach(lock -> abandoned.add(lock, true));
+            client.spaces.forEach(lockspaces::release);
         }
     }
 
@@ -168,29 +200,35 @@ final class Clients {
             answer(id, request, asked.lock(), LockStatus.EINVAL, LockMode.IV);
         } else if (asked.flags().has(LockFlag.ORPHAN)) {
             adopt(id, client, request, asked);
+        } else if (localLocks.all().size() >= lockLimit + (client.locks.size() < MODEST ? lockLimit / 16 : 0)) {
+            outbox.add(new LockEffect.Refuse(id, request, new Refused("ENOMEM",
+                    "this node has reached its limit of " + lockLimit + " locks", "release some first")));
         } else {
-            assert held : "a lock is requested, but cmand was not told that this node holds state";
             var lock = localLocks.create(asked.resource(), id, asked.lock());
+            lock.pid = client.pid;
+            lockspaces.retain(lockspace);
             client.locks.put(asked.lock(), lock);
             localLocks.begin(lock, Kind.REQUEST, asked.mode(), asked.flags(), asked.value(), request);
-            limit(lock, asked.flags(), asked.timeoutCentis(), now);
+            deadlines.begun(lock, asked.timeoutCentis(), now);
         }
     }
 
     private void adopt(long id, Client client, long request, DlmRequest.Lock asked) {
-        var orphans = localLocks.orphans(asked.resource().lockspace()).stream()
-                .filter(lock -> lock.resource.equals(asked.resource())).toList();
-        var same = orphans.stream().filter(lock -> lock.granted == asked.mode()).toList();
-        var idle = same.stream().filter(lock -> lock.phase == Phase.IDLE).findFirst();
+        var orphans = abandoned.orphans(asked.resource());
+        var idle = orphans.stream().filter(lock -> lock.granted == asked.mode() && lock.phase == Phase.IDLE)
+                .findFirst();
         if (idle.isPresent()) {
             var lock = idle.get();
+            abandoned.remove(lock);
+            lock.pid = client.pid;
             lock.client = id;
             lock.clientLock = asked.lock();
             lock.persistent = asked.flags().has(LockFlag.PERSISTENT);
             client.locks.put(asked.lock(), lock);
             answer(id, request, asked.lock(), LockStatus.GRANTED, lock.granted);
         } else {
-            answer(id, request, asked.lock(), !same.isEmpty() ? LockStatus.EBUSY
+            boolean busy = orphans.stream().anyMatch(lock -> lock.granted == asked.mode());
+            answer(id, request, asked.lock(), busy ? LockStatus.EBUSY
                     : orphans.isEmpty() ? LockStatus.ENOENT : LockStatus.EAGAIN, LockMode.IV);
         }
     }
@@ -209,7 +247,7 @@ final class Clients {
             answer(id, request, asked.lock(), LockStatus.EBUSY, mode);
         } else {
             localLocks.begin(lock.get(), Kind.CONVERT, asked.mode(), flags, asked.value(), request);
-            limit(lock.get(), flags, asked.timeoutCentis(), now);
+            deadlines.begun(lock.get(), asked.timeoutCentis(), now);
         }
     }
 
@@ -226,24 +264,16 @@ final class Clients {
         }
     }
 
-    private void limit(LocalLock lock, LockFlags flags, int centis, Moment now) {
-        if (flags.has(LockFlag.TIMEOUT)) {
-            outbox.add(new LockEffect.WakeAt(now.plus(Duration.ofMillis(10L * Math.max(0, centis))),
-                    new LockEvent.TimePassed(lock.number, lock.turn)));
-        }
-    }
-
     void orphans(long id, long request, String lockspace) {
-        outbox.answer(id, request, new DlmReply.Orphans(localLocks.orphans(lockspace).stream()
+        outbox.answer(id, request, new DlmReply.Orphans(abandoned.orphans(lockspace).stream()
                 .map(lock -> new DlmReply.Orphan(lock.resource, lock.granted)).toList()));
     }
 
-    void purge(long id, long request, String lockspace) {
-        localLocks.orphans(lockspace).forEach(lock -> {
-            lock.persistent = false;
-            localLocks.release(lock);
-        });
-        outbox.answer(id, request, new DlmReply.Done());
+    /** Applies an action to one of a client's locks, and answers the request. */
+    void withLock(long id, long request, int lock, Consumer<LocalLock> action) {
+        find(id, lock).ifPresentOrElse(action.andThen(_ -> outbox.answer(id, request, new DlmReply.Done())),
+                () -> outbox.add(new LockEffect.Refuse(id, request,
+                        new Refused("ENOENT", "this client has no lock " + lock))));
     }
 
     private Optional<LocalLock> find(long id, int lock) {

@@ -1,9 +1,11 @@
 package org.quorate.dlm.core;
 
+import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
 import org.quorate.dlm.core.message.HeldLock;
 import org.quorate.dlm.core.message.PeerMessage;
@@ -35,6 +37,10 @@ final class LocalLock {
     long client;
     /** The number by which {@link #client} knows the lock. */
     int clientLock;
+    /** The process that requested or adopted it; 0 if unknown. */
+    int pid;
+    /** The node that has or is getting the master copy; null while that has to be found out. */
+    NodeId master;
     /** Whether it outlives its client as an orphan; set by any operation with PERSISTENT. */
     boolean persistent;
     /** Whether any operation had VALBLK; never reset. */
@@ -60,8 +66,8 @@ final class LocalLock {
     long request;
     /** Whether the operation was sent, so that a master may have acted on it even if it is PARKED again. */
     boolean wasSent;
-    /** Whether the operation's time limit passed; its cancellation is then reported as ETIMEDOUT. */
-    boolean timedOut;
+    /** The status with which a cancellation of the operation is reported: ECANCEL, ETIMEDOUT or EDEADLK. */
+    LockStatus cancelledAs = LockStatus.ECANCEL;
     /** Whether the mode was lowered unasked and the client is yet to be told. */
     boolean demoted;
     /** The place in the master's queue, from which a new master restores the order; 0 for none. */
@@ -92,14 +98,15 @@ final class LocalLock {
         offered = newOffer;
         request = newRequest;
         wasSent = false;
-        timedOut = false;
+        cancelledAs = LockStatus.ECANCEL;
         ticket = 0;
         persistent |= newFlags.has(LockFlag.PERSISTENT);
         usesValue |= newFlags.has(LockFlag.VALBLK);
     }
 
     PeerMessage.Operate operation() {
-        return new PeerMessage.Operate(kind, number, turn, resource, mode, flags, offered);
+        var sent = kind == PeerMessage.Kind.UNLOCK && request == 0 ? flags.with(LockFlag.QUIET) : flags;
+        return new PeerMessage.Operate(kind, number, turn, resource, mode, sent, offered);
     }
 
     boolean isWriter() {
@@ -108,6 +115,11 @@ final class LocalLock {
 
     boolean isHeldOrQueued() {
         return granted != LockMode.IV || phase == Phase.QUEUED;
+    }
+
+    /** Whether a request or conversion is under way. */
+    boolean isAsking() {
+        return phase != Phase.IDLE && kind != PeerMessage.Kind.UNLOCK;
     }
 
     boolean isBeingUnlocked() {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -30,17 +31,17 @@ import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.Outbox;
 
-/**
- * The locks of this node, and for each resource that they are on who masters it. One operation a lock is under way at
- * a time; between epochs they wait here.
- */
+/** The locks of this node. Each has at most one operation under way; between epochs the operations wait here. */
 final class LocalLocks {
     private final Outbox outbox;
     private final Consumer<LocalLock> ended;
-    /** All locks of this node by number; each is also listed in {@link #resources}. */
+    /** All locks of this node by number. */
     private final Map<Long, LocalLock> locks = new LinkedHashMap<>();
-    /** Exactly the resources that have a local lock. */
-    private final Map<LockResource, LocalResource> resources = new LinkedHashMap<>();
+    /** Remote masters seen in this epoch, oldest first. Only hints for new locks: a wrong one answers NotMaster. */
+    private final SequencedMap<LockResource, NodeId> hints = new LinkedHashMap<>();
+    /** Locks that wait for the directory, by resource; may include some that have ended since. */
+    private final Map<LockResource, List<LocalLock>> homeless = new LinkedHashMap<>();
+    private final int mostHints;
     private final PendingRequests unanswered;
     private final Predicate<LockResource> masteredHere;
     /** The members of the last recovered epoch, over which the directory is spread. */
@@ -50,16 +51,10 @@ final class LocalLocks {
     /** The latest lock number; only grows, so none is reused. */
     private long lastNumber;
 
-    private static final class LocalResource {
-        /** The local locks on it; never empty between events. */
-        final List<LocalLock> locks = new ArrayList<>(2);
-        /** Its master as last learned; empty if the directory has to be asked. */
-        Optional<NodeId> master = Optional.empty();
-    }
-
     /** {@code ended} is told of each lock that is no more. */
     LocalLocks(Outbox outbox, PendingRequests unanswered, Predicate<LockResource> masteredHere,
-            Consumer<LocalLock> ended) {
+            Consumer<LocalLock> ended, int mostHints) {
+        this.mostHints = mostHints;
         this.outbox = outbox;
         this.unanswered = unanswered;
         this.masteredHere = masteredHere;
@@ -69,7 +64,6 @@ final class LocalLocks {
     LocalLock create(LockResource resource, long client, int clientLock) {
         var lock = new LocalLock(++lastNumber, resource, client, clientLock);
         locks.put(lock.number, lock);
-        resources.computeIfAbsent(resource, _ -> new LocalResource()).locks.add(lock);
         return lock;
     }
 
@@ -86,24 +80,12 @@ final class LocalLocks {
         return unanswered.isLookingUp(resource);
     }
 
-    /** Locks whose clients are gone. */
-    List<LocalLock> orphans(String lockspace) {
-        return locks.values().stream()
-                .filter(lock -> lock.client == LocalLock.NOBODY && lock.persistent && lock.granted != LockMode.IV)
-                .filter(lock -> !lock.isBeingUnlocked() && lock.resource.lockspace().equals(lockspace))
-                .toList();
-    }
-
     boolean isEmpty() {
         return locks.isEmpty();
     }
 
     boolean holdsAny() {
         return locks.values().stream().anyMatch(lock -> lock.granted != LockMode.IV);
-    }
-
-    Optional<NodeId> masterOf(LockResource resource) {
-        return Optional.ofNullable(resources.get(resource)).flatMap(known -> known.master);
     }
 
     /** Begins an operation; the client is answered when it has ended. */
@@ -116,19 +98,24 @@ final class LocalLocks {
         if (!open || lock.phase != Phase.PARKED) {
             return;
         }
-        var resource = resources.get(lock.resource);
-        if (resource.master.isEmpty() && masteredHere.test(lock.resource)) {
-            resource.master = Optional.of(outbox.self());
+        if (lock.master == null) {
+            lock.master = masteredHere.test(lock.resource) ? outbox.self() : hints.get(lock.resource);
         }
-        if (resource.master.isPresent()) {
-            lock.phase = Phase.SENT;
-            lock.wasSent = true;
-            var master = resource.master.get();
-            if (!master.equals(outbox.self())) {
-                unanswered.sent(master, lock);
-            }
-            outbox.send(master, lock.operation());
-        } else if (unanswered.lookUp(lock.resource)) {
+        if (lock.master == null) {
+            lookUp(lock);
+            return;
+        }
+        lock.phase = Phase.SENT;
+        lock.wasSent = true;
+        if (!lock.master.equals(outbox.self())) {
+            unanswered.sent(lock.master, lock);
+        }
+        outbox.send(lock.master, lock.operation());
+    }
+
+    private void lookUp(LocalLock lock) {
+        homeless.computeIfAbsent(lock.resource, _ -> new ArrayList<>(1)).add(lock);
+        if (unanswered.lookUp(lock.resource)) {
             outbox.send(Rendezvous.directoryOf(lock.resource, roster.members().keySet()),
                     new PeerMessage.Lookup(lock.resource));
         }
@@ -186,7 +173,7 @@ final class LocalLocks {
             lock.thenRequest = request;
             sendCancel(lock);
         } else {
-            abandon(lock, lock.timedOut ? LockStatus.ETIMEDOUT : LockStatus.ECANCEL);
+            abandon(lock, lock.cancelledAs);
             complete(lock, request, LockStatus.GRANTED);
             endIfNothingIsLeft(lock);
         }
@@ -194,35 +181,22 @@ final class LocalLocks {
 
     private void sendCancel(LocalLock lock) {
         if (open && lock.phase == Phase.QUEUED && lock.then == Then.CANCEL) {
-            resources.get(lock.resource).master.ifPresent(master -> outbox.send(master, new PeerMessage.Operate(
-                    Kind.CANCEL, lock.number, lock.turn, lock.resource, LockMode.IV, LockFlags.NONE,
-                    ValueBlock.ZERO)));
+            outbox.send(lock.master, new PeerMessage.Operate(Kind.CANCEL, lock.number, lock.turn, lock.resource,
+                    LockMode.IV, LockFlags.NONE, ValueBlock.ZERO));
         }
     }
 
-    /** An operation has had its time. */
-    void timeOut(LocalLock lock) {
-        if (lock.phase != Phase.IDLE && lock.kind != Kind.UNLOCK && lock.then == Then.NOTHING) {
-            lock.timedOut = true;
-            cancel(lock, 0);
-        }
-    }
-
-    /** Its client is gone: it is released, or becomes an orphan. */
-    void leaveBehind(LocalLock lock) {
-        lock.client = LocalLock.NOBODY;
-        lock.request = 0;
-        lock.thenRequest = 0;
-        if (!lock.persistent || lock.granted == LockMode.IV) {
-            release(lock);
-        } else if (lock.phase != Phase.IDLE && lock.kind != Kind.UNLOCK && lock.then == Then.NOTHING) {
+    /** Cancels the operation of this turn, if it is still under way, so that it ends with the given status. */
+    void abort(LocalLock lock, int turn, LockStatus status) {
+        if (lock.turn == turn && lock.isAsking() && lock.then == Then.NOTHING) {
+            lock.cancelledAs = status;
             cancel(lock, 0);
         }
     }
 
     /** Releases a lock that nobody answers for: what its client was writing may be half done. */
     void release(LocalLock lock) {
-        if (lock.isBeingUnlocked()) {
+        if (lock.isBeingUnlocked() || !locks.containsKey(lock.number)) {
             return;
         }
         lock.then = Then.NOTHING;
@@ -232,10 +206,15 @@ final class LocalLocks {
     /** The directory says who masters a resource. */
     void mastered(LockResource name, NodeId master) {
         unanswered.lookedUp(name);
-        var resource = resources.get(name);
-        if (resource != null) {
-            resource.master = Optional.of(master);
-            List.copyOf(resource.locks).forEach(this::push);
+        if (!master.equals(outbox.self())) {
+            hints.putLast(name, master);
+            if (hints.size() > mostHints) {
+                hints.pollFirstEntry();
+            }
+        }
+        var waiting = homeless.remove(name);
+        if (waiting != null) {
+            waiting.forEach(this::push);
         }
     }
 
@@ -254,8 +233,8 @@ final class LocalLocks {
             return;
         }
         assert lock.kind == Kind.REQUEST : "node " + from + " lost lock " + number;
-        var resource = resources.get(lock.resource);
-        resource.master = resource.master.filter(known -> !known.equals(from));
+        hints.remove(lock.resource, from);
+        lock.master = null;
         askAgain(lock);
     }
 
@@ -268,7 +247,7 @@ final class LocalLocks {
 
     /** Whatever this node knew of masters is of a course of events that the others do not share; it holds nothing. */
     void forgetMasters() {
-        resources.values().forEach(resource -> resource.master = Optional.empty());
+        locks.values().forEach(lock -> lock.master = null);
         List.copyOf(locks.values()).stream().filter(lock -> lock.phase == Phase.QUEUED).forEach(this::askAgain);
     }
 
@@ -278,8 +257,7 @@ final class LocalLocks {
         if (lock == null || lock.turn != answer.turn() || lock.phase != Phase.SENT && lock.phase != Phase.QUEUED) {
             return;
         }
-        // It may have said of an earlier lock that it is none, not having heard that it was made one.
-        resources.get(lock.resource).master = Optional.of(from);
+        lock.master = from;
         settle(lock, answer);
     }
 
@@ -301,7 +279,7 @@ final class LocalLocks {
         lock.demoted = false;
         boolean reads = answer.status() == LockStatus.GRANTED && lock.flags.has(LockFlag.VALBLK)
                 && answer.value().present() && StoredValue.reads(before, answer.mode());
-        var status = answer.status() == LockStatus.ECANCEL && lock.timedOut ? LockStatus.ETIMEDOUT : answer.status();
+        var status = answer.status() == LockStatus.ECANCEL ? lock.cancelledAs : answer.status();
         outbox.answer(lock.client, lock.request, new Completed(lock.clientLock, status, lock.granted, flags,
                 reads ? Optional.of(answer.value().block()) : Optional.empty()));
         if (lock.kind == Kind.UNLOCK) {
@@ -323,7 +301,7 @@ final class LocalLocks {
                 } else if (lock.phase == Phase.QUEUED) {
                     sendCancel(lock);
                 } else {
-                    abandon(lock, lock.timedOut ? LockStatus.ETIMEDOUT : LockStatus.ECANCEL);
+                    abandon(lock, lock.cancelledAs);
                     endIfNothingIsLeft(lock);
                 }
             }
@@ -348,11 +326,6 @@ final class LocalLocks {
         if (locks.remove(lock.number) == null) {
             return;
         }
-        var resource = resources.get(lock.resource);
-        resource.locks.remove(lock);
-        if (resource.locks.isEmpty()) {
-            resources.remove(lock.resource);
-        }
         ended.accept(lock);
     }
 
@@ -364,7 +337,8 @@ final class LocalLocks {
     /** Somebody waits for what a lock excludes. */
     void blocks(long number, LockMode mode) {
         var lock = locks.get(number);
-        if (lock != null && lock.client != LocalLock.NOBODY && !lock.granted.isCompatibleWith(mode)) {
+        if (lock != null && lock.client != LocalLock.NOBODY && !lock.flags.has(LockFlag.QUIET)
+                && !lock.granted.isCompatibleWith(mode)) {
             outbox.add(new LockEffect.Tell(lock.client, new DlmEvent.Blocking(lock.clientLock, mode)));
         }
     }
@@ -374,6 +348,8 @@ final class LocalLocks {
         open = false;
         locks.values().forEach(LocalLock::interrupt);
         unanswered.clear();
+        homeless.clear();
+        hints.clear();
     }
 
     /**
@@ -382,29 +358,27 @@ final class LocalLocks {
      */
     SortedMap<NodeId, List<HeldLock>> report(EpochMembers before, EpochMembers now) {
         var told = new TreeMap<NodeId, List<HeldLock>>();
-        resources.forEach((name, resource) -> {
-            var alive = resource.master.filter(master -> now.hasStill(master, before));
-            var to = alive.orElseGet(() -> Rendezvous.directoryOf(name, now.members().keySet()));
-            for (var lock : resource.locks) {
-                if (alive.isEmpty()) {
-                    lock.masterLost();
-                }
-                if (lock.isHeldOrQueued() && !(alive.isPresent() && to.equals(outbox.self()))) {
-                    told.computeIfAbsent(to, _ -> new ArrayList<>()).add(lock.held(alive.isEmpty()));
-                }
+        for (var lock : locks.values()) {
+            boolean lost = lock.master == null || !now.hasStill(lock.master, before);
+            if (lost) {
+                lock.masterLost();
             }
-        });
+            if (lock.isHeldOrQueued() && (lost || !lock.master.equals(outbox.self()))) {
+                var to = lost ? Rendezvous.directoryOf(lock.resource, now.members().keySet()) : lock.master;
+                told.computeIfAbsent(to, _ -> new ArrayList<>()).add(lock.held(lost));
+            }
+        }
         return told;
     }
 
     /** Everybody knows: from now on the masters are those that were told. */
     void repoint(EpochMembers before, EpochMembers now) {
-        resources.forEach((name, resource) -> {
-            if (resource.master.filter(master -> now.hasStill(master, before)).isEmpty()) {
-                resource.master = resource.locks.stream().anyMatch(LocalLock::isHeldOrQueued)
-                        ? Optional.of(Rendezvous.directoryOf(name, now.members().keySet())) : Optional.empty();
+        for (var lock : locks.values()) {
+            if (lock.master == null || !now.hasStill(lock.master, before)) {
+                lock.master = lock.isHeldOrQueued()
+                        ? Rendezvous.directoryOf(lock.resource, now.members().keySet()) : null;
             }
-        });
+        }
         roster = now;
     }
 

@@ -5,33 +5,42 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.DlmRequest;
 import org.quorate.api.dlm.LockMode;
-import org.quorate.dlm.core.LocalLock.Phase;
+import org.quorate.api.dlm.LockStatus;
 import org.quorate.dlm.core.message.GroupMessage;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.message.Rendezvous;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.core.state.LockEvent.Asked;
+import org.quorate.dlm.core.state.LockEvent.ClientConnected;
 import org.quorate.dlm.core.state.LockEvent.ClientGone;
+import org.quorate.dlm.core.state.LockEvent.DeadlockCheckDue;
 import org.quorate.dlm.core.state.LockEvent.EpochInstalled;
 import org.quorate.dlm.core.state.LockEvent.Heard;
 import org.quorate.dlm.core.state.LockEvent.LookDue;
 import org.quorate.dlm.core.state.LockEvent.NodeFenced;
+import org.quorate.dlm.core.state.LockEvent.SliceDue;
 import org.quorate.dlm.core.state.LockEvent.StateHeld;
 import org.quorate.dlm.core.state.LockEvent.SweepDue;
 import org.quorate.dlm.core.state.LockEvent.TimePassed;
 import org.quorate.dlm.core.state.LockEvent.Told;
+import org.quorate.dlm.core.state.Lockspaces;
 import org.quorate.dlm.core.state.Outbox;
 import org.quorate.dlm.core.state.UnfencedNodes;
 import org.quorate.time.Moment;
+import org.quorate.wire.Refused;
 
 /** The lock daemon of one node: clients' requests and other dlmds' messages come in, answers and messages go out. */
 public final class LockDaemon {
+    /** Between two slices of bulk work; leaves most of the time, here and on the masters, to other clients. */
+    private static final Duration SLICE_INTERVAL = Duration.ofMillis(5);
+
     private final Outbox outbox;
     private final Directory directory;
     private final Masters masters;
@@ -39,13 +48,17 @@ public final class LockDaemon {
     private final Clients clients;
     private final Recovery recovery;
     private final RollCall rollCall;
-    private final Duration keptUnused;
+    private final Lockspaces lockspaces;
+    private final AbandonedLocks abandoned;
+    private final Deadlines deadlines;
+    private final DeadlockSearch deadlocks;
+    private final Tuning tuning;
     /** Messages by epoch number, in arrival order; only of epochs later than the current one. */
     private final Map<Long, List<Heard>> early = new LinkedHashMap<>();
     /** Lock traffic of this epoch that waits for recovery; empty between events once that is finished. */
     private final List<Heard> unopened = new ArrayList<>();
-    /** The sorted lockspaces in use here, as last passed to {@link Recovery}. */
-    private List<String> spaces = List.of();
+    /** Whether a SliceDue timer is pending; there is at most one. */
+    private boolean slicing;
     /** Whether a SweepDue timer is pending; there is at most one. */
     private boolean sweeping;
 
@@ -59,16 +72,21 @@ public final class LockDaemon {
         var unanswered = new PendingRequests();
         outbox = new Outbox(self);
         directory = new Directory(victims);
-        masters = new Masters(outbox, victims);
-        localLocks = new LocalLocks(outbox, unanswered, masters::has, lock -> clients().forget(lock));
-        clients = new Clients(outbox, localLocks);
+        masters = new Masters(outbox, victims, tuning);
+        localLocks = new LocalLocks(outbox, unanswered, masters::has, this::ended, tuning.remembered());
+        lockspaces = new Lockspaces(outbox);
+        abandoned = new AbandonedLocks(localLocks);
+        deadlines = new Deadlines(outbox, localLocks);
+        clients = new Clients(outbox, localLocks, lockspaces, abandoned, deadlines, tuning.lockLimit());
         recovery = new Recovery(outbox, victims, directory, masters, localLocks, tuning.part());
         rollCall = new RollCall(outbox, recovery, unanswered, localLocks, tuning.round());
-        keptUnused = tuning.keptUnused();
+        deadlocks = new DeadlockSearch(outbox, recovery, localLocks, tuning);
+        this.tuning = tuning;
     }
 
-    private Clients clients() {
-        return clients;
+    private void ended(LocalLock lock) {
+        clients.forget(lock);
+        deadlocks.assign(lock, 0);
     }
 
     /** Takes one event; gives back what is to be done, in this order. */
@@ -76,12 +94,14 @@ public final class LockDaemon {
         switch (event) {
             case EpochInstalled(var epoch) -> install(epoch);
             case NodeFenced(var node, var through) -> recovery.settle(node, through);
-            case StateHeld(var number) -> clients.stateHeld(number);
+            case StateHeld(var number) -> lockspaces.stateHeld(number);
             case Heard heard -> hear(heard);
             case Asked asked -> ask(asked, now);
             case ClientGone(var client) -> clients.gone(client);
-            case TimePassed(var lock, var turn) ->
-                localLocks.find(lock).filter(known -> known.turn == turn).ifPresent(localLocks::timeOut);
+            case ClientConnected(var client, var pid) -> clients.connected(client, pid);
+            case TimePassed(var until) -> deadlines.passed(until);
+            case SliceDue() -> slicing = false;
+            case DeadlockCheckDue() -> deadlocks.check();
             case SweepDue() -> sweep();
             case Told(var epoch, var from, GroupMessage.Present said) when epoch == recovery.epoch() ->
                 rollCall.heard(from, said, now);
@@ -92,23 +112,49 @@ public final class LockDaemon {
         return outbox.drain();
     }
 
-    /** Hears out what the node says to itself, and tells others what changed on the way. */
+    /** Finishes what the event has set off, and sets the timers. */
     private void settleDown(Moment now) {
-        for (var next = outbox.nextToSelf(); next.isPresent(); next = outbox.nextToSelf()) {
-            hear(new Heard(outbox.self(), recovery.epoch(), next.get()));
+        hearSelf(now);
+        if (!slicing && hasBulkWork()) {
+            workOneSlice(now);
         }
-        clients.holdStateIfNeeded();
-        clients.changedSpaces().filter(open -> !open.equals(spaces)).ifPresent(open -> {
-            spaces = open;
-            recovery.spacesChanged(open);
-            settleDown(now);
-        });
-        if (!sweeping && !masters.names().isEmpty()) {
+        lockspaces.holdStateIfNeeded();
+        if (lockspaces.takeChange()) {
+            recovery.spacesChanged(lockspaces.names());
+            hearSelf(now);
+        }
+        if (!sweeping && masters.hasUnused()) {
             sweeping = true;
-            outbox.add(new LockEffect.WakeAt(now.plus(keptUnused), new SweepDue()));
+            outbox.add(new LockEffect.WakeAt(now.plus(tuning.keptUnused()), new SweepDue()));
         }
         assert !recovery.isOpen() || unopened.isEmpty() : "lock traffic is left waiting after recovery";
         rollCall.keepLooking(now);
+    }
+
+    private void hearSelf(Moment now) {
+        deadlocks.advance(now);
+        for (var next = outbox.nextToSelf(); next.isPresent(); next = outbox.nextToSelf()) {
+            hear(new Heard(outbox.self(), recovery.epoch(), next.get()));
+            deadlocks.advance(now);
+        }
+    }
+
+    private boolean hasBulkWork() {
+        return abandoned.isReleasing() || recovery.isOpen() && masters.hasSurplus();
+    }
+
+    private void workOneSlice(Moment now) {
+        abandoned.release(tuning.part());
+        hearSelf(now);
+        if (recovery.isOpen()) {
+            masters.dropSurplus(localLocks::isAsking).forEach(resource -> outbox.send(Rendezvous.directoryOf(
+                    resource, recovery.roster().members().keySet()), new PeerMessage.Remove(resource)));
+            hearSelf(now);
+        }
+        if (hasBulkWork()) {
+            slicing = true;
+            outbox.add(new LockEffect.WakeAt(now.plus(SLICE_INTERVAL), new SliceDue()));
+        }
     }
 
     private void install(Epoch epoch) {
@@ -116,6 +162,10 @@ public final class LockDaemon {
         early.keySet().removeIf(number -> number < epoch.number());
         recovery.install(epoch);
         rollCall.install();
+        deadlocks.interrupt();
+        if (!epoch.quorate()) {
+            clients.quorumLost();
+        }
         var waiting = early.remove(epoch.number());
         if (waiting != null) {
             waiting.forEach(this::hear);
@@ -135,8 +185,13 @@ public final class LockDaemon {
             case PeerMessage.Report report -> recovery.heard(heard.from(), report);
             case PeerMessage.Ready() -> recovery.heardReady(heard.from());
             case PeerMessage.Lookup _, PeerMessage.Master _, PeerMessage.Remove _, PeerMessage.Operate _,
-                    PeerMessage.Answer _, PeerMessage.Blocking _, PeerMessage.NotMaster _, PeerMessage.Spaces _ -> {
-                unopened.add(heard);
+                    PeerMessage.Answer _, PeerMessage.Blocking _, PeerMessage.NotMaster _, PeerMessage.Spaces _,
+                    PeerMessage.Extension _ -> {
+                if (recovery.isOpen()) {
+                    act(heard.from(), heard.message());
+                } else {
+                    unopened.add(heard);
+                }
             }
         }
         if (recovery.isOpen() && !unopened.isEmpty()) {
@@ -164,12 +219,21 @@ public final class LockDaemon {
             case PeerMessage.Blocking(var lock, var mode) -> localLocks.blocks(lock, mode);
             case PeerMessage.NotMaster(var lock, var turn) -> localLocks.notMaster(from, lock, turn);
             case PeerMessage.Spaces(var open) -> recovery.spaces(from, open);
+            case PeerMessage.Purge(var lockspace, var pid) -> abandoned.purge(lockspace, pid);
+            case PeerMessage.Survey(var lockspace) -> deadlocks.answer(from, lockspace);
+            case PeerMessage.Surveyed part -> deadlocks.heard(from, part);
+            case PeerMessage.Deadlocked(var number, var turn) ->
+                localLocks.find(number).ifPresent(lock -> localLocks.abort(lock, turn, LockStatus.EDEADLK));
         }
     }
 
     private void ask(Asked asked, Moment now) {
         long client = asked.client();
         long request = asked.request();
+        if (ArgumentRules.lacksLockspace(asked.asked())) {
+            outbox.add(new LockEffect.Refuse(client, request, new Refused("EINVAL", "the request names no lockspace")));
+            return;
+        }
         switch (asked.asked()) {
             case DlmRequest.OpenLockspace open -> clients.open(client, request, open);
             case DlmRequest.CloseLockspace close -> clients.close(client, request, close);
@@ -177,53 +241,76 @@ public final class LockDaemon {
             case DlmRequest.Convert convert -> clients.convert(client, request, convert, now);
             case DlmRequest.Unlock unlock -> clients.unlock(client, request, unlock);
             case DlmRequest.OrphansQuery(var lockspace) -> clients.orphans(client, request, lockspace);
-            case DlmRequest.Purge(var lockspace) -> clients.purge(client, request, lockspace);
+            case DlmRequest.Purge(var lockspace) -> purge(asked, new DlmRequest.PurgeProcess(lockspace, 0, 0));
+            case DlmRequest.PurgeProcess purge -> purge(asked, purge);
+            case DlmRequest.CreateLockspace create -> clients.create(client, request, create);
+            case DlmRequest.ReleaseLockspace release -> clients.release(client, request, release);
+            case DlmRequest.AttachLockspace(var name) -> {
+                if (clients.require(client, request, name)) {
+                    clients.open(client, request, new DlmRequest.OpenLockspace(name, false));
+                }
+            }
+            case DlmRequest.JoinTransaction(var number, var transaction) ->
+                clients.withLock(client, request, number, lock -> deadlocks.assign(lock, transaction));
+            case DlmRequest.CancelDeadlocked(var number) -> clients.withLock(client, request, number,
+                    lock -> localLocks.abort(lock, lock.turn, LockStatus.EDEADLK));
+            case DlmRequest.CheckDeadlocks(var lockspace) -> {
+                if (clients.require(client, request, lockspace)) {
+                    deadlocks.request(lockspace);
+                    outbox.answer(client, request, new DlmReply.Done());
+                }
+            }
+            case DlmRequest.WatchQuorum() -> clients.watchQuorum(client, request);
             case DlmRequest.LockspacesQuery() -> outbox.answer(client, request, lockspaces());
             case DlmRequest.LocksQuery(var lockspace, var mastered) ->
-                outbox.answer(client, request, locks(lockspace, mastered));
+                outbox.answer(client, request, locks(lockspace, mastered, 0));
+            case DlmRequest.MoreLocksQuery(var lockspace, var mastered, var skip) ->
+                outbox.answer(client, request, locks(lockspace, mastered, Math.max(0, skip)));
         }
     }
 
+    private void purge(Asked asked, DlmRequest.PurgeProcess purge) {
+        var other = recovery.roster().nodes().stream().filter(node -> node.number() == purge.node()).findAny();
+        if (purge.node() == 0 || purge.node() == outbox.self().number()) {
+            abandoned.purge(purge.lockspace(), purge.pid());
+        } else if (other.filter(recovery::isExtended).isPresent() && lockspaces.exists(purge.lockspace())) {
+            outbox.send(other.get(), new PeerMessage.Purge(purge.lockspace(), purge.pid()));
+        } else {
+            outbox.add(new LockEffect.Refuse(asked.client(), asked.request(), new Refused("EINVAL",
+                    "cannot purge orphans on node " + purge.node() + " from here", "purge them on that node")));
+            return;
+        }
+        outbox.answer(asked.client(), asked.request(), new DlmReply.Done());
+    }
+
     private DlmReply lockspaces() {
-        return new DlmReply.Lockspaces(spaces.stream().map(name -> new DlmReply.Lockspace(name,
+        return new DlmReply.Lockspaces(lockspaces.names().stream().map(name -> new DlmReply.Lockspace(name,
                 recovery.membersOf(name).stream().map(NodeId::number).toList(), recovery.epoch(),
                 recovery.isOpen() && recovery.isQuorate(),
                 recovery.waitsFor().stream().map(NodeId::number).toList())).toList());
     }
 
-    private DlmReply locks(String lockspace, boolean mastered) {
-        var lines = new ArrayList<DlmReply.LockLine>();
-        for (var lock : localLocks.all()) {
-            if (lock.resource.lockspace().equals(lockspace)) {
-                boolean asks = lock.phase != Phase.IDLE && lock.kind != PeerMessage.Kind.UNLOCK;
-                lines.add(new DlmReply.LockLine(lock.number, outbox.self().number(),
-                        localLocks.masterOf(lock.resource).map(NodeId::number).orElse(0), lock.resource, lock.granted,
-                        asks ? lock.mode : LockMode.IV, lock.client == LocalLock.NOBODY));
-            }
-        }
-        if (mastered) {
-            masters.othersLocks(lockspace).forEach(known -> lines.add(new DlmReply.LockLine(known.id().number(),
-                    known.id().node().number(), outbox.self().number(), known.resource(), known.granted(),
-                    known.requested(), false)));
-        }
-        return new DlmReply.Locks(lines);
+    private DlmReply locks(String lockspace, boolean mastered, int skip) {
+        var own = localLocks.all().stream().filter(lock -> lock.resource.lockspace().equals(lockspace))
+                .map(lock -> new DlmReply.LockLine(lock.number, outbox.self().number(),
+                        lock.master == null ? 0 : lock.master.number(), lock.resource, lock.granted,
+                        lock.isAsking() ? lock.mode : LockMode.IV, lock.client == LocalLock.NOBODY, lock.pid));
+        var all = mastered ? Stream.concat(own, masters.othersLocks(lockspace)) : own;
+        return new DlmReply.Locks(all.skip(skip).limit(DlmReply.Locks.PAGE).toList());
     }
 
     private void sweep() {
         sweeping = false;
-        if (recovery.isOpen()) {
-            masters.sweep(localLocks::isAsking).forEach(resource -> outbox.send(Rendezvous.directoryOf(
-                    resource, recovery.roster().members().keySet()), new PeerMessage.Remove(resource)));
-        }
+        masters.sweep();
     }
 
     /** Whether this dlmd has what no other node must be given. */
     boolean holdsState() {
-        return !localLocks.isEmpty() || !spaces.isEmpty();
+        return !lockspaces.names().isEmpty();
     }
 
     List<LocalLock> orphans(String lockspace) {
-        return localLocks.orphans(lockspace);
+        return abandoned.orphans(lockspace);
     }
 
     int locksHere() {

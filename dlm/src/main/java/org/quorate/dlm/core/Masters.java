@@ -3,14 +3,18 @@ package org.quorate.dlm.core;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.dlm.core.message.HeldLock;
@@ -25,27 +29,38 @@ import org.quorate.dlm.core.state.UnfencedNodes;
 
 /** The resources that this node masters. */
 final class Masters {
+    private static final SortedSet<NodeId> NOBODY = Collections.emptySortedSet();
+
+    private final Consumer<QueueOutcome> outcomes = this::tell;
+    private final Tuning tuning;
     private final Outbox outbox;
     private final UnfencedNodes victims;
-    /** The resources mastered here; one stays until two sweeps in a row find it unused. */
+    /** The resources mastered here. */
     private final Map<LockResource, Mastered> resources = new LinkedHashMap<>();
     /** Whether locks may be granted; true only in a quorate epoch whose recovery is finished. */
     private boolean granting;
 
+    /** Resources without locks, oldest first, each with the number of sweeps when it became unused. */
+    private final SequencedMap<LockResource, Integer> unused = new LinkedHashMap<>();
+    /** The number of sweeps so far. */
+    private int sweeps;
     /** A resource, and whom it waits for if its last master is lost. */
     private static final class Mastered {
         final LockQueues queues;
         /** Victims that may hold unknown locks on it; its queues are closed while there are any. */
-        SortedSet<NodeId> frozenUntil = new TreeSet<>();
-        /** Whether the last sweep found it unused and no operation came since. */
-        boolean wasUnused;
+        SortedSet<NodeId> frozenUntil = NOBODY;
+        /** The id of the node that sent the last request. */
+        int lastUser;
+        /** How many requests in a row came from {@link #lastUser} and found the resource unused. */
+        int streak;
 
         Mastered(LockQueues queues) {
             this.queues = queues;
         }
     }
 
-    Masters(Outbox outbox, UnfencedNodes victims) {
+    Masters(Outbox outbox, UnfencedNodes victims, Tuning tuning) {
+        this.tuning = tuning;
         this.outbox = outbox;
         this.victims = victims;
     }
@@ -61,12 +76,12 @@ final class Masters {
     /** The directory made this node the master. */
     void begin(LockResource resource) {
         if (!resources.containsKey(resource)) {
-            adjust(create(resource));
+            adjust(resource, create(resource));
         }
     }
 
     private Mastered create(LockResource resource) {
-        var mastered = new Mastered(new LockQueues(this::tell));
+        var mastered = new Mastered(new LockQueues(outcomes));
         resources.put(resource, mastered);
         return mastered;
     }
@@ -87,7 +102,14 @@ final class Masters {
             outbox.send(from, new PeerMessage.NotMaster(asked.lock(), asked.turn()));
             return;
         }
-        mastered.wasUnused = false;
+        boolean wasUnused = mastered.queues.isUnused();
+        if (wasUnused) {
+            unused.remove(asked.resource());
+        }
+        if (asked.kind() == PeerMessage.Kind.REQUEST) {
+            mastered.streak = wasUnused && mastered.lastUser == from.number() ? mastered.streak + 1 : 1;
+            mastered.lastUser = from.number();
+        }
         var id = new LockId(from, asked.lock());
         switch (asked.kind()) {
             case REQUEST -> mastered.queues.request(id, asked.turn(), asked.mode(), asked.flags());
@@ -96,17 +118,34 @@ final class Masters {
             case UNLOCK -> mastered.queues.unlock(id, asked.turn(), asked.flags(), asked.value());
             case CANCEL -> mastered.queues.cancel(id, asked.turn());
         }
+        if (mastered.queues.isUnused()) {
+            noteUnused(asked.resource(), mastered);
+        }
+    }
+
+    /** A resource that only one other node uses expires at once, so that its next request makes it the master. */
+    private void noteUnused(LockResource resource, Mastered mastered) {
+        // While there are victims the directory may refuse to name a new master.
+        if (mastered.streak >= tuning.moveAfter() && mastered.lastUser != outbox.self().number()
+                && granting && victims.isEmpty()) {
+            unused.putFirst(resource, sweeps - 2);
+        } else {
+            unused.put(resource, sweeps);
+        }
     }
 
     /** Whether anything is granted at all. */
     void grant(boolean mayGrant) {
         granting = mayGrant;
-        resources.values().forEach(this::adjust);
+        resources.forEach(this::adjust);
     }
 
-    private void adjust(Mastered mastered) {
+    private void adjust(LockResource resource, Mastered mastered) {
         mastered.frozenUntil = victims.among(mastered.frozenUntil);
         mastered.queues.open(granting && mastered.frozenUntil.isEmpty());
+        if (mastered.queues.isUnused()) {
+            unused.putIfAbsent(resource, sweeps);
+        }
     }
 
     /** Resources that wait for victims. */
@@ -118,10 +157,9 @@ final class Masters {
     LockEffect.Freed free(NodeId node) {
         int before = frozen();
         int locks = 0;
-        for (var mastered : resources.values()) {
-            locks += (int) mastered.queues.all().stream().filter(copy -> copy.id.node().equals(node)).count();
-            mastered.queues.drop(id -> id.node().equals(node), true);
-            adjust(mastered);
+        for (var entry : resources.entrySet()) {
+            locks += entry.getValue().queues.drop(id -> id.node().equals(node), true);
+            adjust(entry.getKey(), entry.getValue());
         }
         return new LockEffect.Freed(node, locks, before - frozen());
     }
@@ -146,17 +184,25 @@ final class Masters {
             mastered.frozenUntil = victims.carried(mastered.frozenUntil, more);
         });
         var told = byResource(held);
+        var unfenced = victims.among(lostTo);
         resources.forEach((resource, mastered) -> align(mastered, before, now,
                 told.getOrDefault(resource, Collections.emptyMap())));
         told.forEach((resource, locks) -> {
-            boolean lost = locks.values().stream().anyMatch(HeldLock::masterLost);
-            if (!has(resource) && !elsewhere.test(resource) && lost) {
+            if (!has(resource) && !elsewhere.test(resource)
+                    && locks.values().stream().anyMatch(HeldLock::masterLost)) {
                 var mastered = create(resource);
-                mastered.frozenUntil = victims.among(lostTo);
-                locks.forEach(mastered.queues::restore);
+                mastered.frozenUntil = unfenced;
+                restoreInOrder(mastered.queues, locks);
                 judgeValue(mastered.queues, locks.values());
             }
         });
+    }
+
+    /** In any other order, each lock would have to search the queue for its place. */
+    private static void restoreInOrder(LockQueues queues, Map<LockId, HeldLock> locks) {
+        var sorted = new ArrayList<>(locks.entrySet());
+        sorted.sort(Comparator.comparingLong(lock -> lock.getValue().ticket()));
+        sorted.forEach(lock -> queues.restore(lock.getKey(), lock.getValue()));
     }
 
     private static Map<LockResource, Map<LockId, HeldLock>> byResource(Map<NodeId, List<HeldLock>> held) {
@@ -184,40 +230,55 @@ final class Masters {
         queues.valueAfterLoss(sure, used);
     }
 
-    /** Lets go of what nobody has used for a while; the directory is told by the caller. */
-    List<LockResource> sweep(Predicate<LockResource> wanted) {
-        var unused = new ArrayList<LockResource>();
-        resources.forEach((resource, mastered) -> {
-            if (wanted.test(resource) || !mastered.queues.isUnused() || !mastered.frozenUntil.isEmpty()) {
-                mastered.wasUnused = false;
-            } else if (mastered.wasUnused) {
-                unused.add(resource);
-            } else {
-                mastered.wasUnused = true;
+    /** Ages the unused resources: each expires at its second sweep. */
+    void sweep() {
+        sweeps++;
+    }
+
+    boolean hasUnused() {
+        return !unused.isEmpty();
+    }
+
+    /** Whether an unused resource has expired, or there are too many. */
+    boolean hasSurplus() {
+        return hasUnused() && (unused.size() > tuning.remembered() || sweeps - unused.firstEntry().getValue() >= 2);
+    }
+
+    /**
+     * Drops a slice of the surplus, and returns it for the caller to tell the directory.
+     *
+     * @param wanted resources to keep, because the directory may be about to name this node as their master
+     */
+    List<LockResource> dropSurplus(Predicate<LockResource> wanted) {
+        var dropped = new ArrayList<LockResource>();
+        for (int i = 0; i < tuning.part() && hasSurplus(); i++) {
+            var resource = unused.pollFirstEntry().getKey();
+            var mastered = resources.get(resource);
+            // Recovery may have restored locks on it. A frozen one is listed again when it thaws.
+            boolean droppable = mastered.queues.isUnused() && mastered.frozenUntil.isEmpty();
+            if (droppable && wanted.test(resource)) {
+                unused.put(resource, sweeps);
+            } else if (droppable) {
+                resources.remove(resource);
+                dropped.add(resource);
             }
-        });
-        unused.forEach(resources::remove);
-        return unused;
+        }
+        return dropped;
     }
 
     /** Forgets everything: this node's knowledge is of a course of events that the others do not share. */
     void reset() {
         granting = false;
         resources.clear();
+        unused.clear();
     }
 
     /** Every lock that other nodes have here. */
-    List<Known> othersLocks(String lockspace) {
-        var known = new ArrayList<Known>();
-        resources.forEach((resource, mastered) -> {
-            if (resource.lockspace().equals(lockspace)) {
-                mastered.queues.all().stream().filter(copy -> !copy.id.node().equals(outbox.self())).forEach(copy ->
-                        known.add(new Known(resource, copy.id, copy.granted, copy.requested)));
-            }
-        });
-        return known;
+    Stream<DlmReply.LockLine> othersLocks(String lockspace) {
+        return resources.entrySet().stream().filter(entry -> entry.getKey().lockspace().equals(lockspace))
+                .flatMap(entry -> entry.getValue().queues.all().stream()
+                        .filter(copy -> !copy.id.node().equals(outbox.self()))
+                        .map(copy -> new DlmReply.LockLine(copy.id.number(), copy.id.node().number(),
+                                outbox.self().number(), entry.getKey(), copy.granted, copy.requested, false)));
     }
-
-    /** A lock as this master knows it. */
-    record Known(LockResource resource, LockId id, LockMode granted, LockMode requested) {}
 }

@@ -97,6 +97,16 @@ final class Recovery {
         return phase == Phase.OPEN;
     }
 
+    /** Whether nothing waits for recovery, quorum or fencing. */
+    boolean isSettled() {
+        return isOpen() && isQuorate() && victims.isEmpty();
+    }
+
+    /** Whether a node is in this epoch and understands {@link PeerMessage.Extension}. */
+    boolean isExtended(NodeId node) {
+        return here.containsKey(node) && here.get(node).extended();
+    }
+
     boolean isQuorate() {
         return epoch.quorate();
     }
@@ -137,7 +147,7 @@ final class Recovery {
 
     /** Victims that something here waits for. */
     List<NodeId> waitsFor() {
-        return masters.frozen() + directory.frozen() == 0 ? List.of() : List.copyOf(victims.all());
+        return victims.isEmpty() || masters.frozen() + directory.frozen() == 0 ? List.of() : List.copyOf(victims.all());
     }
 
     /** Nodes that have a lockspace open. */
@@ -150,7 +160,8 @@ final class Recovery {
     /** The lockspaces open here changed. */
     void spacesChanged(List<String> now) {
         spaces = now;
-        if (phase == Phase.OPEN) {
+        // Also during recovery, once our report is out; receivers keep the message until they are open.
+        if (phase.compareTo(Phase.REPORTS) >= 0) {
             roster.members().keySet().forEach(node -> outbox.send(node, new PeerMessage.Spaces(now)));
         }
     }
@@ -187,7 +198,7 @@ final class Recovery {
         roster.members().keySet().forEach(node -> {
             told.put(node, new Told());
             outbox.send(node, new PeerMessage.Here(opened.basis(),
-                    prepared.map(one -> one.roster().basis()).orElse(BaseEpoch.NONE), localLocks.holdsAny()));
+                    prepared.map(one -> one.roster().basis()).orElse(BaseEpoch.NONE), localLocks.holdsAny(), true));
         });
     }
 

@@ -22,6 +22,7 @@ import org.quorate.dlm.core.message.HeldLock;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.message.Region;
 import org.quorate.dlm.core.message.StoredValue;
+import org.quorate.dlm.core.message.TransactionLock;
 import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Messages;
 import org.quorate.wire.Protocol;
@@ -65,6 +66,7 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
                 putBasis(out, m.opened());
                 putBasis(out, m.prepared());
                 out.writeBoolean(m.holding());
+                out.writeBoolean(m.extended());
             }
             case PeerMessage.Report m -> {
                 out.writeByte(2);
@@ -107,11 +109,48 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
                 out.writeLong(lock);
                 out.writeInt(turn);
             }
+            case PeerMessage.Extension extension -> putExtension(out, extension);
             case PeerMessage.Spaces(var open) -> {
                 out.writeByte(11);
                 putAll(out, open, PeerLayout::putText);
             }
         }
+    }
+
+    private static void putExtension(DataOutputStream out, PeerMessage.Extension message) throws IOException {
+        switch (message) {
+            case PeerMessage.Purge(var lockspace, var pid) -> {
+                out.writeByte(12);
+                putText(out, lockspace);
+                out.writeInt(pid);
+            }
+            case PeerMessage.Survey(var lockspace) -> {
+                out.writeByte(13);
+                putText(out, lockspace);
+            }
+            case PeerMessage.Surveyed(var locks, var last) -> {
+                out.writeByte(14);
+                putAll(out, locks, PeerLayout::putTransactionLock);
+                out.writeBoolean(last);
+            }
+            case PeerMessage.Deadlocked(var lock, var turn) -> {
+                out.writeByte(15);
+                out.writeLong(lock);
+                out.writeInt(turn);
+            }
+        }
+    }
+
+    private static void putTransactionLock(DataOutputStream out, TransactionLock m) throws IOException {
+        out.writeInt(m.node().number());
+        out.writeLong(m.number());
+        out.writeInt(m.turn());
+        out.writeLong(m.transaction());
+        putResource(out, m.resource());
+        out.writeByte(m.granted().number());
+        out.writeByte(m.requested().number());
+        out.writeInt(m.flags().bits());
+        out.writeLong(m.ticket());
     }
 
     private static void putOperate(DataOutputStream out, PeerMessage.Operate m) throws IOException {
@@ -209,7 +248,7 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
     private static PeerMessage message(DataInputStream in) throws IOException {
         int kind = in.readUnsignedByte();
         return switch (kind) {
-            case 1 -> new PeerMessage.Here(basis(in), basis(in), in.readBoolean());
+            case 1 -> new PeerMessage.Here(basis(in), basis(in), in.readBoolean(), in.read() > 0);
             case 2 -> new PeerMessage.Report(all(in, PeerLayout::resource), all(in, PeerLayout::lost),
                     all(in, PeerLayout::held), all(in, PeerLayout::region), all(in, PeerLayout::text),
                     in.readBoolean());
@@ -223,6 +262,10 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
             case 9 -> new PeerMessage.Blocking(in.readLong(), mode(in));
             case 10 -> new PeerMessage.NotMaster(in.readLong(), in.readInt());
             case 11 -> new PeerMessage.Spaces(all(in, PeerLayout::text));
+            case 12 -> new PeerMessage.Purge(text(in), in.readInt());
+            case 13 -> new PeerMessage.Survey(text(in));
+            case 14 -> new PeerMessage.Surveyed(all(in, PeerLayout::transactionLock), in.readBoolean());
+            case 15 -> new PeerMessage.Deadlocked(in.readLong(), in.readInt());
             default -> throw new MalformedFrameException("unknown kind " + kind);
         };
     }
@@ -236,6 +279,11 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
         var flags = new LockFlags(in.readInt());
         return new PeerMessage.Operate(kind, lock, turn, resource, mode, flags,
                 flags.has(LockFlag.VALBLK) ? block(in) : ValueBlock.ZERO);
+    }
+
+    private static TransactionLock transactionLock(DataInputStream in) throws IOException {
+        return new TransactionLock(new NodeId(in.readInt()), in.readLong(), in.readInt(), in.readLong(), resource(in),
+                mode(in), mode(in), new LockFlags(in.readInt()), in.readLong());
     }
 
     private static HeldLock held(DataInputStream in) throws IOException {
@@ -285,7 +333,7 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
     }
 
     private static LockResource resource(DataInputStream in) throws IOException {
-        return new LockResource(text(in), new String(bytes(in), StandardCharsets.ISO_8859_1));
+        return new LockResource(text(in).intern(), new String(bytes(in), StandardCharsets.ISO_8859_1));
     }
 
     private static String text(DataInputStream in) throws IOException {
@@ -293,7 +341,9 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
     }
 
     private static byte[] bytes(DataInputStream in) throws IOException {
-        return in.readNBytes(in.readUnsignedShort());
+        var bytes = new byte[in.readUnsignedShort()];
+        in.readFully(bytes);
+        return bytes;
     }
 
     private static <T> List<T> all(DataInputStream in, Reading<T> item) throws IOException {

@@ -177,7 +177,8 @@ final class SimulatedCluster {
     private void drain() {
         wires.resumeAll();
         for (int i = 0; i < 200_000; i++) {
-            if (wires.areSilent() && cman.up().values().stream().allMatch(node -> node.untold.isEmpty())) {
+            if (wires.areSilent() && cman.up().values().stream().allMatch(node -> node.untold.isEmpty())
+                    && !daemons.workSlices()) {
                 return;
             }
             deliverSome();

@@ -21,7 +21,7 @@ import org.quorate.time.Moment;
 final class SimulatedDaemons {
     static final String SPACE = "space";
     /** Reports come in many parts. */
-    private static final Tuning TUNING = new Tuning(Duration.ofSeconds(2), 2, Duration.ofSeconds(10));
+    private static final Tuning TUNING = Tuning.of(Duration.ofSeconds(4)).scaledDown(2, Duration.ofSeconds(10));
 
     private final SimulatedCman cman;
     private final Wires wires;
@@ -122,7 +122,7 @@ final class SimulatedDaemons {
             case LockEffect.HoldState hold -> feed(node, new LockEvent.StateHeld(hold.number()));
             case LockEffect.WakeAt wake -> timers.get(node).add(wake);
             // Nobody is slow where no time passes.
-            case LockEffect.Say _, LockEffect.Kill _, LockEffect.HeldUp _ -> { }
+            case LockEffect.Say _, LockEffect.Kill _, LockEffect.HeldUp _, LockEffect.DeadlockBroken _ -> { }
             case LockEffect.Opened _, LockEffect.Refuse _, LockEffect.Tell _, LockEffect.Freed _ ->
                 note("    " + node + " " + effect.line());
         }
@@ -136,6 +136,18 @@ final class SimulatedDaemons {
             var timer = node.getValue().remove(chance.below(node.getValue().size()));
             feed(node.getKey(), timer.then());
         }
+    }
+
+    /** Lets each daemon do its next slice of bulk work; false if none has any. */
+    boolean workSlices() {
+        boolean any = false;
+        for (var node : nodes()) {
+            if (timers.get(node).removeIf(timer -> timer.then() instanceof LockEvent.SliceDue)) {
+                feed(node, new LockEvent.SliceDue());
+                any = true;
+            }
+        }
+        return any;
     }
 
     // What must hold.

@@ -22,6 +22,7 @@ import org.quorate.dlm.core.message.HeldLock;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.message.Region;
 import org.quorate.dlm.core.message.StoredValue;
+import org.quorate.dlm.core.message.TransactionLock;
 import org.quorate.wire.MalformedFrameException;
 
 class PeerLayoutTest {
@@ -36,7 +37,12 @@ class PeerLayoutTest {
 
     static List<PeerMessage> messages() {
         return List.of(
-                new PeerMessage.Here(new BaseEpoch(3, 1), BaseEpoch.NONE, true),
+                new PeerMessage.Here(new BaseEpoch(3, 1), BaseEpoch.NONE, true, true),
+                new PeerMessage.Purge("space", 77),
+                new PeerMessage.Survey("space"),
+                new PeerMessage.Surveyed(List.of(new TransactionLock(new NodeId(2), 5, 3, -9, NAME, LockMode.PR,
+                        LockMode.EX, LockFlags.of(LockFlag.ALTCW), 8)), true),
+                new PeerMessage.Deadlocked(5, 3),
                 new PeerMessage.Report(List.of(NAME), List.of(new PeerMessage.Lost(NAME, nodes(2, 3))),
                         List.of(new HeldLock(5, 2, NAME, LockMode.PR, LockMode.EX,
                                 LockFlags.of(LockFlag.VALBLK), true, VALUE, -4, true, false)),
@@ -59,6 +65,14 @@ class PeerLayoutTest {
         var layout = new PeerLayout();
         var numbered = new SequencedMessage(12, 34, message);
         assertThat(layout.read(layout.write(numbered))).isEqualTo(numbered);
+    }
+
+    @Test
+    void readsTheShorterGreetingOfThePreviousRelease() throws Exception {
+        var layout = new PeerLayout();
+        var bytes = layout.write(new SequencedMessage(1, 1, messages().getFirst()));
+        assertThat(layout.read(Arrays.copyOf(bytes, bytes.length - 1)).message())
+                .isEqualTo(new PeerMessage.Here(new BaseEpoch(3, 1), BaseEpoch.NONE, true, false));
     }
 
     @Test

@@ -67,7 +67,7 @@ final class Dlmd {
         var chance = node.site().chance();
         var usual = Tuning.of(node.site().config().totem().token());
         var keptUnused = chance.oneOf(List.of(SOONEST_UNUSED, usual.keptUnused()));
-        return new Tuning(usual.round(), chance.between(1, 3), keptUnused);
+        return usual.scaledDown(chance.between(1, 3), keptUnused);
     }
 
     SimulatedProcess process() {
@@ -158,6 +158,7 @@ final class Dlmd {
             }
             case LockEffect.HeldUp heldUp -> node.say("dlmd", heldUp.line());
             case LockEffect.Opened opened -> node.say("dlmd", opened.line());
+            case LockEffect.DeadlockBroken broken -> node.say("dlmd", broken.line());
             case LockEffect.Freed freed -> node.say("dlmd", freed.line());
         }
     }

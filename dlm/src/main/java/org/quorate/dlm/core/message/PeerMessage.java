@@ -17,7 +17,8 @@ import org.quorate.api.dlm.ValueBlock;
 public sealed interface PeerMessage {
     /** Whether a client may be waiting for this message. Others can wait to share a packet with the next one. */
     default boolean isUrgent() {
-        return !(this instanceof Answer answer && answer.status() == LockStatus.EINPROG);
+        return !(this instanceof Answer answer
+                && (answer.status() == LockStatus.EINPROG || (answer.flags() & Answer.UNAWAITED) != 0));
     }
 
     /**
@@ -26,8 +27,9 @@ public sealed interface PeerMessage {
      * @param opened   the last epoch in which the sender had heard that everybody was ready
      * @param prepared the epoch in which it last said that it was ready itself
      * @param holding  whether its clients have locks
+     * @param extended whether it understands {@link Extension} messages, which release 0.1.0 does not
      */
-    record Here(BaseEpoch opened, BaseEpoch prepared, boolean holding) implements PeerMessage {}
+    record Here(BaseEpoch opened, BaseEpoch prepared, boolean holding, boolean extended) implements PeerMessage {}
 
     /**
      * A part of what the sender knows that concerns the receiver: as directory, as master, or as anybody.
@@ -97,7 +99,10 @@ public sealed interface PeerMessage {
 
     /** A master answers; see {@code QueueOutcome.Answered}. */
     record Answer(long lock, int turn, LockStatus status, LockMode mode, int flags, StoredValue value, long ticket)
-            implements PeerMessage {}
+            implements PeerMessage {
+        /** A flag: this answers an unlock that was sent as QUIET, because no client waits for it. */
+        public static final int UNAWAITED = 0x40;
+    }
 
     /** Somebody waits for what the receiver's lock excludes. */
     record Blocking(long lock, LockMode mode) implements PeerMessage {}
@@ -111,4 +116,23 @@ public sealed interface PeerMessage {
             open = List.copyOf(open);
         }
     }
+
+    /** A message that may be sent only to a node that announced it in {@link Here#extended}. */
+    sealed interface Extension extends PeerMessage {}
+
+    /** Release the orphans of a process (0: all) in a lockspace. */
+    record Purge(String lockspace, int pid) implements Extension {}
+
+    /** Asks for the receiver's locks that belong to transactions. */
+    record Survey(String lockspace) implements Extension {}
+
+    /** A part of the answer to a {@link Survey}. */
+    record Surveyed(List<TransactionLock> locks, boolean last) implements Extension {
+        public Surveyed {
+            locks = List.copyOf(locks);
+        }
+    }
+
+    /** This operation is deadlocked: cancel it if it still waits. */
+    record Deadlocked(long lock, int turn) implements Extension {}
 }

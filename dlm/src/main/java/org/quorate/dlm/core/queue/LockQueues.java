@@ -1,7 +1,9 @@
 package org.quorate.dlm.core.queue;
 
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -12,7 +14,9 @@ import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
 import org.quorate.dlm.core.message.HeldLock;
+import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.message.StoredValue;
+import org.quorate.dlm.core.queue.GrantRule.Queue;
 
 /**
  * One resource on its master: who has it, who wants to change its mode, who waits, and what its value block holds.
@@ -23,8 +27,8 @@ import org.quorate.dlm.core.message.StoredValue;
 public final class LockQueues {
     private final Consumer<QueueOutcome> say;
     private final GrantRule rule = new GrantRule();
-    /** Requests that came while the queues were closed, by ticket; empty while {@link #open}. */
-    private final List<MasterCopy> undecided = new ArrayList<>();
+    /** Requests that came while the queues were closed; empty, and shared, while {@link #open}. */
+    private Map<LockId, MasterCopy> undecided = Collections.emptyMap();
     /** The resource's value block; cleared when its last lock goes. */
     private StoredValue value = StoredValue.NONE;
     /** The highest queue position given out or restored; only grows. */
@@ -54,11 +58,10 @@ public final class LockQueues {
             repeat(copy);
             return;
         }
-        assert rule.granted.contains(copy) && copy.requested == LockMode.IV : id + " converts while it waits";
+        assert copy.queue == Queue.GRANTED && copy.requested == LockMode.IV : id + " converts while it waits";
         copy.asks(turn, mode, flags, offered);
         if (mode.isAtMost(copy.granted)) {
-            // Whoever could be beside it before can be beside it now: no rule can refuse it, not even a closed
-            // acceptor.
+            // A weaker mode conflicts with nothing new, so it is granted even while the queues are closed.
             grant(copy, mode);
             grantPending();
         } else {
@@ -74,7 +77,8 @@ public final class LockQueues {
             value = value.after(copy.granted, LockMode.NL, flags, offered);
             remove(copy);
         }
-        say.accept(new QueueOutcome.Answered(id, turn, LockStatus.EUNLOCK, LockMode.IV, 0, value, 0));
+        int result = flags.has(LockFlag.QUIET) ? PeerMessage.Answer.UNAWAITED : 0;
+        say.accept(new QueueOutcome.Answered(id, turn, LockStatus.EUNLOCK, LockMode.IV, result, value, 0));
         grantPending();
         clearIfUnused();
     }
@@ -100,34 +104,40 @@ public final class LockQueues {
         }
         open = mayGrant;
         if (open) {
-            var arrived = List.copyOf(undecided);
-            undecided.clear();
+            List<MasterCopy> arrived = undecided.isEmpty() ? List.of()
+                    : undecided.values().stream().sorted(GrantRule.ORDER).toList();
+            undecided = Collections.emptyMap();
             grantPending();
             arrived.forEach(this::decide);
         }
     }
 
-    /** Takes the locks of a node out; what it may have written unseen makes the value invalid if it did not say so. */
-    public void drop(Predicate<LockId> gone, boolean uncleanly) {
-        boolean any = false;
+    /** Removes locks and returns their number. A writer that goes uncleanly invalidates the value block. */
+    public int drop(Predicate<LockId> gone, boolean uncleanly) {
+        int dropped = 0;
         for (var copy : all()) {
             if (gone.test(copy.id)) {
-                any = true;
+                dropped++;
                 if (uncleanly && copy.isWriter()) {
                     value = value.invalid();
                 }
                 remove(copy);
             }
         }
-        if (any) {
+        if (dropped > 0) {
             grantPending();
             clearIfUnused();
         }
+        return dropped;
     }
 
     /** A victim asks for nothing any more, but has what it had. */
     public void silence(Predicate<LockId> victims) {
-        all().stream().filter(copy -> victims.test(copy.id)).forEach(this::silence);
+        for (var copy : all()) {
+            if (victims.test(copy.id)) {
+                silence(copy);
+            }
+        }
     }
 
     /** What a holder tells of its lock at a new epoch. The queues are closed meanwhile. */
@@ -138,7 +148,7 @@ public final class LockQueues {
         if (known.isPresent() && known.get().turn == held.turn()) {
             // We have done all that was asked; the holder may not have heard of it.
             var copy = known.get();
-            copy.told = LockMode.IV;
+            rule.update(copy, () -> copy.told = LockMode.IV);
             if (held.awaiting()) {
                 repeat(copy);
             }
@@ -166,27 +176,22 @@ public final class LockQueues {
 
     private void place(MasterCopy copy) {
         if (copy.requested == LockMode.IV) {
-            rule.granted.add(copy);
+            rule.add(Queue.GRANTED, copy);
         } else if (copy.has(LockFlag.NOQUEUE)) {
             if (copy.granted != LockMode.IV) {
-                rule.granted.add(copy);
+                rule.add(Queue.GRANTED, copy);
             }
-            insertByTicket(undecided, copy);
+            keep(copy);
         } else {
-            insertByTicket(copy.granted == LockMode.IV ? rule.waiting : rule.converting, copy);
+            rule.add(copy.granted == LockMode.IV ? Queue.WAITING : Queue.CONVERTING, copy);
         }
     }
 
-    private static void insertByTicket(List<MasterCopy> queue, MasterCopy copy) {
-        int at = queue.size();
-        while (at > 0 && isBefore(copy, queue.get(at - 1))) {
-            at--;
+    private void keep(MasterCopy copy) {
+        if (undecided.isEmpty()) {
+            undecided = new LinkedHashMap<>(2);
         }
-        queue.add(at, copy);
-    }
-
-    private static boolean isBefore(MasterCopy one, MasterCopy other) {
-        return one.ticket != other.ticket ? one.ticket < other.ticket : one.id.compareTo(other.id) < 0;
+        undecided.put(copy.id, copy);
     }
 
     private void decideOrKeep(MasterCopy copy) {
@@ -194,7 +199,7 @@ public final class LockQueues {
             decide(copy);
         } else {
             copy.ticket = ++lastTicket;
-            undecided.add(copy);
+            keep(copy);
             answer(copy, LockStatus.EINPROG);
         }
     }
@@ -216,7 +221,7 @@ public final class LockQueues {
 
     private void resolve(MasterCopy copy) {
         if (copy.has(LockFlag.CONVDEADLK)) {
-            copy.granted = LockMode.NL;
+            rule.update(copy, () -> copy.granted = LockMode.NL);
             copy.statusFlags |= Completed.DEMOTED;
             grantConverting();
             var now = rule.choice(copy, true);
@@ -240,32 +245,36 @@ public final class LockQueues {
             copy.requested = LockMode.IV;
             answer(copy, LockStatus.EAGAIN);
             if (copy.has(LockFlag.NOQUEUEBAST)) {
-                rule.granted.forEach(holder -> tellBlocking(holder, copy, wanted));
-                rule.converting.forEach(holder -> tellBlocking(holder, copy, wanted));
+                rule.holdersToNotify(wanted).forEach(holder -> tellBlocking(holder, copy, wanted));
+                rule.list(Queue.CONVERTING).forEach(holder -> tellBlocking(holder, copy, wanted));
             }
             clearIfUnused();
             return;
         }
-        rule.granted.remove(copy);
-        enqueue(conversion ? rule.converting : rule.waiting, copy);
+        rule.remove(copy);
+        enqueue(conversion ? Queue.CONVERTING : Queue.WAITING, copy);
         answer(copy, LockStatus.EINPROG);
-        rule.granted.forEach(holder -> tellBlocking(holder, copy, wanted));
+        rule.holdersToNotify(wanted).forEach(holder -> tellBlocking(holder, copy, wanted));
     }
 
-    private void enqueue(List<MasterCopy> queue, MasterCopy copy) {
+    private void enqueue(Queue queue, MasterCopy copy) {
         if (copy.has(LockFlag.HEADQUE)) {
-            copy.ticket = queue.isEmpty() ? ++lastTicket : queue.getFirst().ticket - 1;
-            queue.addFirst(copy);
-        } else {
-            copy.ticket = copy.ticket == 0 ? ++lastTicket : copy.ticket;
-            insertByTicket(queue, copy);
+            copy.ticket = rule.head(queue) == null ? ++lastTicket : rule.head(queue).ticket - 1;
+        } else if (copy.ticket == 0) {
+            copy.ticket = ++lastTicket;
         }
+        rule.add(queue, copy);
     }
 
     private void tellBlocking(MasterCopy holder, MasterCopy blocked, LockMode wanted) {
-        if (holder != blocked && holder.told.number() < wanted.number()
-                && !holder.granted.isCompatibleWith(wanted)) {
-            holder.told = wanted;
+        if (holder != blocked) {
+            tellBlocking(holder, wanted);
+        }
+    }
+
+    private void tellBlocking(MasterCopy holder, LockMode wanted) {
+        if (holder.needsNotice(wanted)) {
+            rule.update(holder, () -> holder.told = wanted);
             say.accept(new QueueOutcome.Blocks(holder.id, wanted));
         }
     }
@@ -276,49 +285,39 @@ public final class LockQueues {
         }
         assert undecided.isEmpty() : "open queues have undecided requests";
         grantConverting();
-        for (var copy : List.copyOf(rule.waiting)) {
-            rule.choice(copy, false).ifPresent(mode -> grantChosen(copy, mode));
+        if (rule.isStrictlyOrdered()) {
+            grantFromHead(Queue.WAITING);
+        } else {
+            rule.list(Queue.WAITING).forEach(this::tryGrant);
         }
         tellWhoBlocks();
     }
 
     private void grantConverting() {
-        boolean again = true;
-        while (again) {
-            again = false;
-            for (var copy : List.copyOf(rule.converting)) {
-                var mode = rule.choice(copy, false);
-                if (mode.isPresent()) {
-                    grantChosen(copy, mode.get());
-                    again = true;
-                    break;
-                }
-            }
+        do {
+            grantFromHead(Queue.CONVERTING);
+        } while (!rule.isStrictlyOrdered() && rule.list(Queue.CONVERTING).stream().anyMatch(this::tryGrant));
+    }
+
+    private void grantFromHead(Queue queue) {
+        var head = rule.head(queue);
+        while (head != null && tryGrant(head)) {
+            head = rule.head(queue);
         }
     }
 
+    private boolean tryGrant(MasterCopy queued) {
+        var mode = rule.choice(queued, false);
+        mode.ifPresent(chosen -> grantChosen(queued, chosen));
+        return mode.isPresent();
+    }
+
+    /** Notifies each holder of the highest mode that it blocks. That need not be the highest waited for: PR, CW. */
     private void tellWhoBlocks() {
-        var high = LockMode.IV;
-        boolean concurrentWrite = false;
-        for (var queue : List.of(rule.converting, rule.waiting)) {
-            for (var copy : queue) {
-                high = copy.requested.number() > high.number() ? copy.requested : high;
-                concurrentWrite |= copy.requested == LockMode.CW;
-            }
-        }
-        if (high == LockMode.IV) {
-            return;
-        }
-        for (var holder : rule.granted) {
-            // PR and CW exclude each other, so the highest mode waited for does not stand for both.
-            boolean hidden = concurrentWrite && high == LockMode.PR && holder.granted == LockMode.PR
-                    && holder.told == LockMode.IV;
-            if (hidden) {
-                holder.told = LockMode.PR;
-                say.accept(new QueueOutcome.Blocks(holder.id, LockMode.CW));
-            } else if (holder.told.number() < high.number() && !holder.granted.isCompatibleWith(high)) {
-                holder.told = high;
-                say.accept(new QueueOutcome.Blocks(holder.id, high));
+        for (int number = LockMode.EX.number(); number > LockMode.NL.number(); number--) {
+            var wanted = LockMode.of(number);
+            if (rule.isWanted(wanted)) {
+                rule.holdersToNotify(wanted).forEach(holder -> tellBlocking(holder, wanted));
             }
         }
     }
@@ -335,9 +334,9 @@ public final class LockQueues {
         remove(copy);
         copy.granted = mode;
         copy.requested = LockMode.IV;
-        copy.told = LockMode.IV;
-        rule.granted.add(copy);
-        assert rule.isSound() : copy.id + " was granted " + mode + " beside what excludes it";
+        copy.resetNotices();
+        rule.add(Queue.GRANTED, copy);
+        assert !rule.conflicts(copy, mode) : copy.id + " was granted " + mode + " beside what excludes it";
         answer(copy, LockStatus.GRANTED);
     }
 
@@ -359,13 +358,13 @@ public final class LockQueues {
         remove(copy);
         copy.requested = LockMode.IV;
         if (copy.granted != LockMode.IV) {
-            rule.granted.add(copy);
+            rule.add(Queue.GRANTED, copy);
         }
     }
 
     private void remove(MasterCopy copy) {
         rule.remove(copy);
-        undecided.remove(copy);
+        undecided.remove(copy.id);
     }
 
     private void clearIfUnused() {
@@ -382,17 +381,15 @@ public final class LockQueues {
     /** Every lock here, in a fixed order. */
     public List<MasterCopy> all() {
         var all = rule.all();
-        undecided.stream().filter(copy -> copy.granted == LockMode.IV).forEach(all::add);
+        if (!undecided.isEmpty()) {
+            undecided.values().stream().filter(copy -> copy.granted == LockMode.IV).forEach(all::add);
+        }
         return all;
     }
 
     private Optional<MasterCopy> find(LockId id) {
-        for (var copy : all()) {
-            if (copy.id.equals(id)) {
-                return Optional.of(copy);
-            }
-        }
-        return Optional.empty();
+        var queued = rule.find(id);
+        return Optional.ofNullable(queued != null ? queued : undecided.get(id));
     }
 
     StoredValue value() {

@@ -28,6 +28,13 @@ public final class MasterCopy {
     /** The strongest mode that the holder was told of as blocked since it was granted. */
     LockMode told = LockMode.IV;
 
+    /** The queue that it is linked into; null if none. Its modes, but for a request not yet queued, are then fixed. */
+    GrantRule.Queue queue;
+    /** Its successor in {@link #queue}, which is a ring. */
+    MasterCopy next;
+    /** Its predecessor in {@link #queue}. */
+    MasterCopy previous;
+
     MasterCopy(LockId id) {
         this.id = id;
     }
@@ -50,5 +57,19 @@ public final class MasterCopy {
 
     boolean isWriter() {
         return granted == LockMode.PW || granted == LockMode.EX;
+    }
+
+    /** Whether the holder is owed a blocking notification if somebody waits for this mode. */
+    boolean needsNotice(LockMode wanted) {
+        return told.number() < wanted.number() && !granted.isCompatibleWith(wanted);
+    }
+
+    /** Starts over with blocking notifications; a QUIET lock counts as told of everything. */
+    void resetNotices() {
+        told = has(LockFlag.QUIET) ? LockMode.EX : LockMode.IV;
+    }
+
+    boolean ignoresOrder() {
+        return has(LockFlag.NOORDER) || has(LockFlag.EXPEDITE);
     }
 }

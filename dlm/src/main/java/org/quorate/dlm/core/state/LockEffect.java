@@ -7,6 +7,7 @@ import org.quorate.api.dlm.DlmEvent;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.dlm.core.message.GroupMessage;
 import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.dlm.core.message.TransactionLock;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 
@@ -106,6 +107,15 @@ public sealed interface LockEffect {
         @Override
         public String line() {
             return why;
+        }
+    }
+
+    /** A request is cancelled to break a deadlock. */
+    record DeadlockBroken(TransactionLock lock) implements LockEffect {
+        @Override
+        public String line() {
+            return "deadlock: cancelling the request of transaction " + Long.toUnsignedString(lock.transaction())
+                    + " on node " + lock.node() + " for " + lock.requested() + " on " + lock.resource();
         }
     }
 }

@@ -5,6 +5,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmRequest;
 import org.quorate.dlm.core.message.GroupMessage;
 import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.time.Moment;
 
 /** What the lock daemon's core is told. */
 public sealed interface LockEvent {
@@ -32,8 +33,17 @@ public sealed interface LockEvent {
     /** A client is gone. */
     record ClientGone(long client) implements LockEvent {}
 
-    /** An operation has had the time it was given. */
-    record TimePassed(long lock, int turn) implements LockEvent {}
+    /** A client has connected from this process. */
+    record ClientConnected(long client, int pid) implements LockEvent {}
+
+    /** The time limits up to this moment have passed. */
+    record TimePassed(Moment until) implements LockEvent {}
+
+    /** It is time for the next slice of bulk work: releasing abandoned locks, dropping unused resources. */
+    record SliceDue() implements LockEvent {}
+
+    /** It is time to look for transactions that have waited too long. */
+    record DeadlockCheckDue() implements LockEvent {}
 
     /** It is time to look for resources that nobody uses. */
     record SweepDue() implements LockEvent {}

@@ -42,9 +42,13 @@ public final class UnfencedNodes {
 
     /** Those of these nodes that are victims. */
     public SortedSet<NodeId> among(SortedSet<NodeId> nodes) {
+        // Called for every resource, so the usual results share their sets.
+        if (nodes.isEmpty() || failedAt.keySet().containsAll(nodes)) {
+            return nodes;
+        }
         var still = new TreeSet<>(nodes);
         still.retainAll(failedAt.keySet());
-        return still;
+        return still.isEmpty() ? Collections.emptySortedSet() : still;
     }
 
     /**

@@ -1,0 +1,98 @@
+package org.quorate.dlm.core.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.api.dlm.DlmReply;
+
+/** The lockspaces in use on this node. cmand is told while there are any: if dlmd dies then, the node is fenced. */
+public final class Lockspaces {
+    private final Outbox outbox;
+    /** By name, the clients that have it open, plus its locks, plus its creations; always positive. */
+    private final SortedMap<String, Integer> references = new TreeMap<>();
+    /** By name, the creations that are not released yet; always positive. */
+    private final SortedMap<String, Integer> creations = new TreeMap<>();
+    /** Requests to open a lockspace; each is answered only once cmand knows that this node holds state. */
+    private final List<Opening> openings = new ArrayList<>();
+    /** The number of the latest HoldState; only grows. */
+    private long holdAsked;
+    /** The highest HoldState that cmand confirmed; at most {@link #holdAsked}. */
+    private long holdConfirmed;
+    /** The value of the latest HoldState; true whenever a lockspace is in use. */
+    private boolean held;
+    /** Whether a lockspace came or went since {@link #takeChange}. */
+    private boolean changed;
+
+    private record Opening(long client, long request, long after) {}
+
+    public Lockspaces(Outbox outbox) {
+        this.outbox = outbox;
+    }
+
+    /** Counts a client or lock that uses a lockspace. */
+    public void retain(String name) {
+        changed |= references.merge(name, 1, Integer::sum) == 1;
+        holdStateIfNeeded();
+    }
+
+    /** Undoes one {@link #retain}. */
+    public void release(String name) {
+        changed |= references.compute(name, (_, count) -> count == 1 ? null : count - 1) == null;
+    }
+
+    /** Keeps a lockspace even while nothing uses it. */
+    public void create(String name) {
+        creations.merge(name, 1, Integer::sum);
+        retain(name);
+    }
+
+    /** Undoes one {@link #create}. */
+    public void destroy(String name) {
+        creations.compute(name, (_, count) -> count == 1 ? null : count - 1);
+        release(name);
+    }
+
+    public int creations(String name) {
+        return creations.getOrDefault(name, 0);
+    }
+
+    public boolean exists(String name) {
+        return references.containsKey(name);
+    }
+
+    /** The names, sorted. */
+    public List<String> names() {
+        return List.copyOf(references.keySet());
+    }
+
+    /** Whether {@link #names} may have changed since the last call. */
+    public boolean takeChange() {
+        boolean was = changed;
+        changed = false;
+        return was;
+    }
+
+    /** Tells cmand if the first lockspace has come or the last one has gone. */
+    public void holdStateIfNeeded() {
+        if (references.isEmpty() == held) {
+            held = !held;
+            outbox.add(new LockEffect.HoldState(++holdAsked, held));
+        }
+    }
+
+    /** Answers a request as soon as cmand knows that this node holds state. */
+    public void confirm(long client, long request) {
+        openings.add(new Opening(client, request, holdAsked));
+        stateHeld(holdConfirmed);
+    }
+
+    /** cmand has confirmed a HoldState. */
+    public void stateHeld(long number) {
+        holdConfirmed = Math.max(holdConfirmed, number);
+        while (!openings.isEmpty() && openings.getFirst().after() <= holdConfirmed) {
+            var opening = openings.removeFirst();
+            outbox.answer(opening.client(), opening.request(), new DlmReply.Done());
+        }
+    }
+}
