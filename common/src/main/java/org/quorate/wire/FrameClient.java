@@ -147,7 +147,8 @@ public final class FrameClient<Q, R, E> implements Closeable {
      * @throws IOException      when the server is gone, or does not answer in time
      */
     public R call(Q request, Duration limit) throws IOException, RefusedException {
-        var answer = ask(request);
+        var answer = new CompletableFuture<Frame>();
+        ask(request, answer);
         try {
             var frame = answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
             if (frame.kind() == Frame.Kind.ERROR) {
@@ -169,13 +170,8 @@ public final class FrameClient<Q, R, E> implements Closeable {
      * {@link #call} would have thrown. For shells, whose event queue takes the answer as an event.
      */
     public void call(Q request, Consumer<R> then, Consumer<Exception> otherwise) {
-        CompletableFuture<Frame> answer;
-        try {
-            answer = ask(request);
-        } catch (IOException gone) {
-            otherwise.accept(gone);
-            return;
-        }
+        // Attached before sending: else a quick answer would be handled on this thread, after later events.
+        var answer = new CompletableFuture<Frame>();
         answer.whenComplete((frame, failure) -> {
             if (failure != null) {
                 otherwise.accept(new IOException(failure.getMessage(), failure));
@@ -191,6 +187,11 @@ public final class FrameClient<Q, R, E> implements Closeable {
                 otherwise.accept(malformed);
             }
         });
+        try {
+            ask(request, answer);
+        } catch (IOException gone) {
+            answer.completeExceptionally(gone);
+        }
     }
 
     /**
@@ -202,9 +203,8 @@ public final class FrameClient<Q, R, E> implements Closeable {
         connection.send(protocol.requests().frame(Frame.Kind.EVENT, 0, message));
     }
 
-    private CompletableFuture<Frame> ask(Q request) throws IOException {
+    private void ask(Q request, CompletableFuture<Frame> answer) throws IOException {
         long id = lastId.incrementAndGet();
-        var answer = new CompletableFuture<Frame>();
         awaited.put(id, answer);
         // Looked at after the put: either the reader finds this question, or we find that it has ended.
         if (ended) {
@@ -217,7 +217,6 @@ public final class FrameClient<Q, R, E> implements Closeable {
             awaited.remove(id);
             throw gone;
         }
-        return answer;
     }
 
     private void read(Listener<E> listener) {
