@@ -7,6 +7,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -18,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -194,5 +199,21 @@ class DlmdTest {
         assertThatThrownBy(() -> clients.get(1).closeLockspace("test", false))
                 .isInstanceOf(RefusedException.class).hasMessageContaining("1 locks are left");
         clients.get(1).closeLockspace("test", true);
+    }
+
+    @Test
+    void servesAndListsManyPipelinedRequests() throws Exception {
+        var requests = IntStream.range(0, 25_000).mapToObj(_ -> lock(1).request(LockMode.PR)).toList();
+        assertThat(requests.getLast().get(1, TimeUnit.MINUTES).status()).isEqualTo(LockStatus.GRANTED);
+        assertThat(clients.get(1).locks("test", true).stream().map(DlmReply.LockLine::id).distinct()).hasSize(25_000);
+    }
+
+    @Test
+    void closesOnlyTheConnectionThatSendsGarbage() throws Exception {
+        try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(root.resolve("n1/run/cluster/dlmd.sock")))) {
+            channel.write(StandardCharsets.US_ASCII.encode("GET / HTTP/1.0"));
+            Channels.newInputStream(channel).readAllBytes();
+        }
+        assertThat(statusOf(lock(1).request(LockMode.EX))).isEqualTo(LockStatus.GRANTED);
     }
 }

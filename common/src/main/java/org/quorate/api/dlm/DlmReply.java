@@ -86,13 +86,19 @@ public sealed interface DlmReply {
      * @param requested what is asked for, IV if nothing
      * @param orphan    whether its client is gone
      * @param pid       the process that requested it; 0 if unknown
+     * @param value     the value block as this node knows it, in hex; empty if none was written
+     * @param sequence  counts the changes of that value block
      */
     record LockLine(long id, int holder, int master, LockResource resource, LockMode granted, LockMode requested,
-            boolean orphan, int pid) {
-        /** A lock of an unknown process. */
+            boolean orphan, int pid, String value, long sequence) {
+        public LockLine {
+            value = value == null ? "" : value;
+        }
+
+        /** A lock of an unknown process, without a value block. */
         public LockLine(long id, int holder, int master, LockResource resource, LockMode granted, LockMode requested,
                 boolean orphan) {
-            this(id, holder, master, resource, granted, requested, orphan, 0);
+            this(id, holder, master, resource, granted, requested, orphan, 0, "", 0);
         }
     }
 }

@@ -294,7 +294,8 @@ public final class LockDaemon {
         var own = localLocks.all().stream().filter(lock -> lock.resource.lockspace().equals(lockspace))
                 .map(lock -> new DlmReply.LockLine(lock.number, outbox.self().number(),
                         lock.master == null ? 0 : lock.master.number(), lock.resource, lock.granted,
-                        lock.isAsking() ? lock.mode : LockMode.IV, lock.client == LocalLock.NOBODY, lock.pid));
+                        lock.isAsking() ? lock.mode : LockMode.IV, lock.client == LocalLock.NOBODY, lock.pid,
+                        lock.value.hex(), lock.value.sequence()));
         var all = mastered ? Stream.concat(own, masters.othersLocks(lockspace)) : own;
         return new DlmReply.Locks(all.skip(skip).limit(DlmReply.Locks.PAGE).toList());
     }

@@ -44,6 +44,8 @@ final class Masters {
     private final SequencedMap<LockResource, Integer> unused = new LinkedHashMap<>();
     /** The number of sweeps so far. */
     private int sweeps;
+    /** Whether masters step down for their only user; false while a member runs release 0.1.0. */
+    private boolean moving;
     /** A resource, and whom it waits for if its last master is lost. */
     private static final class Mastered {
         final LockQueues queues;
@@ -127,7 +129,7 @@ final class Masters {
     private void noteUnused(LockResource resource, Mastered mastered) {
         // While there are victims the directory may refuse to name a new master.
         if (mastered.streak >= tuning.moveAfter() && mastered.lastUser != outbox.self().number()
-                && granting && victims.isEmpty()) {
+                && moving && granting && victims.isEmpty()) {
             unused.putFirst(resource, sweeps - 2);
         } else {
             unused.put(resource, sweeps);
@@ -138,6 +140,11 @@ final class Masters {
     void grant(boolean mayGrant) {
         granting = mayGrant;
         resources.forEach(this::adjust);
+    }
+
+    /** Release 0.1.0 keeps one master for all its locks on a resource, which late answers about moves could corrupt. */
+    void allowMoves(boolean allowed) {
+        moving = allowed;
     }
 
     private void adjust(LockResource resource, Mastered mastered) {
@@ -279,6 +286,7 @@ final class Masters {
                 .flatMap(entry -> entry.getValue().queues.all().stream()
                         .filter(copy -> !copy.id.node().equals(outbox.self()))
                         .map(copy -> new DlmReply.LockLine(copy.id.number(), copy.id.node().number(),
-                                outbox.self().number(), entry.getKey(), copy.granted, copy.requested, false)));
+                                outbox.self().number(), entry.getKey(), copy.granted, copy.requested, false, 0,
+                                entry.getValue().queues.value().hex(), entry.getValue().queues.value().sequence())));
     }
 }

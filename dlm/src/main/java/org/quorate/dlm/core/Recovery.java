@@ -239,6 +239,7 @@ final class Recovery {
             // While we cannot act, others perhaps can.
             more = !epoch.quorate();
             told = new TreeMap<>();
+            masters.allowMoves(here.values().stream().allMatch(PeerMessage.Here::extended));
             masters.grant(epoch.quorate());
             localLocks.open();
             outbox.add(new LockEffect.Opened(epoch.number(), List.copyOf(roster.members().keySet()),

@@ -129,7 +129,7 @@ final class SimulatedClient {
             return lock(resources.get(random.nextInt(resources.size())), MODES[random.nextInt(6)],
                     some(random, LockFlag.NOQUEUE, LockFlag.VALBLK, LockFlag.VALBLK, LockFlag.PERSISTENT,
                             LockFlag.ALTPR, LockFlag.HEADQUE, LockFlag.NOORDER, LockFlag.TIMEOUT,
-                            LockFlag.NOQUEUEBAST));
+                            LockFlag.NOQUEUEBAST, LockFlag.QUIET));
         }
         if (!busy.isEmpty() && (what < 5 || free.isEmpty())) {
             var lock = busy.get(random.nextInt(busy.size()));

@@ -13,6 +13,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmRequest;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.dlm.LockModel;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.time.Moment;
@@ -154,7 +155,7 @@ final class SimulatedDaemons {
 
     private record Sure(NodeId node, LockResource resource, LockMode mode, String who) {
         boolean excludes(Sure other) {
-            return resource.equals(other.resource) && !mode.isCompatibleWith(other.mode);
+            return resource.equals(other.resource) && !LockModel.compatible(mode.number(), other.mode.number());
         }
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.dlm.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -10,7 +11,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -21,6 +27,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
@@ -30,7 +37,9 @@ import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.net.Reactor;
 import org.quorate.dlm.net.Transport;
+import org.quorate.wire.Greeting;
 import org.quorate.wire.Hello;
+import org.quorate.wire.peer.ClusterKey;
 import org.quorate.wire.peer.PeerSockets;
 
 @Timeout(30)
@@ -177,5 +186,30 @@ class PeersTest {
             reactor.executeAndWait(() -> sender.send(TWO, 3, new PeerMessage.Ready()));
             assertThat(heard.poll(200, TimeUnit.MILLISECONDS)).isNull();
         }
+    }
+
+    @Test
+    void acceptsOnlyPeersWithTheClusterKey(@TempDir Path directory) throws Exception {
+        var ours = keyed(directory.resolve("ours"));
+        var address = new InetSocketAddress("127.0.0.32", freePort("127.0.0.32"));
+        try (var _ = peers(ours, address, node(TWO), _ -> { })) {
+            assertThat(greet(ours, address)).isEqualTo(node(TWO));
+            for (var stranger : List.of(keyed(directory.resolve("other")), PeerSockets.open())) {
+                assertThatThrownBy(() -> greet(stranger, address)).isInstanceOf(IOException.class);
+            }
+        }
+        assertThat(ours.engine(false).orElseThrow().getNeedClientAuth()).isTrue();
+    }
+
+    private static Hello greet(PeerSockets sockets, InetSocketAddress address) throws IOException {
+        try (var connection = sockets.connect(address, Optional.empty(), Duration.ofSeconds(10))) {
+            return Greeting.exchange(connection, node(ONE));
+        }
+    }
+
+    private static PeerSockets keyed(Path file) throws Exception {
+        Files.write(file, ClusterKey.generate());
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--------"));
+        return PeerSockets.keyed(ClusterKey.read(file));
     }
 }

@@ -64,4 +64,9 @@ public record StoredValue(long sequence, ValueBlock block, boolean valid, boolea
     public StoredValue orLater(StoredValue other) {
         return other.sequence > sequence ? other : this;
     }
+
+    /** The contents in hex; empty if there are none. */
+    public String hex() {
+        return present ? block.toString() : "";
+    }
 }

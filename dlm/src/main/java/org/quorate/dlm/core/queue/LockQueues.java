@@ -214,9 +214,8 @@ public final class LockQueues {
         } else {
             queueOrRefuse(copy);
         }
-        if (conversion) {
-            grantPending();
-        }
+        // Also after a new lock: with HEADQUE it may be grantable now, and with NOORDER it may block those it overtook.
+        grantPending();
     }
 
     private void resolve(MasterCopy copy) {
@@ -392,7 +391,7 @@ public final class LockQueues {
         return Optional.ofNullable(queued != null ? queued : undecided.get(id));
     }
 
-    StoredValue value() {
+    public StoredValue value() {
         return value;
     }
 }

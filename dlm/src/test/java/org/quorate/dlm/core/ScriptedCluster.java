@@ -1,0 +1,129 @@
+package org.quorate.dlm.core;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
+import org.quorate.api.dlm.DlmReply;
+import org.quorate.api.dlm.DlmRequest;
+import org.quorate.api.dlm.LockFlag;
+import org.quorate.api.dlm.LockFlags;
+import org.quorate.api.dlm.LockMode;
+import org.quorate.api.dlm.LockResource;
+import org.quorate.api.dlm.ValueBlock;
+import org.quorate.dlm.core.state.EpochMembers;
+import org.quorate.dlm.core.state.LockEffect;
+import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.time.Moment;
+
+/** Three cores whose messages arrive at once and in order. Each node has the lockspace open for client 1. */
+final class ScriptedCluster {
+    static final String SPACE = "space";
+    static final Tuning USUAL = Tuning.of(Duration.ofSeconds(10));
+
+    private final Map<Integer, LockDaemon> daemons = new TreeMap<>();
+    private final ArrayDeque<Runnable> underWay = new ArrayDeque<>();
+    private final PriorityQueue<Alarm> alarms = new PriorityQueue<>(Comparator.comparing(alarm -> alarm.wake().when()));
+    private final List<LockEffect> effects = new ArrayList<>();
+    private Moment now = Moment.START;
+    private long epoch;
+
+    private record Alarm(int node, LockEffect.WakeAt wake) {}
+
+    ScriptedCluster(Tuning tuning) {
+        IntStream.rangeClosed(1, 3).forEach(node -> daemons.put(node, new LockDaemon(new NodeId(node), tuning)));
+        beginEpoch(true);
+        daemons.keySet().forEach(node -> ask(node, new DlmRequest.OpenLockspace(SPACE, false)));
+        effects.clear();
+    }
+
+    /** Tells all nodes of a new epoch. Their messages stay under way. */
+    void beginEpoch(boolean quorate) {
+        var members = daemons.keySet().stream().map(node -> new Member(new NodeId(node), new NodeName("node" + node), 1,
+                1, 1, new TreeMap<>(Map.of(EpochMembers.GROUP, 1L)), List.of(), 0)).toList();
+        var next = new Epoch(++epoch, members, quorate, 2, 3, List.of(), List.of(), List.of());
+        daemons.keySet().forEach(node -> handle(node, new LockEvent.EpochInstalled(next)));
+    }
+
+    void deliver(int most) {
+        for (int i = 0; i < most && !underWay.isEmpty(); i++) {
+            underWay.remove().run();
+        }
+    }
+
+    void feed(int node, LockEvent event) {
+        handle(node, event);
+        deliver(Integer.MAX_VALUE);
+    }
+
+    void ask(int node, DlmRequest request) {
+        feed(node, new LockEvent.Asked(1, 1, request));
+    }
+
+    /** Sends a request that gets no answer. */
+    void tell(int node, DlmRequest request) {
+        feed(node, new LockEvent.Asked(1, 0, request));
+    }
+
+    /** A request; with TIMEOUT, for one second. */
+    static DlmRequest.Lock lock(int number, String name, LockMode mode, LockFlag... flags) {
+        return new DlmRequest.Lock(number, new LockResource(SPACE, name), mode, LockFlags.of(flags), 100,
+                ValueBlock.ZERO);
+    }
+
+    static DlmRequest.Unlock unlock(int number, LockFlag... flags) {
+        return new DlmRequest.Unlock(number, LockFlags.of(flags), ValueBlock.ZERO);
+    }
+
+    void pass(Duration time) {
+        var end = now.plus(time);
+        while (!alarms.isEmpty() && !end.isBefore(alarms.peek().wake().when())) {
+            var alarm = alarms.remove();
+            now = alarm.wake().when();
+            feed(alarm.node(), alarm.wake().then());
+        }
+        now = end;
+    }
+
+    private void handle(int node, LockEvent event) {
+        for (var effect : daemons.get(node).on(event, now)) {
+            effects.add(effect);
+            if (effect instanceof LockEffect.SendTo(var to, var sentIn, var message)) {
+                underWay.add(() -> handle(to.number(), new LockEvent.Heard(new NodeId(node), sentIn, message)));
+            } else if (effect instanceof LockEffect.WakeAt wake) {
+                alarms.add(new Alarm(node, wake));
+            }
+        }
+    }
+
+    /** Removes and returns the effects of one type so far. */
+    <T extends LockEffect> List<T> take(Class<T> type) {
+        var taken = effects.stream().filter(type::isInstance).map(type::cast).toList();
+        effects.removeIf(type::isInstance);
+        return taken;
+    }
+
+    /** Removes the answers so far, and returns those of one type. */
+    <T extends DlmReply> List<T> replies(Class<T> type) {
+        return take(LockEffect.Answer.class).stream().map(LockEffect.Answer::reply).filter(type::isInstance)
+                .map(type::cast).toList();
+    }
+
+    /** Removes the answers so far, and returns those about locks as "NUMBER STATUS". */
+    List<String> results() {
+        return replies(DlmReply.Completed.class).stream().map(done -> done.lock() + " " + done.status()).toList();
+    }
+
+    int locksOn(int node) {
+        return daemons.get(node).locksHere();
+    }
+}
