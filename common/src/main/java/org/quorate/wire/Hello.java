@@ -15,7 +15,7 @@ public record Hello(int protocol, String cluster, String node, String program) {
     public static final int PROTOCOL = 1;
 
     /** The message number of this record in every protocol. */
-    static final int TYPE = 0;
+    public static final int TYPE = 0;
 
     public Hello {
         cluster = Objects.requireNonNullElse(cluster, "");

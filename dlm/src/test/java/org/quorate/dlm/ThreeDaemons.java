@@ -1,0 +1,68 @@
+package org.quorate.dlm;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import org.quorate.daemon.StartFailure;
+import org.quorate.dlm.core.Tuning;
+import org.quorate.dlm.net.Transport;
+import org.quorate.system.Paths;
+import org.quorate.wire.peer.PeerSockets;
+
+/** Three real dlmds in this process, under a {@link FakeCluster}. */
+final class ThreeDaemons implements Closeable {
+    private final FakeCluster cluster = new FakeCluster();
+    private final Map<Integer, Closeable> daemons = new TreeMap<>();
+    private final Path directory;
+
+    ThreeDaemons(Path directory) throws IOException, StartFailure {
+        this.directory = directory;
+        int port = freePort();
+        for (int node = 1; node <= 3; node++) {
+            daemons.put(node, open(cluster.boot(node, directory), port));
+        }
+    }
+
+    /** Runs one such dlmd as a process, until its input ends. Arguments: root directory, port. */
+    public static void main(String[] words) throws IOException, StartFailure {
+        try (var _ = open(new Paths(Path.of(words[0])), Integer.parseInt(words[1]))) {
+            System.in.readAllBytes();
+        }
+    }
+
+    private static Closeable open(Paths paths, int port) throws StartFailure {
+        return Dlmd.open(paths, "c", Tuning.of(Duration.ofMinutes(1)), Transport.available(), PeerSockets.open(), port,
+                _ -> { });
+    }
+
+    static int freePort() throws IOException {
+        try (var free = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.11"))) {
+            return free.getLocalPort();
+        }
+    }
+
+    Path root(int node) {
+        return directory.resolve("n" + node);
+    }
+
+    Path socket(int node) {
+        return new Paths(root(node)).socket("dlmd");
+    }
+
+    void stop(int node) throws IOException {
+        daemons.remove(node).close();
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (var daemon : daemons.values()) {
+            daemon.close();
+        }
+        cluster.close();
+    }
+}
