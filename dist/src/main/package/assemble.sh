@@ -76,6 +76,8 @@ done < "$lib/programs"
 mkdir -p "$tree/usr/local/sbin"
 ln -s ../../lib/quorate/launch "$tree/usr/local/sbin/fence_ack_manual"
 
+sh "$dist/src/main/package/libdlm.sh" "$source" "$tree"
+
 if [ "$caches" = yes ]; then
     sh "$dist/src/main/package/train.sh" "$source" "$tree"
 fi

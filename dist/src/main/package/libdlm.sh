@@ -1,0 +1,29 @@
+#!/bin/sh
+# Compiles libdlm and dlm_lock into an installation tree. Without a C compiler ($CC, or cc) they are left out.
+#
+#   libdlm.sh SOURCE-TREE INSTALLED-TREE
+set -eu
+
+tree=$2
+# Not on the linker's default path, where it would replace the distribution's libdlm for every program.
+lib=$tree/usr/lib/quorate/libdlm
+version=$(sed -n 's,^  <version>\(.*\)</version>,\1,p' "$1/pom.xml")
+cd "$1/dlm/src/main/c"
+
+if ! echo '#include <pthread.h>' | ${CC:-cc} -E - >/dev/null 2>&1; then
+    echo "assemble: libdlm and dlm_lock are left out: no C compiler with libc headers (install gcc and libc6-dev)" >&2
+    exit 0
+fi
+
+compile() {
+    ${CC:-cc} -std=gnu11 -D_GNU_SOURCE -O2 -Wall -Wextra -fstack-protector-strong -fPIC -pthread \
+        frame.c handle.c locks.c default.c "$@"
+}
+
+mkdir -p "$lib" "$tree/usr/include/quorate" "$tree/usr/sbin"
+compile -shared -Wl,-soname,libdlm.so.3 -o "$lib/libdlm.so.3"
+compile -shared -Wl,-soname,libdlm_lt.so.3 -DLIBDLM_LT -o "$lib/libdlm_lt.so.3"
+compile dlm_lock.c "-DVERSION=\"$version\"" -o "$tree/usr/sbin/dlm_lock"
+ln -sf libdlm.so.3 "$lib/libdlm.so"
+ln -sf libdlm_lt.so.3 "$lib/libdlm_lt.so"
+cp libdlm.h "$tree/usr/include/quorate"
