@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * RHEL 5 had it.
  *
  * @param protocol           how lock managers talk; detect
- * @param timewarn           lock waiting time that is reported; 5 s
+ * @param timewarn           lock waiting time that starts a deadlock search; 5 s
  * @param logDebug           debug messages
  * @param enableFencing      wait for fencing before recovery; on
  * @param enableQuorum       wait for quorum before recovery

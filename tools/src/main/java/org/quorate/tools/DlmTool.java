@@ -17,7 +17,7 @@ import org.quorate.tools.lock.LocksText;
 import org.quorate.tools.lock.LockspacesText;
 import org.quorate.wire.RefusedException;
 
-/** {@code dlm_tool}: shows the lockspaces and locks of this node. dlm_tool(8). */
+/** {@code dlm_tool}: shows and manages the lockspaces of this node. dlm_tool(8). */
 public final class DlmTool {
     private static final String NAME = "dlm_tool";
     private static final List<String> OPERATIONS = List.of("ls", "lockdump", "lockdebug", "dump", "log_plock",
@@ -25,22 +25,28 @@ public final class DlmTool {
     private static final String HELP = """
             Usage:
 
-            dlm_tool [options] [ls [<lockspace>] | lockdump <lockspace> | lockdebug <lockspace> | dump]
+            dlm_tool [options] <action> [<lockspace>]
 
             Actions:
               ls               Show the lockspaces that are open on this node
               lockdump         Show the locks of this node, one per line
               lockdebug        Show the queues of each resource that this node uses or masters
+              join, leave      Create a lockspace that stays on this node; release it
+              joinleave        Do both, as a test
+              deadlock_check   Find and break deadlocks between transactions
               dump             Print the end of dlmd's log
 
             Options:
               -n               Show all nodes in ls
               -M               In lockdump, include other nodes' locks that this node masters
-              -s, -v, -w       Accepted for compatibility, ignored
+              -s               In lockdebug, append totals
+              -w               In lockdebug, print a value block on one line
+              -e 0|1           In join, 1 fails if the lockspace exists
+              -d, -f, -m, -v   Accepted for compatibility, ignored
               -h, --help       Print this help, then exit
               -V               Print program version information, then exit
 
-            Exit status: 0 success, 1 dlmd is not running, no such lockspace, or usage error.
+            Exit status: 0 success, 1 dlmd is not running, no such lockspace, request refused, or usage error.
             """;
 
     private final Paths paths;
@@ -52,7 +58,7 @@ public final class DlmTool {
         this.paths = paths;
         this.out = out;
         this.err = err;
-        this.program = new Program(NAME, "hVnMsvw", HELP, out, err);
+        this.program = new Program(NAME, "hVnMsvwd:e:f:m:", HELP, out, err);
     }
 
     /** Runs it. */
@@ -86,7 +92,9 @@ public final class DlmTool {
                 return 0;
             });
             case "lockdebug" -> withDaemon((dlmd, status) -> {
-                out.print(new LocksText(status.nodeId()).debug(dlmd.locks(known(dlmd, space.get()), true)));
+                var locks = dlmd.locks(known(dlmd, space.get()), true);
+                var text = new LocksText(status.nodeId());
+                out.print(text.debug(locks, line.has('w')) + (line.has('s') ? text.summary(locks) : ""));
                 return 0;
             });
             case "dump" -> {
@@ -95,8 +103,29 @@ public final class DlmTool {
             }
             // No file system takes its POSIX locks here: there are none to show.
             case "log_plock", "plocks" -> 0;
-            default -> fail(operation + " is not supported: a lockspace is open as long as a program uses it");
+            case "deadlock_check" -> withDaemon((dlmd, _) -> {
+                dlmd.checkDeadlocks(known(dlmd, space.get()));
+                return 0;
+            });
+            default -> withDaemon((dlmd, _) -> joinOrLeave(dlmd, line, operation, space.get()));
         };
+    }
+
+    private int joinOrLeave(DlmClient dlmd, CommandLine line, String operation, String space)
+            throws IOException, RefusedException {
+        if (operation.startsWith("join")) {
+            boolean exclusive = line.number('e', 0) != 0;
+            dlmd.createLockspace(space, exclusive);
+            out.println("Joining lockspace \"" + space + "\" permission 600 " + (exclusive ? "flags NEWEXCL " : ""));
+            out.println("done");
+        }
+        if (operation.endsWith("leave")) {
+            // Never by force: orphans may protect running services.
+            dlmd.releaseLockspace(space, false);
+            out.println("Leaving lockspace \"" + space + "\"");
+            out.println("done");
+        }
+        return 0;
     }
 
     private int list(DlmClient dlmd, CmanReply.Status status, Optional<String> wanted, boolean allNodes)

@@ -21,6 +21,7 @@ import org.quorate.api.dlm.DlmReply.LockLine;
 import org.quorate.api.dlm.DlmReply.Lockspace;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.api.dlm.ValueBlock;
 
 /** What scripts and people read of {@code dlm_tool}. */
 class DlmToolTest {
@@ -114,7 +115,19 @@ class DlmToolTest {
                 "Granted", "00010001 EX",
                 "Convert", "00020001 NL (PR) Remote:   2 00020001",
                 "", "Resource len 14  \"rg=\"service:b\"\"", "Local 2",
-                "Waiting", "00010002 IV (EX) Master:   2 00000000");
+                "Waiting", "00010002 IV (EX) Master:   2 00000000",
+                "", "resources 2 locks 3 granted 1 convert 1 waiting 1 orphans 0");
+    }
+
+    @Test
+    void showsBinaryNamesAndValueBlocksInHex() throws IOException {
+        dlmd.close();
+        var lock = new LockLine(1, 1, 1, new LockResource("s", "a\0"), LockMode.PR, LockMode.IV, false, 7,
+                ValueBlock.of("A").toString(), 3);
+        dlmd = new FakeDlmd(List.of(new Lockspace("s", List.of(1), 1, true, List.of())), List.of(lock), List.of())
+                .open(cluster.paths);
+        assertThat(run("lockdebug", "-w", "s")).isZero();
+        assertThat(out.text()).contains("Resource len  2 hex 6100\n", "LVB len 32 seq 3\n41" + "00".repeat(31) + "\n");
     }
 
     @ParameterizedTest(name = "dlm_tool {0}")
@@ -123,7 +136,7 @@ class DlmToolTest {
             lockdump       | lockspace name required
             lockdump gfs   | dlm_tool: no lockspace gfs is open on this node; open lockspaces: clvmd, rgmanager
             ls gfs         | dlm_tool: no lockspace gfs is open on this node; open lockspaces: clvmd, rgmanager
-            join gfs       | dlm_tool: join is not supported: a lockspace is open as long as a program uses it
+            join           | lockspace name required
             """)
     void saysWhatItCannotDo(String words, String told) {
         assertThat(run(words.split(" "))).isEqualTo(1);

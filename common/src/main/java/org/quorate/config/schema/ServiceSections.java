@@ -65,11 +65,11 @@ final class ServiceSections {
     static ElementRule dlm() {
         return ElementRule.of("dlm", AT_MOST_ONCE, "dlmd", "lock manager", """
                 protocol | tcp, sctp or detect | detect | old never | transport for lock traffic; a prefix is enough
-                timewarn | cs 0.. | 500 | old never | lock wait that causes a warning
+                timewarn | cs 0.. | 500 | daemon | lock wait that starts a deadlock search, with enable_deadlk
                 log_debug | flag | 0 | old never | debug messages
                 enable_fencing | flag | 1 | old never | wait for fencing before recovery
                 enable_quorum | flag | 0 | old never | wait for quorum before recovery
-                enable_deadlk | flag | 0 | old never | deadlock detection
+                enable_deadlk | flag | 0 | daemon | search for deadlocks between transactions automatically
                 enable_plock | flag | 1 | old never | POSIX locks of cluster file systems
                 plock_ownership | flag | 1 | old never | keep POSIX locks on the node that uses them
                 plock_debug | flag | 0 | old never | debug messages for POSIX locks

@@ -1,5 +1,9 @@
 package org.quorate.tools.lock;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -7,6 +11,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.api.dlm.DlmReply.LockLine;
 import org.quorate.api.dlm.LockMode;
+import org.quorate.api.dlm.LockResource;
+import org.quorate.api.dlm.ValueBlock;
 
 /**
  * What {@code dlm_tool lockdump} and {@code lockdebug} print of a lockspace's locks.
@@ -17,30 +23,53 @@ public record LocksText(int self) {
     private static final String NO_REMOTE = " ".repeat(20);
     private static final String NO_WAIT = " ".repeat(8);
 
-    /** A line for each lock. A process is not known to dlmd: 0 stands for it. */
+    /** A line for each lock. */
     public String dump(List<LockLine> locks) {
         return locks.stream().map(lock -> {
             String place = lock.holder() == self ? "master " + (lock.master() == self ? 0 : lock.master())
                     : "MSTCPY " + lock.holder();
-            return String.format(Locale.ROOT, "id %08x gr %s rq %s pid 0 %s \"%s\"%n", lock.id(), lock.granted(),
-                    lock.requested(), place, lock.resource().text());
+            return String.format(Locale.ROOT, "id %08x gr %s rq %s pid %d %s \"%s\"%n", lock.id(), lock.granted(),
+                    lock.requested(), lock.pid(), place, lock.resource().text());
         }).collect(Collectors.joining());
     }
 
     /** The queues of each resource. */
-    public String debug(List<LockLine> locks) {
+    public String debug(List<LockLine> locks, boolean wide) {
         var resources = locks.stream().collect(Collectors.groupingBy(LockLine::resource, TreeMap::new,
                 Collectors.toList()));
         var text = new StringBuilder();
         resources.forEach((resource, all) -> {
             int master = all.getFirst().master();
-            text.append(String.format(Locale.ROOT, "%nResource len %2d  \"%s\"%n%-16s%n", resource.name().length(),
-                    resource.text(), master == self ? "Master" : master == 0 ? "Lookup" : "Local " + master));
+            text.append(String.format(Locale.ROOT, "%nResource len %2d %s%n%-16s%n", resource.name().length(),
+                    label(resource), master == self ? "Master" : master == 0 ? "Lookup" : "Local " + master));
+            text.append(value(Collections.max(all, Comparator.comparingLong(LockLine::sequence)), wide));
             queue(text, "Granted", all, lock -> lock.requested() == LockMode.IV);
             queue(text, "Convert", all, lock -> lock.requested() != LockMode.IV && lock.granted() != LockMode.IV);
             queue(text, "Waiting", all, lock -> lock.requested() != LockMode.IV && lock.granted() == LockMode.IV);
         });
         return text.toString();
+    }
+
+    private static String label(LockResource resource) {
+        return resource.text().chars().noneMatch(c -> Character.isISOControl(c) || c == '\ufffd')
+                ? " \"" + resource.text() + "\""
+                : "hex " + HexFormat.of().formatHex(resource.name().getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private static String value(LockLine lock, boolean wide) {
+        int half = lock.value().length() / 2;
+        return half == 0 ? "" : "LVB len " + ValueBlock.BYTES + " seq " + lock.sequence() + "\n"
+                + lock.value().substring(0, half) + (wide ? "" : "\n") + lock.value().substring(half) + "\n";
+    }
+
+    /** The totals of {@code lockdebug -s}. */
+    public String summary(List<LockLine> locks) {
+        long granted = locks.stream().filter(lock -> lock.requested() == LockMode.IV).count();
+        long waiting = locks.stream().filter(lock -> lock.granted() == LockMode.IV && lock.requested() != LockMode.IV)
+                .count();
+        return String.format(Locale.ROOT, "%nresources %d locks %d granted %d convert %d waiting %d orphans %d%n",
+                locks.stream().map(LockLine::resource).distinct().count(), locks.size(), granted,
+                locks.size() - granted - waiting, waiting, locks.stream().filter(LockLine::orphan).count());
     }
 
     private void queue(StringBuilder text, String name, List<LockLine> all, Predicate<LockLine> isIn) {
