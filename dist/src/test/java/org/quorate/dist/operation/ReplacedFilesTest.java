@@ -123,7 +123,8 @@ class ReplacedFilesTest {
         Blade owner = machines.owner();
         owner.powerOff();
         machines.await("the service on the other machine", () -> machines.running().size() == 1);
-        assertThat(machines.switched()).contains("blade " + owner.number() + " on");
+        // A node that is found off counts as fenced at once, so the takeover can precede its power-on.
+        machines.await("the power-on", () -> machines.switched().contains("blade " + owner.number() + " on"));
     }
 
     private static void killTheService(Blade owner) {
