@@ -33,6 +33,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <quorate.root>${maven.multiModuleProjectDirectory}</quorate.root>
+    <!-- For the lock benchmark only: a JGroups that still has a lock service. -->
+    <jgroups.locking.version>5.3.13.Final</jgroups.locking.version>
   </properties>
 
   <dependencyManagement>

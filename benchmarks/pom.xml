@@ -65,6 +65,17 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <id>lock-peer</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifact>org.jgroups:jgroups:${jgroups.locking.version}</artifact>
+              <outputDirectory>${project.build.directory}/lock-peer</outputDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>
