@@ -52,6 +52,11 @@ public final class InstalledAgents {
                         .filter(one -> one.name().equalsIgnoreCase(type)).findFirst());
     }
 
+    /** The types of all installed agents that the schema does not know. */
+    public List<ResourceType> ownTypes() {
+        return others().stream().flatMap(agent -> ask(agent).stream()).toList();
+    }
+
     private Stream<Path> usual(String type) {
         return type.contains("/") ? Stream.empty() : Stream.of(type + ".sh", type).map(folder::resolve)
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file));

@@ -58,6 +58,13 @@ public final class AgentCatalogue {
         return folders.stream().map(folder -> folder.resolve(agent)).filter(AgentCatalogue::isProgram).findFirst();
     }
 
+    /** The sorted names of the installed agents: all programs {@code fence_*} except commands and daemons. */
+    public List<String> names() {
+        return folders.stream().flatMap(folder -> Stream.ofNullable(folder.toFile().list())).flatMap(Stream::of)
+                .filter(name -> name.matches("fence_(?!(node|tool|check|ack_manual|virtd|xvmd|sanlockd)$)\\w+"))
+                .filter(name -> find(name).isPresent()).distinct().sorted().toList();
+    }
+
     private static boolean isProgram(Path file) {
         return Files.isRegularFile(file) && Files.isExecutable(file);
     }

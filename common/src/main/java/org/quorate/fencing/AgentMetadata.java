@@ -13,10 +13,11 @@ import org.quorate.config.Element;
  *
  * @param defaults the arguments that it understands, in its order, each with its default; empty where it has none
  * @param actions  what it can do
+ * @param document the whole meta-data, with the descriptions that a form shows
  */
-public record AgentMetadata(Map<String, String> defaults, Set<String> actions) {
+public record AgentMetadata(Map<String, String> defaults, Set<String> actions, Optional<Element> document) {
     /** Of an agent that says nothing of itself: it is told everything as it stands in cluster.conf. */
-    public static final AgentMetadata NONE = new AgentMetadata(Map.of(), Set.of());
+    public static final AgentMetadata NONE = new AgentMetadata(Map.of(), Set.of(), Optional.empty());
 
     /** Reads what came on the agent's standard output; nothing if that is no meta-data. */
     static Optional<AgentMetadata> parse(byte[] xml) {
@@ -33,7 +34,7 @@ public record AgentMetadata(Map<String, String> defaults, Set<String> actions) {
         var actions = new LinkedHashSet<String>();
         root.children("actions").flatMap(all -> all.children("action"))
                 .forEach(action -> action.attribute("name").ifPresent(actions::add));
-        return new AgentMetadata(defaults, actions);
+        return new AgentMetadata(defaults, actions, Optional.of(root));
     }
 
     /** Whether anything is known. */

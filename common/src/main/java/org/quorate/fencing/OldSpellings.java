@@ -9,7 +9,7 @@ import java.util.Set;
  * Names of one and the same argument in different generations of agents. A configuration keeps the name that was right
  * when it was written; an agent of today may not know it and would ignore it in silence.
  */
-final class OldSpellings {
+public final class OldSpellings {
     /** Two names that agents of today treat alike, the newer one first. */
     private static final List<List<String>> ALIKE = List.of(
             List.of("action", "option"),
@@ -35,6 +35,11 @@ final class OldSpellings {
             "udpport", "ipport");
 
     private OldSpellings() {}
+
+    /** The names that earlier agents had for an argument, and that today's meta-data no longer lists. */
+    public static List<String> formerNames(String name) {
+        return FORMERLY.keySet().stream().filter(old -> FORMERLY.get(old).equals(canonical(name))).sorted().toList();
+    }
 
     /** One word for both spellings of an argument, so that an argument given twice is noticed. */
     static String canonical(String name) {

@@ -101,6 +101,17 @@ public final class ClusterEdit {
         changes.add(whole ? new Change(line, next, "") : new Change(start, end, ""));
     }
 
+    /** Exchanges two elements with their contents. Neither may contain the other. */
+    public void swap(Element one, Element other) {
+        changes.add(new Change(layout.offset(one.at()), layout.after(one), textOf(other)));
+        changes.add(new Change(layout.offset(other.at()), layout.after(other), textOf(one)));
+    }
+
+    /** An element with its contents, as it stands in the file. */
+    public String textOf(Element element) {
+        return source.text().substring(layout.offset(element.at()), layout.after(element));
+    }
+
     /** All bytes of the changed file. */
     public byte[] bytes() {
         List<Change> all = new ArrayList<>(changes);

@@ -1,7 +1,5 @@
 package org.quorate.wire.peer;
 
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.Signature;
@@ -26,40 +24,18 @@ final class SelfSigned {
 
     /** The certificate over this pair's public key, in DER (RFC 5280, RFC 8410). */
     static byte[] certificate(KeyPair pair) throws GeneralSecurityException {
-        var algorithm = der(SEQUENCE, ED25519);
-        var name = der(SEQUENCE, der(SET, der(SEQUENCE, COMMON_NAME, text(UTF8, "Quorate cluster"))));
-        var validity = der(SEQUENCE, text(GENERALIZED_TIME, "20000101000000Z"),
-                text(GENERALIZED_TIME, "99991231235959Z"));
-        var toBeSigned = der(SEQUENCE,
-                der(EXPLICIT_0, der(INTEGER, new byte[] {2})),
-                der(INTEGER, new byte[] {1}),
+        var algorithm = Der.value(SEQUENCE, ED25519);
+        var name = Der.value(SEQUENCE,
+                Der.value(SET, Der.value(SEQUENCE, COMMON_NAME, Der.text(UTF8, "Quorate cluster"))));
+        var validity = Der.value(SEQUENCE, Der.text(GENERALIZED_TIME, "20000101000000Z"),
+                Der.text(GENERALIZED_TIME, "99991231235959Z"));
+        var toBeSigned = Der.value(SEQUENCE,
+                Der.value(EXPLICIT_0, Der.value(INTEGER, new byte[] {2})),
+                Der.value(INTEGER, new byte[] {1}),
                 algorithm, name, validity, name, pair.getPublic().getEncoded());
         var signer = Signature.getInstance("Ed25519");
         signer.initSign(pair.getPrivate());
         signer.update(toBeSigned);
-        return der(SEQUENCE, toBeSigned, algorithm, der(BIT_STRING, new byte[] {0}, signer.sign()));
-    }
-
-    private static byte[] text(int tag, String text) {
-        return der(tag, text.getBytes(StandardCharsets.US_ASCII));
-    }
-
-    private static byte[] der(int tag, byte[]... parts) {
-        var content = new ByteArrayOutputStream();
-        for (var part : parts) {
-            content.writeBytes(part);
-        }
-        var out = new ByteArrayOutputStream();
-        out.write(tag);
-        int length = content.size();
-        if (length >= 0x100) {
-            out.write(0x82);
-            out.write(length >> 8);
-        } else if (length >= 0x80) {
-            out.write(0x81);
-        }
-        out.write(length);
-        out.writeBytes(content.toByteArray());
-        return out.toByteArray();
+        return Der.value(SEQUENCE, toBeSigned, algorithm, Der.value(BIT_STRING, new byte[] {0}, signer.sign()));
     }
 }
