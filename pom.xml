@@ -23,6 +23,7 @@
     <module>dlm</module>
     <module>rgmanager</module>
     <module>tools</module>
+    <module>conga</module>
     <module>simulation</module>
     <module>dist</module>
     <module>benchmarks</module>
@@ -50,6 +51,13 @@
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>2.22.4</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jetty</groupId>
+        <artifactId>jetty-bom</artifactId>
+        <version>12.1.15</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

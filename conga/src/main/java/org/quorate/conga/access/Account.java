@@ -1,0 +1,71 @@
+package org.quorate.conga.access;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.security.Permission;
+import org.quorate.conga.security.Tokens;
+
+/**
+ * A user of the console.
+ *
+ * @param hash  {@code rounds:salt:PBKDF2} of the password; empty for a system account, which PAM checks
+ * @param roles by cluster name, or by {@code *} for all clusters and the console itself
+ */
+record Account(String name, String hash, Map<String, Role> roles, List<ApiToken> tokens) {
+    static final String EVERYWHERE = "*";
+
+    private static final int ROUNDS = 600_000;
+
+    /** A token may do what both its user's roles and its own allow. */
+    record ApiToken(String id, String name, String digest, long expiresMs, Map<String, Role> roles) {}
+
+    Account {
+        ApiException.require(name, "\\w[\\w.@-]{0,63}", "a user name has 1 to 64 letters, digits, or . _ @ -");
+    }
+
+    boolean may(Permission permission, String cluster) {
+        return allows(roles, permission, cluster);
+    }
+
+    static boolean allows(Map<String, Role> roles, Permission permission, String cluster) {
+        return permission == Permission.SELF || Stream.of(EVERYWHERE, cluster).filter(roles::containsKey)
+                .anyMatch(scope -> roles.get(scope).permissions().contains(permission));
+    }
+
+    Account withHash(String next) {
+        return new Account(name, next, roles, tokens);
+    }
+
+    Account withTokens(List<ApiToken> next) {
+        return new Account(name, hash, roles, next);
+    }
+
+    static String hashOf(String password) {
+        ApiException.require(password, ".{10,200}", "a password has 10 to 200 characters");
+        return derive(password, ROUNDS, Tokens.random(26));
+    }
+
+    /** Does the same work for an empty hash, so that the time does not tell which local accounts exist. */
+    static boolean matches(String password, String hash) {
+        var parts = (hash.isEmpty() ? ROUNDS + ":none" : hash).split(":");
+        return Tokens.matches(derive(password, Integer.parseInt(parts[0]), parts[1]), hash);
+    }
+
+    private static String derive(String password, int rounds, String salt) {
+        try {
+            var key = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                    .generateSecret(new PBEKeySpec(password.toCharArray(), salt.getBytes(UTF_8), rounds, 256));
+            return rounds + ":" + salt + ":" + HexFormat.of().formatHex(key.getEncoded());
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package org.quorate.conga.access;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.Exchange;
+import org.quorate.conga.http.Router;
+import org.quorate.conga.security.Permission;
+import org.quorate.conga.security.Tokens;
+
+/** The routes for users, their roles, passwords and API tokens. */
+final class AccountApi {
+    private static final int MOST_TOKENS = 20;
+
+    private final Guard guard;
+    private final Accounts accounts;
+    private final Sessions sessions;
+    private final InstantSource clock;
+
+    /** An empty password keeps the present one. */
+    private record User(boolean system, String password, Map<String, Role> roles) {}
+
+    private record Password(String password) {}
+
+    private record NewToken(String name, int days, Map<String, Role> roles) {}
+
+    AccountApi(Router<Permission> router, Guard guard, Accounts accounts, Sessions sessions, InstantSource clock) {
+        this.guard = guard;
+        this.accounts = accounts;
+        this.sessions = sessions;
+        this.clock = clock;
+        router.add("GET", "/api/v1/users", Permission.ADMIN, _ -> accounts.all().stream()
+                .map(one -> Map.of("name", one.name(), "system", one.hash().isEmpty(), "roles", one.roles())).toList());
+        router.action("PUT", "/api/v1/users/{user}", Permission.ADMIN, this::putUser);
+        router.action("DELETE", "/api/v1/users/{user}", Permission.ADMIN, call -> {
+            accounts.change(call.parameter("user"), _ -> Optional.empty());
+            sessions.end(call.parameter("user"), _ -> true);
+        });
+        router.action("PUT", "/api/v1/password", Permission.SELF, this::changePassword);
+        router.add("GET", "/api/v1/tokens", Permission.SELF, call -> guard.account(call).tokens().stream()
+                .map(one -> Map.of("id", one.id(), "name", one.name(), "expiresMs", one.expiresMs())).toList());
+        router.add("POST", "/api/v1/tokens", Permission.SELF, this::createToken);
+        router.action("DELETE", "/api/v1/tokens/{id}", Permission.SELF,
+                call -> changeTokens(call, tokens -> tokens.filter(one -> !one.id().equals(call.parameter("id")))));
+    }
+
+    private void putUser(Exchange call) throws IOException {
+        String name = call.parameter("user");
+        var user = call.body(User.class);
+        call.describe(user.roles().toString());
+        String before = accounts.find(name).map(Account::hash).orElse("");
+        boolean kept = user.password().isEmpty() && !before.isEmpty();
+        String hash = user.system() ? "" : kept ? before : Account.hashOf(user.password());
+        accounts.change(name, old ->
+                Optional.of(new Account(name, hash, user.roles(), old.map(Account::tokens).orElse(List.of()))));
+        if (!hash.equals(before)) {
+            endOtherSessions(call, name);
+        }
+    }
+
+    private void changePassword(Exchange call) throws IOException {
+        guard.requireFresh(call);
+        if (guard.account(call).hash().isEmpty()) {
+            throw ApiException.conflict("this is a system account; use passwd(1)");
+        }
+        String hash = Account.hashOf(call.body(Password.class).password());
+        accounts.change(call.user(), old -> old.map(account -> account.withHash(hash)));
+        endOtherSessions(call, call.user());
+    }
+
+    private void endOtherSessions(Exchange call, String user) {
+        String own = guard.login(call).id();
+        sessions.end(user, login -> !login.id().equals(own));
+    }
+
+    private Object createToken(Exchange call) throws IOException {
+        guard.requireFresh(call);
+        var wanted = call.body(NewToken.class);
+        call.describe(ApiException.require(wanted.name(), ".{1,64}", "a token's name has 1 to 64 characters"));
+        if (wanted.days() < 1 || wanted.days() > 365 || guard.account(call).tokens().size() >= MOST_TOKENS) {
+            throw ApiException.invalid("a user has at most " + MOST_TOKENS + " tokens, each for 1 to 365 days");
+        }
+        String id = Tokens.random(8);
+        String secret = "rhc_" + id + "_" + Tokens.secret();
+        var token = new Account.ApiToken(id, wanted.name(), Tokens.digest(secret),
+                clock.millis() + Duration.ofDays(wanted.days()).toMillis(), wanted.roles());
+        changeTokens(call, tokens -> Stream.concat(tokens, Stream.of(token)));
+        return Map.of("token", secret);
+    }
+
+    private void changeTokens(Exchange call, UnaryOperator<Stream<Account.ApiToken>> change) throws IOException {
+        accounts.change(call.user(),
+                old -> old.map(account -> account.withTokens(change.apply(account.tokens().stream()).toList())));
+    }
+}

@@ -1,0 +1,67 @@
+package org.quorate.conga.access;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Predicate;
+import org.quorate.conga.security.Tokens;
+
+/** The log-ins, in memory, by the digest of their cookie. */
+final class Sessions {
+    private static final Duration FRESH = Duration.ofMinutes(5);
+    private static final int PER_USER = 20;
+
+    private final InstantSource clock;
+    private final SessionLimits limits;
+    private final SequencedMap<String, Login> logins = new LinkedHashMap<>();
+
+    /** A session; {@code proven} is when its password was last entered. */
+    record Login(String id, String user, String address, String csrf, Instant began, Instant used, Instant proven) {}
+
+    Sessions(InstantSource clock, SessionLimits limits) {
+        this.limits = limits;
+        this.clock = clock;
+    }
+
+    /** Begins a session and returns its cookie. */
+    synchronized String open(String user, String address) {
+        logins.values().removeIf(this::expired);
+        of(user).reversed().stream().skip(PER_USER - 1).forEach(old -> logins.remove(old.id()));
+        String cookie = Tokens.secret();
+        var now = clock.instant();
+        var login = new Login(Tokens.digest(cookie), user, address, Tokens.secret(), now, now, now);
+        logins.put(login.id(), login);
+        return cookie;
+    }
+
+    synchronized Optional<Login> find(String cookie) {
+        return Optional.ofNullable(logins.get(Tokens.digest(cookie))).filter(login -> !expired(login));
+    }
+
+    synchronized List<Login> of(String user) {
+        return logins.values().stream().filter(login -> login.user().equals(user) && !expired(login)).toList();
+    }
+
+    synchronized void touch(Login login, boolean proven) {
+        var now = clock.instant();
+        logins.computeIfPresent(login.id(), (id, old) ->
+                new Login(id, old.user(), old.address(), old.csrf(), old.began(), now, proven ? now : old.proven()));
+    }
+
+    synchronized void end(String user, Predicate<Login> which) {
+        logins.values().removeIf(which.and(login -> login.user().equals(user)));
+    }
+
+    boolean fresh(Login login) {
+        return clock.instant().isBefore(login.proven().plus(FRESH));
+    }
+
+    private boolean expired(Login login) {
+        return clock.instant().isAfter(login.used().plus(limits.idle()))
+                || clock.instant().isAfter(login.began().plus(limits.total()));
+    }
+}

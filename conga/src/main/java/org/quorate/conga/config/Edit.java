@@ -1,0 +1,63 @@
+package org.quorate.conga.config;
+
+import java.util.List;
+import java.util.Map;
+import org.quorate.config.Element;
+import org.quorate.config.Setting;
+import org.quorate.config.edit.NewElement;
+import org.quorate.conga.http.ApiException;
+
+/**
+ * One change that a form makes.
+ *
+ * @param op         {@code set}, {@code add}, {@code remove}, or {@code up} to swap with the previous sibling
+ * @param path       the element, as child indexes from the root
+ * @param name       the name of the child to add
+ * @param attributes the attributes to set, or those of the new child; an empty value removes one
+ */
+public record Edit(String op, List<Integer> path, String name, Map<String, String> attributes) {
+    private static final int DEEPEST = 50;
+    private static final int MOST_ATTRIBUTES = 200;
+
+    public ConfigText applyTo(ConfigText text) {
+        return text.edit(edit -> {
+            var element = find(edit.root(), path);
+            if (path.size() > DEEPEST || element.attributes().size() + attributes.size() > MOST_ATTRIBUTES) {
+                throw ApiException.invalid("the element is too deep or has too many attributes; edit the XML");
+            }
+            switch (op) {
+                case "set" -> attributes.forEach((key, value) -> {
+                    if (value.isEmpty()) {
+                        edit.remove(element, key);
+                    } else {
+                        edit.set(element, key, value);
+                    }
+                });
+                case "add" -> edit.append(element, new NewElement(name, attributes.entrySet().stream()
+                        .filter(one -> !one.getValue().isEmpty())
+                        .map(one -> new Setting(one.getKey(), one.getValue())).toList(), List.of()));
+                case "remove" -> edit.remove(sibling(edit.root(), 0));
+                case "up" -> edit.swap(sibling(edit.root(), -1), element);
+                default -> throw ApiException.invalid("op must be set, add, remove or up");
+            }
+        });
+    }
+
+    private Element sibling(Element root, int offset) {
+        if (path.isEmpty()) {
+            throw ApiException.invalid("the root element cannot be moved or removed");
+        }
+        return find(find(root, path.subList(0, path.size() - 1)), List.of(path.getLast() + offset));
+    }
+
+    private static Element find(Element from, List<Integer> path) {
+        var element = from;
+        for (int index : path) {
+            if (index < 0 || index >= element.children().size()) {
+                throw ApiException.notFound("element at " + path);
+            }
+            element = element.children().get(index);
+        }
+        return element;
+    }
+}

@@ -1,0 +1,79 @@
+package org.quorate.conga.config;
+
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.quorate.config.Element;
+import org.quorate.config.schema.AttributeRule;
+import org.quorate.config.schema.ElementRule;
+import org.quorate.config.schema.Live;
+import org.quorate.config.schema.Occurs;
+import org.quorate.config.schema.ResourceType;
+import org.quorate.config.schema.Schema;
+import org.quorate.config.schema.ValueType;
+import org.quorate.fencing.OldSpellings;
+
+/**
+ * The description of an element, from which the console builds its form.
+ *
+ * @param repeats whether its parent may have several
+ */
+public record Form(String name, String help, boolean repeats, List<Field> fields, List<Form> children) {
+    /**
+     * An attribute.
+     *
+     * @param traits  such as {@code required}, {@code primary}, {@code secret} and {@code old}
+     * @param effect  when a change takes effect
+     * @param aliases older names of the same attribute
+     */
+    public record Field(String name, String help, String type, String preset, List<String> choices,
+            List<String> traits, String effect, List<String> aliases) {
+        public static Field of(AttributeRule rule) {
+            List<String> choices = switch (rule.type()) {
+                case ValueType.Words words -> words.words();
+                case ValueType.Flag _, ValueType.Truth _ -> List.of("1", "0");
+                case ValueType.Text _, ValueType.Whole _, ValueType.Time _ -> List.of();
+            };
+            var traits = new TreeSet<>(rule.traits());
+            if (rule.required()) {
+                traits.add("required");
+            }
+            if (SecretMask.isSecret(rule.name())) {
+                traits.add("secret");
+            }
+            return new Field(rule.name(), rule.meaning(), rule.type().toString(), rule.preset().orElse(""), choices,
+                    List.copyOf(traits), rule.live().toString(), List.of());
+        }
+    }
+
+    public static Form of(ElementRule rule) {
+        return new Form(rule.name(), rule.meaning(), rule.occurs() == Occurs.ANY,
+                rule.attributes().stream().map(Field::of).toList(), rule.children().stream().map(Form::of).toList());
+    }
+
+    public static Form of(ResourceType type) {
+        return new Form(type.name(), "", true, type.parameters().stream().map(Field::of).toList(),
+                List.of(of(Schema.action())));
+    }
+
+    /** The form of a fence agent, from its {@code <resource-agent>} meta-data. */
+    public static Form ofFenceAgent(String name, Element metadata) {
+        return new Form(name, metadata.attribute("shortdesc", ""), true, metadata.children("parameters")
+                .flatMap(all -> all.children("parameter")).map(Form::fenceField).toList(), List.of());
+    }
+
+    private static Field fenceField(Element parameter) {
+        String name = parameter.attribute("name", "");
+        var content = parameter.child("content").orElse(parameter);
+        String type = content.attribute("type", "string");
+        String preset = content.attribute("default", "");
+        var traits = Stream.of(parameter.attribute("required", "").equals("1") && preset.isEmpty() ? "required" : "",
+                parameter.attribute("deprecated", "").equals("1") ? "old" : "",
+                SecretMask.isSecret(name) ? "secret" : "").filter(trait -> !trait.isEmpty()).toList();
+        var choices = type.equals("boolean") ? List.of("1", "0")
+                : content.children("option").map(option -> option.attribute("value", "")).toList();
+        var aliases = Stream.concat(parameter.attribute("obsoletes").stream(), OldSpellings.formerNames(name).stream());
+        return new Field(name, parameter.child("shortdesc").map(Element::text).orElse(""), type, preset, choices,
+                traits, Live.NOW.toString(), aliases.toList());
+    }
+}

@@ -1,0 +1,190 @@
+package org.quorate.conga.http;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.eclipse.jetty.http.HttpCookie;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+
+/** One request and its response. The methods block, so each exchange has a virtual thread. */
+public final class Exchange {
+    private static final int SMALL_BODY_BYTES = 16 << 10;
+    private static final int DOCUMENT_BYTES = 2 << 20;
+    private static final Duration BODY_LIMIT = Duration.ofSeconds(20);
+
+    private final Request request;
+    private final Response response;
+    private final Map<String, String> parameters = new HashMap<>();
+    private String user = "";
+    private String detail = "";
+    private boolean bodyRead;
+
+    Exchange(Request request, Response response) {
+        this.request = request;
+        this.response = response;
+    }
+
+    public String method() {
+        return request.getMethod();
+    }
+
+    /** Whether the method is one that may change something. */
+    public boolean writes() {
+        return !method().equals("GET");
+    }
+
+    /** The path, still percent-encoded. */
+    public String path() {
+        return request.getHttpURI().getPath();
+    }
+
+    /** The host name that the client asked for. */
+    public String host() {
+        return Request.getServerName(request).toLowerCase(Locale.ROOT);
+    }
+
+    public String address() {
+        return Request.getRemoteAddr(request);
+    }
+
+    /** A request header, or an empty string. */
+    public String header(String name) {
+        return Objects.requireNonNullElse(request.getHeaders().get(name), "");
+    }
+
+    /** A cookie, or an empty string. */
+    public String cookie(String name) {
+        return Request.getCookies(request).stream().filter(cookie -> cookie.getName().equals(name))
+                .map(HttpCookie::getValue).findFirst().orElse("");
+    }
+
+    /** A variable of the route's path or else of the query, or an empty string. */
+    public String parameter(String name) {
+        try {
+            return parameters.containsKey(name) ? parameters.get(name)
+                    : Objects.requireNonNullElse(Request.extractQueryParameters(request).getValue(name), "");
+        } catch (RuntimeException malformed) {
+            throw ApiException.invalid("the query must be percent-encoded UTF-8");
+        }
+    }
+
+    void bind(Map<String, String> variables) {
+        parameters.putAll(variables);
+    }
+
+    /** The client's certificate, on a server that requires one. */
+    public X509Certificate certificate() {
+        return ((EndPoint.SslSessionData) request.getAttribute(EndPoint.SslSessionData.ATTRIBUTE))
+                .peerCertificates()[0];
+    }
+
+    /** The authenticated caller, or an empty string. */
+    public String user() {
+        return user;
+    }
+
+    public void authenticatedAs(String name) {
+        user = name;
+    }
+
+    /** The handler's description of the request, for the audit log. */
+    public String detail() {
+        return detail;
+    }
+
+    public void describe(String what) {
+        detail = what;
+    }
+
+    /** Refuses a write that a page of another origin could have caused. */
+    public void requireSameOrigin() {
+        String origin = request.getHttpURI().getScheme() + "://" + request.getHttpURI().getAuthority();
+        if (writes() && !(List.of("", "same-origin").contains(header("Sec-Fetch-Site"))
+                && List.of("", origin).contains(header("Origin"))
+                && header("Content-Type").matches("application/json(;.*)?"))) {
+            throw new ApiException(403, "cross-site", "send application/json, from the console's own pages");
+        }
+    }
+
+    /** Reads a small JSON body. */
+    public <T extends Record> T body(Class<T> type) throws IOException {
+        return Json.request(read(SMALL_BODY_BYTES), type);
+    }
+
+    /** Reads a JSON body that may hold a whole cluster.conf. */
+    public <T extends Record> T document(Class<T> type) throws IOException {
+        return Json.request(read(DOCUMENT_BYTES), type);
+    }
+
+    private byte[] read(int limit) throws IOException {
+        var body = new ByteArrayOutputStream();
+        read(limit, body);
+        return body.toByteArray();
+    }
+
+    private void read(int limit, OutputStream body) throws IOException {
+        bodyRead = true;
+        long deadline = System.nanoTime() + BODY_LIMIT.toNanos();
+        var in = Content.Source.asInputStream(request);
+        int size = 0;
+        var buffer = new byte[4096];
+        for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+            body.write(buffer, 0, count);
+            size += count;
+            if (size > limit) {
+                bodyRead = limit == DOCUMENT_BYTES;
+                throw new ApiException(413, "too-large", "the body may have at most " + limit + " bytes");
+            }
+            if (System.nanoTime() - deadline > 0) {
+                throw new ApiException(408, "too-slow", "send the body within " + BODY_LIMIT.toSeconds() + " s");
+            }
+        }
+    }
+
+    public void respondWith(String header, String value) {
+        response.getHeaders().put(header, value);
+    }
+
+    /** Sends the whole response. */
+    public void send(int status, String type, byte[] body) throws IOException {
+        skipBody();
+        response.setStatus(status);
+        respondWith("Content-Type", type);
+        Content.Sink.write(response, true, ByteBuffer.wrap(body));
+    }
+
+    /** An unread body makes Jetty reset the stream, and the client may then miss the response. */
+    private void skipBody() throws IOException {
+        try {
+            if (!bodyRead) {
+                read(DOCUMENT_BYTES, OutputStream.nullOutputStream());
+            }
+        } catch (ApiException overLimit) {
+            throw new IOException(overLimit.getMessage(), overLimit);
+        }
+    }
+
+    /** Sends a part of an event stream. It fails when the client reads nothing for the idle timeout. */
+    public void stream(byte[] events) throws IOException {
+        if (!answered()) {
+            respondWith("Content-Type", "text/event-stream");
+            respondWith("X-Accel-Buffering", "no");
+        }
+        Content.Sink.write(response, false, ByteBuffer.wrap(events));
+    }
+
+    boolean answered() {
+        return response.isCommitted();
+    }
+}

@@ -1,0 +1,197 @@
+package org.quorate.conga.legacy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import org.quorate.config.edit.ClusterEdit;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.RawConnection;
+import org.quorate.conga.node.ManagedNode;
+import org.quorate.conga.security.AuditLog;
+import org.quorate.conga.security.Clients;
+import org.quorate.conga.security.Identity;
+
+/** The dialogue of ricci 1.0: a greeting, then one response for each request. */
+public final class LegacyProtocol implements RawConnection.Dialogue {
+    private static final int OK = 0;
+    private static final int MISSING_VERSION = 1;
+    private static final int UNSUPPORTED_VERSION = 2;
+    private static final int MISSING_FUNCTION = 3;
+    private static final int UNKNOWN_FUNCTION = 4;
+    private static final int AUTHENTICATION_NEEDED = 5;
+    private static final int INTERNAL_ERROR = 6;
+    private static final int AUTHENTICATION_FAILED = 10;
+    private static final int MISSING_BATCH = 11;
+    private static final int NO_SUCH_BATCH = 12;
+
+    private static final int MOST_UNTRUSTED_REQUESTS = 4;
+    private static final int MOST_BATCHES = 32;
+    private static final Duration MESSAGE_LIMIT = Duration.ofSeconds(30);
+
+    private final ManagedNode node;
+    private final Clients clients;
+    private final AuditLog audit;
+    private final Semaphore connections = new Semaphore(24);
+    private final Map<String, Batch> batches = new ConcurrentHashMap<>();
+
+    private record Answer(int code, String content) {
+        Answer(int code) {
+            this(code, "");
+        }
+    }
+
+    private record Caller(String fingerprint, String address) {
+        String name() {
+            return "ricci-1.0@" + address;
+        }
+    }
+
+    public LegacyProtocol(ManagedNode node, Clients clients, AuditLog audit) {
+        this.node = node;
+        this.clients = clients;
+        this.audit = audit;
+    }
+
+    @Override
+    public void serve(RawConnection connection) throws IOException, InterruptedException {
+        if (connections.tryAcquire()) {
+            try {
+                converse(connection, new Caller(Identity.fingerprint(connection.certificate()), connection.address()));
+            } finally {
+                connections.release();
+            }
+        }
+    }
+
+    private void converse(RawConnection connection, Caller caller) throws IOException, InterruptedException {
+        connection.write(envelope(caller, ""));
+        for (int untrusted = 0; untrusted < MOST_UNTRUSTED_REQUESTS; untrusted += trusted(caller) ? 0 : 1) {
+            var message = read(connection, trusted(caller));
+            if (message.isEmpty() || !message.get().root().name().equals("ricci")) {
+                connection.write(message.isEmpty() ? "<Timeout_reached_without_valid_XML_request/>"
+                        : "<not_ricci_message/>");
+                return;
+            }
+            var answer = answer(caller, message.get());
+            connection.write(envelope(caller, answer.content(), "success", answer.code()));
+        }
+        connection.write("<bye/>");
+    }
+
+    private static Optional<ClusterEdit> read(RawConnection connection, boolean trusted) throws IOException {
+        long deadline = System.nanoTime() + MESSAGE_LIMIT.toNanos();
+        var bytes = new ByteArrayOutputStream();
+        var end = new MessageEnd();
+        for (int left = trusted ? 2 << 20 : 64 << 10; left > 0 && System.nanoTime() - deadline < 0; left--) {
+            char next = (char) connection.read();
+            if (bytes.size() > 0 || next > ' ') {
+                bytes.write(next);
+            }
+            if (end.accept(next)) {
+                return ClusterEdit.of(bytes.toByteArray());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean trusted(Caller caller) throws IOException {
+        return clients.find(caller.fingerprint()).filter(client -> !client.readOnly()).isPresent();
+    }
+
+    private String envelope(Caller caller, String content, Object... more) throws IOException {
+        var attributes = new ArrayList<Object>(List.of("version", "1.0", "authenticated", trusted(caller)));
+        if (trusted(caller)) {
+            var greeting = node.greeting();
+            attributes.addAll(List.of("hostname", greeting.host(), "clustername", greeting.cluster(), "clusteralias",
+                    node.configuration().root().flatMap(root -> root.attribute("alias")).orElse(greeting.cluster()),
+                    "os", "Quorate " + greeting.version(), "xen_host", false));
+        }
+        attributes.addAll(List.of(more));
+        return "<?xml version=\"1.0\"?>\n" + Xml.element("ricci", content, attributes.toArray()) + "\n";
+    }
+
+    private Answer answer(Caller caller, ClusterEdit message) throws IOException, InterruptedException {
+        var request = message.root();
+        String function = request.attribute("function", "");
+        if (!request.attribute("version", "").equals("1.0")) {
+            return new Answer(request.attribute("version").isEmpty() ? MISSING_VERSION : UNSUPPORTED_VERSION);
+        }
+        if (!List.of("", "authenticate").contains(function) && !trusted(caller)) {
+            audit.add("", caller.address(), function, caller.fingerprint(), "denied: not-enrolled");
+            return new Answer(AUTHENTICATION_NEEDED);
+        }
+        return switch (function) {
+            case "" -> new Answer(MISSING_FUNCTION);
+            case "authenticate" -> authenticate(caller, request.attribute("password", ""));
+            case "unauthenticate" -> {
+                clients.revoke(caller.fingerprint());
+                audit.add(caller.name(), caller.address(), function, caller.fingerprint(), "allowed");
+                yield new Answer(OK);
+            }
+            case "list_modules" -> new Answer(OK, Functions.MODULES.stream()
+                    .map(name -> Xml.element("module", "", "name", name)).collect(Collectors.joining()));
+            case "process_batch" -> process(caller, message);
+            case "batch_report" -> report(request.attribute("batch_id", ""));
+            default -> new Answer(UNKNOWN_FUNCTION);
+        };
+    }
+
+    private Answer authenticate(Caller caller, String password) throws IOException, InterruptedException {
+        boolean accepted;
+        try {
+            // ccs authenticates before every request, and a code works only once.
+            accepted = trusted(caller)
+                    || clients.enrol(caller.fingerprint(), caller.name(), caller.address(), password);
+        } catch (ApiException throttled) {
+            accepted = false;
+        }
+        audit.add(accepted ? caller.name() : "", caller.address(), "authenticate", caller.fingerprint(),
+                accepted ? "allowed" : "denied: wrong-code");
+        return new Answer(accepted ? OK : AUTHENTICATION_FAILED);
+    }
+
+    private Answer process(Caller caller, ClusterEdit message) {
+        var content = message.root().child("batch");
+        if (content.isEmpty()) {
+            return new Answer(MISSING_BATCH);
+        }
+        if (batches.size() >= MOST_BATCHES && !batches.values().removeIf(Batch::finished)) {
+            return new Answer(INTERNAL_ERROR);
+        }
+        int id = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
+        var batch = new Batch(id, content.get());
+        Runnable work = () -> batch.run((module, call) -> {
+            String arguments = call.children("var").map(one -> one.attribute("value", "")).toList().toString();
+            audit.add(caller.name(), caller.address(), module + " " + call.attribute("name", ""), arguments, "allowed");
+            return new Functions(node, message, call, caller.name()).run(module);
+        });
+        if (message.root().attribute("async", "").equals("true")) {
+            batches.put(String.valueOf(id), batch);
+            Thread.ofVirtual().name("batch-" + id).start(work);
+        } else {
+            work.run();
+        }
+        return new Answer(OK, batch.report());
+    }
+
+    private Answer report(String id) {
+        var batch = batches.get(id);
+        if (batch == null) {
+            return new Answer(NO_SUCH_BATCH);
+        }
+        synchronized (batch) {
+            if (batch.finished()) {
+                batches.remove(id);
+            }
+            return new Answer(OK, batch.report());
+        }
+    }
+}

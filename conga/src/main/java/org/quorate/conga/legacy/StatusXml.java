@@ -1,0 +1,46 @@
+package org.quorate.conga.legacy;
+
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.config.Element;
+import org.quorate.conga.config.ConfigText;
+import org.quorate.conga.node.NodeStatus;
+
+/** A cluster's status as the function {@code status} and {@code ccs --status} give it. */
+public final class StatusXml {
+    private StatusXml() {}
+
+    public static String of(ConfigText config, NodeStatus status) {
+        var parts = Stream.concat(config.nodes().stream().map(node -> node(node, status)),
+                status.services().stream().map(service -> service(service, config.root())));
+        String name = config.root().attribute("name", "");
+        return Xml.element("cluster", parts.map(part -> "\n  " + part).collect(Collectors.joining()) + "\n",
+                "name", name, "alias", config.root().attribute("alias", name), "cluster_version", 6,
+                "quorate", status.quorum().quorate(), "votes", status.quorum().votes(),
+                "minQuorum", status.quorum().needed());
+    }
+
+    private static String node(Element node, NodeStatus status) {
+        String name = node.attribute("name", "");
+        var member = status.nodes().stream().filter(one -> one.name().equals(name) && one.state().equals("member"))
+                .findFirst();
+        return Xml.element("node", "", "name", name, "nodeid", node.attribute("nodeid", "0"),
+                "votes", node.attribute("votes", "1"), "online", member.isPresent(), "clustered", member.isPresent(),
+                "uptime", member.map(one -> secondsSince(one.joinedAtMs())).orElse(0L));
+    }
+
+    private static String service(NodeStatus.Service service, Element root) {
+        var name = ServiceName.parse(service.name());
+        boolean manual = root.children("rm").flatMap(rm -> rm.children(name.type())).anyMatch(one ->
+                one.attribute("name", "").equals(name.name()) && !one.attribute("autostart", "1").matches("[1-9].*"));
+        return Xml.element("service", "", "name", name.name(), "nodename", service.owner(),
+                "running", service.state().equals("started"), "failed", service.state().equals("failed"),
+                "autostart", !manual, "vm", name.type().equals("vm"),
+                "time_since_transition", secondsSince(service.sinceMs()));
+    }
+
+    private static long secondsSince(long millis) {
+        return millis == 0 ? 0 : (System.currentTimeMillis() - millis) / 1000;
+    }
+}

@@ -1,0 +1,126 @@
+package org.quorate.conga.luci;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.quorate.conga.client.RicciClient;
+import org.quorate.conga.editor.ConfigTarget;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.Json;
+import org.quorate.conga.node.Changes;
+import org.quorate.conga.node.NodeStatus;
+import org.quorate.conga.security.Identity;
+
+/** A managed cluster: the links to its agents, and the state merged from their reports. */
+final class Cluster implements Closeable {
+    private static final int SHOWN = 20;
+
+    private final String name;
+    private final Identity identity;
+    private final Timeline timeline;
+    private final ClusterTarget target;
+    private final Changes changes = new Changes();
+    private final SortedMap<String, AgentLink> links = new ConcurrentSkipListMap<>();
+    private volatile ClusterState state;
+    /** The state as a server-sent event, encoded once for all streams. */
+    private volatile byte[] event;
+
+    Cluster(String name, Identity identity, Path folder) throws IOException {
+        this.name = name;
+        this.identity = identity;
+        timeline = new Timeline(folder.resolve("events.json"));
+        target = new ClusterTarget(this, folder);
+        merge();
+    }
+
+    synchronized void link(String node, RicciClient.Address address) {
+        var link = new AgentLink(name, node, new RicciClient(identity, address), this::merge);
+        Optional.ofNullable(links.put(node, link)).ifPresent(AgentLink::close);
+        merge();
+    }
+
+    synchronized void unlink(String node) {
+        Optional.ofNullable(links.remove(node)).ifPresent(AgentLink::close);
+        merge();
+    }
+
+    private synchronized void merge() {
+        var agents = new TreeMap<String, String>();
+        var tasks = new ArrayList<ClusterState.NodeTask>();
+        links.forEach((node, link) -> {
+            agents.put(node, link.report().trouble());
+            link.report().status().tasks().forEach(task -> tasks.add(new ClusterState.NodeTask(node, task)));
+        });
+        tasks.sort(Comparator.comparingLong(one -> -one.task().atMs()));
+        var status = best("").map(link -> link.report().status()).orElse(NodeStatus.stopped(List.of()));
+        timeline.observe(status, System.currentTimeMillis());
+        var next = new ClusterState(name, status, agents, tasks.stream().limit(SHOWN).toList(),
+                timeline.events().stream().limit(SHOWN).toList());
+        if (!next.equals(state)) {
+            state = next;
+            event = ("event: snapshot\ndata: " + new String(Json.bytes(next), UTF_8) + "\n\n").getBytes(UTF_8);
+            changes.signal();
+        }
+    }
+
+    private Optional<AgentLink> best(String except) {
+        return links.entrySet().stream().filter(one -> !one.getKey().equals(except)).map(Map.Entry::getValue)
+                .max(Comparator.comparing((AgentLink link) -> link.report().trouble().isEmpty())
+                        .thenComparing(link -> link.report().status(), ClusterState.INFORMED));
+    }
+
+    /** The agent of the best informed node. */
+    RicciClient any() {
+        return otherThan("");
+    }
+
+    RicciClient otherThan(String node) {
+        return best(node).map(AgentLink::client)
+                .orElseThrow(() -> ApiException.conflict("no other node is connected; connect one under Nodes"));
+    }
+
+    RicciClient on(String node) {
+        return Optional.ofNullable(links.get(node)).map(AgentLink::client)
+                .orElseThrow(() -> ApiException.conflict(node + " is not connected; connect it under Nodes"));
+    }
+
+    String name() {
+        return name;
+    }
+
+    ClusterState state() {
+        return state;
+    }
+
+    byte[] event() {
+        return event;
+    }
+
+    Changes changes() {
+        return changes;
+    }
+
+    Timeline timeline() {
+        return timeline;
+    }
+
+    ConfigTarget target() {
+        return target;
+    }
+
+    @Override
+    public void close() throws IOException {
+        links.values().forEach(AgentLink::close);
+        timeline.save();
+    }
+}

@@ -1,0 +1,87 @@
+package org.quorate.conga.luci;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.conga.client.RicciClient;
+import org.quorate.conga.config.ConfigText;
+import org.quorate.conga.config.Finding;
+import org.quorate.conga.config.Form;
+import org.quorate.conga.editor.ConfigTarget;
+import org.quorate.conga.editor.Draft;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.node.Impact;
+import org.quorate.conga.node.NodeAgents;
+import org.quorate.conga.node.NodeConfiguration;
+
+/** A cluster's configuration, read and changed through its agents. */
+final class ClusterTarget implements ConfigTarget {
+    private final Cluster cluster;
+    private final Path folder;
+    private final Map<String, Draft> drafts = new HashMap<>();
+
+    ClusterTarget(Cluster cluster, Path folder) {
+        this.cluster = cluster;
+        this.folder = folder;
+    }
+
+    @Override
+    public ConfigText current() throws IOException {
+        return cluster.any().config("active").wellFormed();
+    }
+
+    @Override
+    public synchronized Draft draft(String user) throws IOException {
+        if (!drafts.containsKey(user)) {
+            drafts.put(user, new Draft(Optional.of(folder.resolve("draft-" + user + ".json"))));
+        }
+        return drafts.get(user);
+    }
+
+    @Override
+    public NodeAgents.Catalogue catalogue() throws IOException {
+        return cluster.any().get("forms", NodeAgents.Catalogue.class);
+    }
+
+    @Override
+    public Form fenceForm(String agent) throws IOException {
+        return cluster.any().get("forms/" + RicciClient.encode(agent), Form.class);
+    }
+
+    @Override
+    public List<Finding> validate(ConfigText config) throws IOException {
+        return List.of(cluster.any().send("POST", "validate", config, Finding[].class));
+    }
+
+    @Override
+    public List<NodeAgents.Power> test(NodeAgents.FenceTest test) throws IOException {
+        return List.of(cluster.any().send("POST", "fence-test", test, NodeAgents.Power[].class));
+    }
+
+    @Override
+    public Impact preview(ConfigText next) throws IOException {
+        return cluster.state().status().member() ? cluster.any().send("POST", "preview", next, Impact.class)
+                : Impact.none("The cluster is stopped. The file is written to all nodes; each must answer.");
+    }
+
+    @Override
+    public List<String> apply(NodeConfiguration.Update update) throws IOException {
+        if (cluster.state().status().member()) {
+            return List.of(cluster.any().send("PUT", "config/active", update, String[].class));
+        }
+        // A node that cannot be asked may be running the cluster, or may hold a newer file.
+        var current = current();
+        for (String node : current.nodeNames()) {
+            if (cluster.on(node).status().member() || cluster.on(node).config("disk").version() > current.version()) {
+                throw ApiException.conflict(node + " is running or has a newer cluster.conf; start the cluster first");
+            }
+        }
+        for (String node : current.nodeNames()) {
+            cluster.on(node).send("PUT", "config/disk", new ConfigText(update.text()));
+        }
+        return List.of();
+    }
+}

@@ -1,0 +1,44 @@
+package org.quorate.conga.node;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import org.quorate.conga.config.ConfigText;
+import org.quorate.system.AtomicFile;
+
+/** Writes a cluster.conf atomically. An existing file keeps its mode and group, and a link is followed. */
+public final class ConfigFile {
+    private static final int BACKUPS = 3;
+
+    private ConfigFile() {}
+
+    public static void write(Path file, ConfigText config) throws IOException {
+        try {
+            if (!Files.exists(file)) {
+                AtomicFile.write(file, config.bytes(), 0640);
+                return;
+            }
+            if (!Files.isRegularFile(file)) {
+                throw new IOException(file + " is not a regular file; name one");
+            }
+            var group = Files.getAttribute(file, "unix:gid");
+            AtomicFile.write(file.toRealPath(), config.bytes(), (int) Files.getAttribute(file, "unix:mode") & 0777);
+            Files.setAttribute(file, "unix:gid", group);
+        } catch (NoSuchFileException | AccessDeniedException failed) {
+            throw new IOException("cannot write " + file + "; check that its folder exists and is writable", failed);
+        }
+    }
+
+    /** Keeps the three previous contents as {@code .bak.1} to {@code .bak.3}, as system-config-cluster did. */
+    public static void writeWithBackups(Path file, ConfigText config) throws IOException {
+        for (int number = BACKUPS; number > 0; number--) {
+            var newer = number == 1 ? file : Path.of(file + ".bak." + (number - 1));
+            if (Files.isRegularFile(newer) && Files.isWritable(file.toAbsolutePath().getParent())) {
+                AtomicFile.write(Path.of(file + ".bak." + number), Files.readAllBytes(newer), 0600);
+            }
+        }
+        write(file, config);
+    }
+}

@@ -1,0 +1,43 @@
+package org.quorate.conga.node;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeSet;
+import org.quorate.conga.security.FileTail;
+import org.quorate.conga.security.HostCertificate;
+import org.quorate.daemon.Daemon;
+import org.quorate.system.Paths;
+
+/** The parts through which ricci reaches its node. */
+public record ManagedNode(Paths paths, StatusWatch status, Tasks tasks, NodeConfiguration configuration,
+        NodeAgents agents) {
+    private static final List<String> LOGS = List.of("ccsd", "cmand", "corosync", "fenced", "dlmd", "dlm_controld",
+            "qdiskd", "rgmanager");
+    private static final String LOG_LINE = "\\d{4}-\\d\\d-\\d\\d [\\d:]{8}\\.\\d{3} \\S+ .*";
+    private static final int LOG_BYTES = 48 << 10;
+
+    /** The node's host name, the name in its cluster.conf if it has one, and the version of ricci. */
+    public record Greeting(String host, String cluster, String version) {}
+
+    public static ManagedNode open(Paths paths, Path taskFolder) throws IOException {
+        var changes = new Changes();
+        var tasks = new Tasks(paths, taskFolder, changes);
+        return new ManagedNode(paths, new StatusWatch(paths, tasks, changes), tasks, new NodeConfiguration(paths),
+                new NodeAgents(paths));
+    }
+
+    public Greeting greeting() throws IOException {
+        return new Greeting(HostCertificate.hostName(),
+                configuration.root().map(root -> root.attribute("name", "")).orElse(""), Daemon.VERSION);
+    }
+
+    /** The latest lines of the daemons' logs, oldest first, without the passwords of cluster.conf. */
+    public List<String> log() throws IOException {
+        var lines = new TreeSet<String>();
+        for (String name : LOGS) {
+            lines.addAll(FileTail.lines(paths.logFolder().resolve(name + ".log"), LOG_BYTES));
+        }
+        return lines.stream().filter(line -> line.matches(LOG_LINE)).map(configuration.scrubber()).toList();
+    }
+}

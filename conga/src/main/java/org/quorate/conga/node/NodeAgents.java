@@ -1,0 +1,85 @@
+package org.quorate.conga.node;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.agents.FileFindings;
+import org.quorate.agents.InstalledAgents;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.Element;
+import org.quorate.config.schema.Schema;
+import org.quorate.conga.config.ConfigText;
+import org.quorate.conga.config.Finding;
+import org.quorate.conga.config.Form;
+import org.quorate.conga.config.SecretMask;
+import org.quorate.conga.http.ApiException;
+import org.quorate.fencing.AgentCatalogue;
+import org.quorate.fencing.AgentMetadata;
+import org.quorate.fencing.StatusCheck;
+import org.quorate.system.Paths;
+
+/** The fence and resource agents that are installed on this machine: their forms, and checks that need them. */
+public final class NodeAgents {
+    private final Paths paths;
+    private final AgentCatalogue fence;
+    private final InstalledAgents resources;
+
+    /** The forms of all elements, the attributes that any resource may have, and the names of the fence agents. */
+    public record Catalogue(Form cluster, List<Form> resources, List<Form.Field> anyResource,
+            List<String> fenceAgents) {}
+
+    /** A request to query a fence device of a configuration for each node that uses it. */
+    public record FenceTest(String text, String device) {}
+
+    /** A device's answer: {@code on}, {@code off}, {@code unknown}, or {@code unasked} if the agent cannot query. */
+    public record Power(String node, String state, String why) {}
+
+    public NodeAgents(Paths paths) {
+        this.paths = paths;
+        fence = AgentCatalogue.of(paths);
+        resources = InstalledAgents.of(paths);
+    }
+
+    public Catalogue catalogue() {
+        return new Catalogue(Form.of(Schema.cluster()),
+                Stream.concat(Schema.types().stream(), resources.ownTypes().stream()).map(Form::of).toList(),
+                Schema.ofAnyResource().stream().map(Form.Field::of).toList(), fence.names());
+    }
+
+    /** The meta-data of an installed fence agent. No other program is run, whatever the name. */
+    public Optional<Element> fenceMetadata(String agent) {
+        return Optional.of(agent).filter(fence.names()::contains).flatMap(fence::find).flatMap(fence::metadata)
+                .flatMap(AgentMetadata::document);
+    }
+
+    public Form fenceForm(String agent) {
+        return Form.ofFenceAgent(agent, fenceMetadata(agent)
+                .orElseThrow(() -> ApiException.notFound("meta-data of a fence agent " + agent)));
+    }
+
+    public List<Finding> validate(ConfigText config) {
+        return Finding.of(FileFindings.of(config.parse(), paths));
+    }
+
+    /** Runs the agent's status action. Nothing is switched. */
+    public List<Power> test(FenceTest test) throws IOException, InterruptedException {
+        var config = new ConfigText(test.text());
+        var scrub = SecretMask.scrubber(List.of(config));
+        var answers = new ArrayList<Power>();
+        for (var node : ClusterConfig.read(config.bytes()).orRefuse("cluster.conf").nodes()) {
+            for (var device : node.methods().stream().flatMap(method -> method.devices().stream())
+                    .filter(one -> one.name().equals(test.device())).toList()) {
+                var answer = new StatusCheck(fence, node.name()).ask(device);
+                answers.add(new Power(node.name(), answer.state().name().toLowerCase(Locale.ROOT),
+                        scrub.apply(answer.why())));
+            }
+        }
+        if (answers.isEmpty()) {
+            throw ApiException.invalid("no node uses " + test.device() + "; add it to a node's fence method first");
+        }
+        return answers;
+    }
+}

@@ -1,0 +1,178 @@
+package org.quorate.conga.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.quorate.api.ccs.CcsClient;
+import org.quorate.api.ccs.CcsRequest;
+import org.quorate.api.ccs.Change;
+import org.quorate.api.ccs.change.ClusterChange;
+import org.quorate.api.cman.CmanClient;
+import org.quorate.api.rgmanager.RgClient;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.ServiceChange;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.ClusterFile;
+import org.quorate.config.Element;
+import org.quorate.config.NodeConfig;
+import org.quorate.conga.config.ConfigText;
+import org.quorate.conga.config.SecretMask;
+import org.quorate.conga.http.ApiException;
+import org.quorate.system.AtomicFile;
+import org.quorate.system.Paths;
+import org.quorate.wire.RefusedException;
+import org.quorate.wire.peer.ClusterKey;
+
+/** This node's cluster.conf and cluster key. Updates of a running cluster go through ccsd: to all members or none. */
+public final class NodeConfiguration {
+    private final Paths paths;
+
+    /** A new configuration for the running cluster. */
+    public record Update(String text, String by, String comment, boolean force) {}
+
+    /** The cluster key in Base64; empty if there is none. */
+    public record Key(String base64) {}
+
+    public NodeConfiguration(Paths paths) {
+        this.paths = paths;
+    }
+
+    /** Whether ccsd answers on this node. */
+    public boolean served() {
+        try (var _ = ccsd()) {
+            return true;
+        } catch (IOException absent) {
+            return false;
+        }
+    }
+
+    private CcsClient ccsd() throws IOException {
+        try {
+            return CcsClient.connect(paths, "ricci");
+        } catch (IOException absent) {
+            throw new IOException("ccsd does not answer; start the cluster on this node", absent);
+        }
+    }
+
+    /** Reads {@code disk}, {@code active} (the file, if ccsd does not run), or a version of the history. */
+    public ConfigText read(String which) throws IOException {
+        if (which.equals("disk") || which.equals("active") && !served()) {
+            if (!Files.exists(paths.clusterConf())) {
+                throw ApiException.notFound(paths.clusterConf() + "; create a cluster first");
+            }
+            return ConfigText.of(ClusterFile.bytes(paths.clusterConf()));
+        }
+        try (var client = ccsd()) {
+            return ConfigText.of(client.version(which).document());
+        } catch (RefusedException unknown) {
+            throw ApiException.notFound("version " + which);
+        }
+    }
+
+    /** The root element of the file, if there is a well-formed one. */
+    public Optional<Element> root() {
+        return ClusterFile.read(paths.clusterConf()).root();
+    }
+
+    /** Removes the file's passwords from text that may quote an agent's output. */
+    UnaryOperator<String> scrubber() throws IOException {
+        return SecretMask.scrubber(root().isPresent() ? List.of(read("disk")) : List.of());
+    }
+
+    /** Replaces the file without activating it. */
+    public synchronized void write(ConfigText config) throws IOException {
+        ApiException.require(config.root().name(), "cluster", "the root element must be <cluster>");
+        Files.createDirectories(paths.configFolder());
+        ConfigFile.writeWithBackups(paths.clusterConf(), config);
+    }
+
+    /** Removes the file and the key of a stopped node. */
+    public synchronized void purge() throws IOException {
+        if (served()) {
+            throw ApiException.conflict("the cluster runs on this node; leave it first");
+        }
+        Files.deleteIfExists(paths.clusterConf());
+        Files.deleteIfExists(paths.authKey());
+    }
+
+    public Key key() throws IOException {
+        return new Key(Files.exists(paths.authKey())
+                ? Base64.getEncoder().encodeToString(Files.readAllBytes(paths.authKey())) : "");
+    }
+
+    public static Key newKey() {
+        return new Key(Base64.getEncoder().encodeToString(ClusterKey.generate()));
+    }
+
+    public synchronized void install(Key key) throws IOException {
+        ApiException.require(key.base64(), "([A-Za-z0-9+/]{4}){8,}+([A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?",
+                "the cluster key must be in Base64");
+        if (key.equals(key())) {
+            return;
+        }
+        if (served()) {
+            throw ApiException.conflict("this node runs with another cluster key; stop it first");
+        }
+        Files.createDirectories(paths.configFolder());
+        AtomicFile.write(paths.authKey(), Base64.getDecoder().decode(key.base64()), 0400);
+    }
+
+    public List<Change> history() throws IOException {
+        try (var client = ccsd()) {
+            return client.history();
+        }
+    }
+
+    /** Activates a configuration, and returns the warnings of the members. */
+    public List<String> activate(Update update) throws IOException {
+        String how = update.comment().isBlank() ? "update" : update.comment();
+        ApiException.require(update.by() + how, "\\P{Cntrl}{0,300}", "the comment must be one short line");
+        try (var client = ccsd()) {
+            var done = client.update(new CcsRequest.Update(new ConfigText(update.text()).bytes(), update.by(), how,
+                    update.force()));
+            return Stream.concat(done.troubles().stream(), done.lacks().stream()).toList();
+        } catch (RefusedException refused) {
+            throw ApiException.conflict(refused.refused().line());
+        }
+    }
+
+    /** Asks the members and rgmanager what a valid configuration would do. Nothing changes. */
+    public Impact preview(ConfigText next) throws IOException {
+        byte[] bytes = next.bytes();
+        try (var client = ccsd(); var cman = CmanClient.connect(paths, "ricci")) {
+            var now = ClusterConfig.read(client.document().document()).toStart().orRefuse("cluster.conf");
+            var change = new ClusterChange(cman.status().present(), now, ClusterConfig.read(bytes).orRefuse("draft"));
+            var refusals = new ArrayList<String>();
+            var notices = new ArrayList<>(change.notices());
+            for (var verdict : client.rehearse(bytes).verdicts()) {
+                if (!verdict.refusal().isEmpty()) {
+                    refusals.add(verdict.node() + ": " + verdict.refusal());
+                }
+                verdict.lacks().forEach(what -> notices.add(verdict.node() + " has no " + what));
+            }
+            var effect = effect(bytes);
+            notices.addAll(effect.remarks());
+            return new Impact(refusals, change.dangers(), notices, effect.services().stream()
+                    .filter(one -> one.kind() != ServiceChange.Kind.UNTOUCHED || !one.why().isEmpty())
+                    .map(one -> new Impact.Service(one.service().text(), one.kind().name().toLowerCase(Locale.ROOT),
+                            one.interrupts(), one.lines(id -> now.node(id).map(NodeConfig::name).orElse(""))))
+                    .toList());
+        } catch (RefusedException refused) {
+            return new Impact(List.of(refused.refused().line()), List.of(), List.of(), List.of());
+        }
+    }
+
+    private RgReply.Effect effect(byte[] next) {
+        try (var rgmanager = RgClient.connect(paths, "ricci")) {
+            return rgmanager.effectOf(next);
+        } catch (IOException | RefusedException unknown) {
+            return new RgReply.Effect(List.of(), List.of("The effect on services is unknown: " + unknown.getMessage()));
+        }
+    }
+}

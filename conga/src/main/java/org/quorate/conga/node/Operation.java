@@ -1,0 +1,98 @@
+package org.quorate.conga.node;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.quorate.conga.http.ApiException;
+import org.quorate.system.Paths;
+
+/**
+ * The list of commands that ricci runs. Names reach a command as single arguments, never as shell text.
+ *
+ * @param subject the service, node or init script that the action is about, if any
+ * @param target  the node to which a service goes, if any
+ */
+public record Operation(String action, String subject, String target) {
+    /** The actions on a service, with their options of clusvcadm. */
+    public static final Map<String, String> SERVICE_ACTIONS = Map.of("enable", "-e", "disable", "-d", "stop", "-s",
+            "restart", "-R", "relocate", "-r", "migrate", "-M", "freeze", "-Z", "unfreeze", "-U", "convalesce", "-c");
+    /** The init scripts that may be run, in start order. */
+    public static final List<String> SCRIPTS = List.of("ccsd", "cman", "fenced", "rgmanager");
+
+    /** Runs action $2 of the init scripts $3... in folder $1, up to the first failure. */
+    private static final String EACH_SCRIPT = "d=$1 a=$2; shift 2; for s; do \"$d/$s\" \"$a\" || exit; done";
+    private static final String AT_BOOT = """
+            if command -v systemctl >/dev/null; then exec systemctl "$1" quorate.target; fi
+            for s in cman fenced rgmanager; do
+                if command -v chkconfig >/dev/null; then chkconfig $s "$2"
+                else update-rc.d $s defaults && update-rc.d $s "$1"; fi || exit
+            done""";
+
+    public Operation {
+        for (String name : List.of(subject, target)) {
+            ApiException.require(name, "(?!-)\\P{Cntrl}{0,255}",
+                    "a name has at most 255 printable characters and does not begin with -");
+        }
+    }
+
+    /** An action on the agent's own node. */
+    public static Operation of(String action) {
+        return new Operation(action, "", "");
+    }
+
+    /** The operation in words, for logs. */
+    public String line() {
+        return String.join(" ", action, subject, target).strip();
+    }
+
+    List<String> command(Paths paths) {
+        if (SERVICE_ACTIONS.containsKey(action)) {
+            var command = new ArrayList<>(List.of("clusvcadm", SERVICE_ACTIONS.get(action), named()));
+            if (!target.isEmpty()) {
+                command.addAll(List.of("-m", target));
+            } else if (action.equals("enable")) {
+                command.add("-F");
+            }
+            return command;
+        }
+        return switch (action) {
+            case "lock" -> List.of("clusvcadm", "-l");
+            case "unlock" -> List.of("clusvcadm", "-u");
+            case "maintenance-on" -> List.of("ccs_tool", "maintenance", named(), "on");
+            case "maintenance-off" -> List.of("ccs_tool", "maintenance", named(), "off");
+            case "fence" -> List.of("fence_node", named());
+            case "confirm-off" -> List.of("fence_ack_manual", "-O", "-n", named());
+            case "join" -> scripts(paths, "start", SCRIPTS);
+            case "leave" -> scripts(paths, "stop", SCRIPTS.reversed());
+            case "daemon-start", "daemon-stop", "daemon-restart" -> scripts(paths, action.substring("daemon-".length()),
+                    List.of(ApiException.require(subject, String.join("|", SCRIPTS), "choose one of " + SCRIPTS)));
+            case "boot-on" -> onMachine(paths, "sh", "-c", AT_BOOT, "sh", "enable", "on");
+            case "boot-off" -> onMachine(paths, "sh", "-c", AT_BOOT, "sh", "disable", "off");
+            // The delay lets the answer reach the caller.
+            case "reboot" -> onMachine(paths, "sh", "-c", "command -v reboot >/dev/null && { (sleep 2; reboot) & }");
+            default -> throw ApiException.invalid("unknown action " + action + "; ricci(8) lists them");
+        };
+    }
+
+    private String named() {
+        return ApiException.require(subject, ".+", action + " needs a subject");
+    }
+
+    private List<String> onMachine(Paths paths, String... command) {
+        if (paths.root().getNameCount() > 0) {
+            throw ApiException.conflict(action + " affects the whole machine and is refused under QUORATE_ROOT");
+        }
+        return List.of(command);
+    }
+
+    private static List<String> scripts(Paths paths, String verb, List<String> names) {
+        return Stream.concat(Stream.of("sh", "-c", EACH_SCRIPT, "sh", paths.at("etc/init.d").toString(), verb),
+                names.stream()).toList();
+    }
+
+    /** Whether it starts or stops daemons. Only one such task runs at a time. */
+    boolean exclusive() {
+        return action.matches("join|leave|daemon-.*");
+    }
+}

@@ -1,0 +1,26 @@
+package org.quorate.conga.node;
+
+import java.util.Objects;
+import org.quorate.conga.http.ApiException;
+
+/** An operation that was started. Its state is {@code running}, {@code succeeded} or {@code failed}. */
+public record Task(String id, Operation operation, String by, long atMs, String state, String output) {
+    /** A request for a task. Repeating an id returns the task that it started. */
+    public record Order(String id, Operation operation, String by) {
+        public Order {
+            ApiException.require(id, "[a-z0-9-]{1,64}", "a task id has 1 to 64 of a-z, 0-9 and -");
+            Objects.requireNonNull(operation);
+        }
+    }
+
+    public boolean running() {
+        return state.equals("running");
+    }
+
+    /** Refuses with the task's output unless it succeeded. */
+    public void requireSuccess() {
+        if (!state.equals("succeeded")) {
+            throw ApiException.conflict(operation.action() + " failed: " + output.replaceAll("\\s+", " "));
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package org.quorate.conga.node;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.Json;
+import org.quorate.conga.security.FileTail;
+import org.quorate.system.ChildProcess;
+import org.quorate.system.Paths;
+
+/**
+ * Runs operations as processes that outlive ricci. Each writes its output and exit status to files, where a restarted
+ * ricci finds them. A task is never started twice, not even after a reboot.
+ */
+public final class Tasks {
+    private static final int MOST_RUNNING = 16;
+    private static final int KEPT = 100;
+    private static final int SHOWN = 10;
+    /** --foreground: at the limit, daemons and services that the command has started must not be signalled. */
+    private static final String WRAPPER =
+            "timeout --foreground -k 10 900 \"$@\"; echo $? > \"$0.new\" && mv \"$0.new\" \"$0\"";
+
+    private final Paths paths;
+    private final Path folder;
+    private final Changes changes;
+    /** The kept tasks by id, oldest first. */
+    private final SequencedMap<String, Stored> tasks = new LinkedHashMap<>();
+    /** The ids of the running tasks that this process started. */
+    private final Set<String> children = ConcurrentHashMap.newKeySet();
+
+    private record Stored(Task task, long pid) {}
+
+    Tasks(Paths paths, Path folder, Changes changes) throws IOException {
+        this.paths = paths;
+        this.folder = folder;
+        this.changes = changes;
+        Json.loadAll(folder, Stored.class).stream().sorted(Comparator.comparingLong(one -> one.task().atMs()))
+                .forEach(one -> tasks.put(one.task().id(), one));
+    }
+
+    public synchronized Task start(Task.Order order) throws IOException {
+        if (tasks.containsKey(order.id())) {
+            return find(order.id());
+        }
+        var command = new ArrayList<>(List.of("sh", "-c", WRAPPER, file(order.id(), "exit").toString()));
+        command.addAll(order.operation().command(paths));
+        makeRoom(order.operation());
+        var task = new Task(order.id(), order.operation(), order.by(), System.currentTimeMillis(), "running", "");
+        store(new Stored(task, 0));
+        var builder = new ProcessBuilder(command).directory(new File("/")).redirectInput(new File("/dev/null"))
+                .redirectErrorStream(true).redirectOutput(file(order.id(), "out").toFile());
+        builder.environment().remove("NOTIFY_SOCKET");
+        builder.environment().compute("PATH", (_, path) -> paths.at("usr/local/sbin") + ":" + paths.at("usr/sbin")
+                + ":" + Objects.requireNonNullElse(path, "/usr/bin:/bin") + ":/sbin");
+        var process = ChildProcess.start(builder).process();
+        children.add(task.id());
+        process.onExit().thenRun(() -> {
+            children.remove(task.id());
+            changes.signal();
+        });
+        store(new Stored(task, process.pid()));
+        changes.signal();
+        return task;
+    }
+
+    private void makeRoom(Operation next) throws IOException {
+        var all = all();
+        var running = all.stream().filter(Task::running).map(Task::operation).toList();
+        if (running.size() >= MOST_RUNNING || next.exclusive() && running.stream().anyMatch(Operation::exclusive)) {
+            throw ApiException.conflict("this node is busy with "
+                    + running.stream().map(Operation::action).distinct().toList() + "; try again afterwards");
+        }
+        for (var old : all.reversed().stream().filter(task -> !task.running()).skip(KEPT).toList()) {
+            tasks.remove(old.id());
+            for (String suffix : List.of("out", "exit", "json")) {
+                Files.deleteIfExists(file(old.id(), suffix));
+            }
+        }
+    }
+
+    /** Returns a task when it ends, or after about a second. */
+    public Task poll(String id) throws IOException, InterruptedException {
+        long seen = changes.count();
+        if (find(id).running()) {
+            changes.await(seen, Duration.ofSeconds(1));
+        }
+        return find(id);
+    }
+
+    synchronized List<Task> recent() throws IOException {
+        return all().reversed().stream().limit(SHOWN).toList();
+    }
+
+    private List<Task> all() throws IOException {
+        var all = new ArrayList<Task>();
+        for (String id : List.copyOf(tasks.keySet())) {
+            all.add(find(id));
+        }
+        return all;
+    }
+
+    private synchronized Task find(String id) throws IOException {
+        var stored = Optional.ofNullable(tasks.get(id)).orElseThrow(() -> ApiException.notFound("task " + id));
+        var task = stored.task();
+        if (!task.running() || children.contains(id) || survives(stored)) {
+            return task;
+        }
+        var exit = FileTail.lines(file(id, "exit"), 16);
+        String output = String.join("\n", FileTail.lines(file(id, "out"), 4096))
+                + (exit.isEmpty() ? "\ninterrupted; check the state before you repeat it" : "");
+        var ended = new Task(id, task.operation(), task.by(), task.atMs(),
+                exit.equals(List.of("0")) ? "succeeded" : "failed",
+                new NodeConfiguration(paths).scrubber().apply(output.strip()));
+        tasks.put(id, new Stored(ended, 0));
+        return ended;
+    }
+
+    /** Whether the process of an earlier ricci still runs. Its pid alone may belong to another one by now. */
+    private boolean survives(Stored stored) {
+        try {
+            return Files.readString(Path.of("/proc/" + stored.pid() + "/cmdline"))
+                    .contains(file(stored.task().id(), "exit").toString());
+        } catch (IOException gone) {
+            return false;
+        }
+    }
+
+    private void store(Stored stored) throws IOException {
+        tasks.put(stored.task().id(), stored);
+        Json.store(file(stored.task().id(), "json"), stored);
+    }
+
+    private Path file(String id, String suffix) {
+        return folder.resolve(id + "." + suffix);
+    }
+}

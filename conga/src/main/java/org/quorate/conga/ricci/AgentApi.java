@@ -1,0 +1,125 @@
+package org.quorate.conga.ricci;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.util.List;
+import org.quorate.conga.config.ConfigText;
+import org.quorate.conga.config.SecretMask;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.Exchange;
+import org.quorate.conga.http.Router;
+import org.quorate.conga.node.ManagedNode;
+import org.quorate.conga.node.NodeAgents;
+import org.quorate.conga.node.NodeConfiguration;
+import org.quorate.conga.node.Task;
+import org.quorate.conga.security.AuditLog;
+import org.quorate.conga.security.Clients;
+import org.quorate.conga.security.Identity;
+
+/** ricci's JSON routes, and the check of the caller's certificate before each. */
+final class AgentApi implements Router.Endpoint {
+    private static final String V1 = "/agent/v1/";
+
+    private final Router<Access> router = new Router<>();
+    private final ManagedNode node;
+    private final Clients clients;
+    private final AuditLog audit;
+    private final SecretMask mask = new SecretMask();
+
+    enum Access { ANY_CERTIFICATE, READ, FULL }
+
+    private record Enrolment(String name, String secret) {}
+
+    AgentApi(ManagedNode node, Clients clients, AuditLog audit) {
+        this.node = node;
+        this.clients = clients;
+        this.audit = audit;
+        router.action("POST", V1 + "enrolment", Access.ANY_CERTIFICATE, this::enrol);
+        router.action("DELETE", V1 + "enrolment", Access.READ, call -> clients.revoke(fingerprint(call)));
+        router.add("GET", V1 + "hello", Access.READ, _ -> node.greeting());
+        router.add("GET", V1 + "status", Access.READ, call -> node.status().poll(call.parameter("tag")));
+        router.add("GET", V1 + "explain", Access.READ, call -> node.status().explain(call.parameter("service")));
+        router.action("GET", "/metrics", Access.READ, call -> call.send(200,
+                "text/plain; version=0.0.4; charset=utf-8", Metrics.of(node.status().read()).getBytes(UTF_8)));
+        router.add("GET", V1 + "log", Access.FULL, _ -> node.log());
+        router.add("POST", V1 + "tasks", Access.FULL, this::startTask);
+        router.add("GET", V1 + "tasks/{id}", Access.READ, call -> node.tasks().poll(call.parameter("id")));
+        configurationRoutes(node.configuration());
+        agentRoutes(node.agents());
+    }
+
+    private void configurationRoutes(NodeConfiguration config) {
+        router.add("GET", V1 + "config/{which}", Access.READ, this::readConfig);
+        router.add("GET", V1 + "history", Access.READ, _ -> config.history());
+        router.action("PUT", V1 + "config/disk", Access.FULL, call -> config.write(call.document(ConfigText.class)));
+        router.add("PUT", V1 + "config/active", Access.FULL, call -> {
+            var update = call.document(NodeConfiguration.Update.class);
+            call.describe("version " + new ConfigText(update.text()).version() + " for " + update.by());
+            return config.activate(update);
+        });
+        router.add("POST", V1 + "preview", Access.FULL, call -> config.preview(call.document(ConfigText.class)));
+        // POST, so that it is audited.
+        router.add("POST", V1 + "key/export", Access.FULL, _ -> config.key());
+        router.action("PUT", V1 + "key", Access.FULL, call -> config.install(call.body(NodeConfiguration.Key.class)));
+    }
+
+    private void agentRoutes(NodeAgents agents) {
+        router.add("GET", V1 + "forms", Access.READ, _ -> agents.catalogue());
+        router.add("GET", V1 + "forms/{agent}", Access.READ, call -> agents.fenceForm(call.parameter("agent")));
+        router.add("POST", V1 + "validate", Access.READ, call -> agents.validate(call.document(ConfigText.class)));
+        router.add("POST", V1 + "fence-test", Access.FULL,
+                call -> agents.test(call.document(NodeAgents.FenceTest.class)));
+    }
+
+    List<Router.Route<Access>> routes() {
+        return router.routes();
+    }
+
+    @Override
+    public Object handle(Exchange exchange) throws IOException, InterruptedException {
+        var route = router.match(exchange);
+        Router.Endpoint guarded = call -> {
+            if (route.access() != Access.ANY_CERTIFICATE) {
+                var client = client(call);
+                call.authenticatedAs(client.name() + " " + client.fingerprint().substring(0, 12));
+                if (client.readOnly() && route.access() == Access.FULL) {
+                    throw new ApiException(403, "read-only", "this client is enrolled read-only; enrol it again");
+                }
+            }
+            return route.endpoint().handle(call);
+        };
+        // Validation changes nothing, and follows every edit of a draft.
+        return route.path().equals(V1 + "validate") ? guarded.handle(exchange) : audit.around(exchange, guarded);
+    }
+
+    private Clients.Client client(Exchange call) throws IOException {
+        return clients.find(fingerprint(call)).orElseThrow(() ->
+                new ApiException(401, "not-enrolled", "this client is not enrolled; run 'ricci_admin enrol' there"));
+    }
+
+    private static String fingerprint(Exchange call) {
+        return Identity.fingerprint(call.certificate());
+    }
+
+    private void enrol(Exchange call) throws IOException, InterruptedException {
+        var request = call.body(Enrolment.class);
+        ApiException.require(request.name(), ".{1,100}", "a client's name has 1 to 100 characters");
+        call.describe(fingerprint(call));
+        if (!clients.enrol(fingerprint(call), request.name(), call.address(), request.secret())) {
+            throw new ApiException(401, "wrong-code", "wrong code or password; 'ricci_admin enrol' prints a new code");
+        }
+        call.authenticatedAs(request.name());
+    }
+
+    private ConfigText readConfig(Exchange call) throws IOException {
+        var config = node.configuration().read(call.parameter("which"));
+        return client(call).readOnly() ? mask.hide(config.wellFormed()) : config;
+    }
+
+    private Task startTask(Exchange call) throws IOException {
+        var order = call.body(Task.Order.class);
+        call.describe(order.operation().line() + " for " + order.by() + ", task " + order.id());
+        return node.tasks().start(order);
+    }
+}

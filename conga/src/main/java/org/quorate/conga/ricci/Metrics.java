@@ -1,0 +1,57 @@
+package org.quorate.conga.ricci;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import org.quorate.conga.node.NodeStatus;
+
+/** A node's status in the text format of Prometheus. */
+final class Metrics {
+    private final StringBuilder text = new StringBuilder();
+
+    private Metrics() {}
+
+    static String of(NodeStatus status) {
+        var out = new Metrics();
+        out.gauge("member", "Whether this node is a member.", bit(status.member()));
+        out.gauge("quorate", "Whether this node's partition is quorate.", bit(status.quorum().quorate()));
+        out.gauge("votes", "Votes present.", status.quorum().votes());
+        out.gauge("votes_needed", "Votes needed for quorum.", status.quorum().needed());
+        out.gauge("config_version", "The active config_version.", status.configVersion());
+        Function<NodeStatus.Node, String> node = one -> label("node", one.name());
+        out.gauges("node_member", "Whether a node is a member.", status.nodes(), node,
+                one -> bit(one.state().equals("member")));
+        out.gauges("node_awaiting_fence", "Whether a node has failed and is not fenced yet.", status.nodes(), node,
+                one -> bit(one.state().equals("lost")));
+        Function<NodeStatus.Service, String> service = one -> label("service", one.name());
+        out.gauges("service_state", "A service's state and owner, as labels.", status.services(),
+                one -> String.join(",", service.apply(one), label("state", status.stateOf(one)),
+                        label("owner", one.owner())), _ -> 1);
+        out.gauges("service_restarts", "Restarts by recovery.", status.services(), service,
+                NodeStatus.Service::restarts);
+        return out.text.toString();
+    }
+
+    private void gauge(String name, String help, int value) {
+        head(name, help).append("quorate_" + name + " " + value + "\n");
+    }
+
+    private <T> void gauges(String name, String help, List<T> all, Function<T, String> labels, ToIntFunction<T> value) {
+        head(name, help);
+        for (T one : all) {
+            text.append("quorate_" + name + "{" + labels.apply(one) + "} " + value.applyAsInt(one) + "\n");
+        }
+    }
+
+    private StringBuilder head(String name, String help) {
+        return text.append("# HELP quorate_" + name + " " + help + "\n# TYPE quorate_" + name + " gauge\n");
+    }
+
+    private static String label(String name, String value) {
+        return name + "=\"" + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
+    }
+
+    private static int bit(boolean value) {
+        return value ? 1 : 0;
+    }
+}

@@ -1,0 +1,79 @@
+package org.quorate.conga.luci;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.quorate.conga.http.Json;
+
+/** A client of luci's API that keeps its cookie and CSRF token. */
+final class ApiUser {
+    static final String PASSWORD = "correct horse battery";
+
+    private final HttpClient http;
+    private final int port;
+    private final Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/json"));
+
+    record Reply(int status, JsonNode json, HttpHeaders headers) {
+        String code() {
+            return json.path("code").asText();
+        }
+
+        JsonNode ok() {
+            assertThat(status).as("%s", json).isEqualTo(200);
+            return json;
+        }
+    }
+
+    ApiUser(HttpClient http, int port) {
+        this.http = http;
+        this.port = port;
+    }
+
+    ApiUser with(String header, String value) {
+        var copy = new ApiUser(http, port);
+        copy.headers.putAll(headers);
+        copy.headers.put(header, value);
+        return copy;
+    }
+
+    ApiUser logIn(String user) throws Exception {
+        var reply = call("POST", "/session", Map.of("user", user, "password", PASSWORD));
+        reply.ok();
+        String cookie = reply.headers().firstValue("Set-Cookie").orElseThrow();
+        assertThat(cookie).startsWith("__Host-").contains("Secure", "HttpOnly", "SameSite=Strict");
+        var known = with("Cookie", cookie.split(";")[0]);
+        return known.with("X-CSRF-Token", known.get("/session").ok().get("csrf").asText());
+    }
+
+    Reply get(String path) throws Exception {
+        return call("GET", path, "");
+    }
+
+    Reply call(String method, String path, Object body) throws Exception {
+        var response = open(method, path, body);
+        try (var in = response.body()) {
+            boolean stream = response.headers().allValues("Content-Type").contains("text/event-stream");
+            return new Reply(response.statusCode(),
+                    Json.read(stream ? Json.bytes(Map.of()) : in.readAllBytes(), JsonNode.class), response.headers());
+        }
+    }
+
+    /** A string is sent as it is, anything else as JSON. */
+    HttpResponse<InputStream> open(String method, String path, Object body) throws Exception {
+        byte[] bytes = body instanceof String text ? text.getBytes(UTF_8) : Json.bytes(body);
+        var request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port + "/api/v1" + path))
+                .timeout(Duration.ofMinutes(1)).method(method, HttpRequest.BodyPublishers.ofByteArray(bytes));
+        headers.forEach(request::header);
+        return http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+    }
+}

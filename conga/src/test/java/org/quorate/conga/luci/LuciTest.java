@@ -1,0 +1,309 @@
+package org.quorate.conga.luci;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.conga.access.Accounts;
+import org.quorate.conga.access.Role;
+import org.quorate.conga.access.SessionLimits;
+import org.quorate.conga.client.RicciClient;
+import org.quorate.conga.config.ConfigText;
+import org.quorate.conga.config.Edit;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.node.NodeConfiguration;
+import org.quorate.conga.node.NodeStatus;
+import org.quorate.conga.ricci.Ricci;
+import org.quorate.conga.security.Identity;
+import org.quorate.system.Paths;
+
+/** luci and the ricci of a stopped one-node cluster, both on loopback. */
+class LuciTest {
+    private static final String CONF = """
+            <cluster name="alpha" config_version="7">
+              <!-- before: <fencedevice passwd='0ld-s3cret'/> -->
+              <clusternodes><clusternode name="n1" nodeid="1"/></clusternodes>
+              <fencedevices><fencedevice name="pdu" agent="fence_none" passwd="s3cret"/></fencedevices>
+              <site-note   rack='4'/>
+            </cluster>
+            """;
+    /** Who may call each route: anybody, all users, or these roles and the console administrator. */
+    private static final String ACCESS = """
+            anybody: GET /about, POST /setup, POST /session
+            all: GET /session, DELETE /session, POST /session/fresh, GET /session/list, DELETE /session/list/{id}
+            all: PUT /password, GET /tokens, POST /tokens, DELETE /tokens/{id}, GET /clusters
+            all: GET ~/state, GET ~/stream, GET ~/events, GET ~/explain, GET ~/versions, GET ~/versions/{version}
+            all: GET ~/forms, GET ~/forms/{agent}, GET ~/draft
+            PLANNER CONFIGURATOR CLUSTER_ADMIN: PUT ~/draft, PATCH ~/draft, DELETE ~/draft, POST ~/draft/undo
+            PLANNER CONFIGURATOR CLUSTER_ADMIN: POST ~/draft/rebase, POST ~/draft/preview
+            CONFIGURATOR CLUSTER_ADMIN: POST ~/draft/apply, POST ~/draft/fence-test, POST ~/versions/{version}/rollback
+            SERVICE_OPERATOR OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/service-actions
+            OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/node-actions, POST ~/cluster-actions, GET ~/nodes/{node}/log
+            OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/stop
+            FENCE_OPERATOR CLUSTER_ADMIN: POST ~/fence-actions, POST ~/fence-test
+            CLUSTER_ADMIN: POST ~/agents/probe, POST ~/agents/enrol, PUT ~/nodes/{node}/agent, DELETE ~
+            CLUSTER_ADMIN: DELETE ~/nodes/{node}/agent, POST /agents/probe, POST /agents/enrol
+            CLUSTER_ADMIN: POST /clusters, POST /import
+            CONSOLE_ADMIN: GET /users, PUT /users/{user}, DELETE /users/{user}, GET /audit
+            """;
+    private static final String DRAFT = "/clusters/alpha/draft";
+    private static final AtomicLong SECONDS = new AtomicLong(1_800_000_000);
+
+    @TempDir
+    static Path folder;
+    private static Paths node;
+    private static Ricci ricci;
+    private static RicciClient.Address agent;
+    private static Luci luci;
+    private static HttpClient http;
+    private static ApiUser nobody;
+    private static ApiUser ann;
+    private static ApiUser bob;
+
+    @BeforeAll
+    static void start() throws Exception {
+        node = new Paths(folder);
+        new NodeConfiguration(node).write(new ConfigText(CONF));
+        var loopback = new InetSocketAddress("127.0.0.1", 0);
+        ricci = new Ricci(node, loopback, false);
+        luci = new Luci(Luci.folder(node), loopback, List.of(), () -> Instant.ofEpochSecond(SECONDS.get()),
+                SessionLimits.DEFAULT);
+        http = HttpClient.newBuilder().sslContext(Ricci.identity(node).context(_ -> true)).build();
+        nobody = new ApiUser(http, luci.port());
+        var setup = Map.of("token", new Accounts(Luci.folder(node)).newSetupToken(), "user", "ann",
+                "password", ApiUser.PASSWORD);
+        nobody.call("POST", "/setup", setup).ok();
+        assertThat(nobody.call("POST", "/setup", setup).code()).isEqualTo("wrong-token");
+        ann = nobody.logIn("ann");
+        ann.call("PUT", "/users/bob", Map.of("password", ApiUser.PASSWORD)).ok();
+        bob = nobody.logIn("bob");
+        agent = new RicciClient.Address("127.0.0.1", ricci.port(), Ricci.identity(node).fingerprint());
+        ann.call("POST", "/agents/enrol", Map.of("host", agent.host(), "port", agent.port(),
+                "fingerprint", agent.fingerprint(), "secret", Ricci.clients(node).newCode(false))).ok();
+        ann.call("POST", "/import", Map.of("agents", Map.of("n1", agent))).ok();
+    }
+
+    @BeforeEach
+    void resetConfiguration() throws Exception {
+        Files.writeString(node.clusterConf(), CONF);
+        ann.call("DELETE", DRAFT, "").ok();
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        http.shutdownNow();
+        luci.close();
+        ricci.close();
+    }
+
+    private static void grantBob(String scope, Role role) throws Exception {
+        ann.call("PUT", "/users/bob", Map.of("roles", Map.of(scope, role))).ok();
+    }
+
+    private static ApiUser tokenOf(ApiUser user, Role most) throws Exception {
+        return nobody.with("Authorization", "Bearer " + user.call("POST", "/tokens",
+                Map.of("name", "test", "days", 1, "roles", Map.of("*", most))).ok().get("token").asText());
+    }
+
+    @ParameterizedTest
+    @EnumSource(Role.class)
+    void everyRouteAdmitsExactlyItsRoles(Role role) throws Exception {
+        var table = new HashMap<String, List<String>>();
+        ACCESS.lines().map(line -> line.split(": ")).forEach(row -> Stream.of(row[1].split(", "))
+                .forEach(route -> table.put(route.replace("~", "/clusters/{cluster}"), List.of(row[0].split(" ")))));
+        assertThat(luci.routes()).map(route -> route.method() + " " + route.path().substring("/api/v1".length()))
+                .containsExactlyInAnyOrderElementsOf(table.keySet());
+        grantBob("*", role);
+        var user = tokenOf(bob, Role.CONSOLE_ADMIN);
+        for (var row : table.entrySet()) {
+            var words = row.getKey().replaceAll("\\{\\w+}", "absent").split(" ");
+            boolean allowed = role == Role.CONSOLE_ADMIN
+                    || !Collections.disjoint(row.getValue(), List.of("anybody", "all", role.name()));
+            var reply = user.call(words[0], words[1], "");
+            assertThat(reply.code().equals("forbidden")).as(row.getKey()).isNotEqualTo(allowed);
+            assertThat(reply.status()).as(row.getKey()).isLessThan(500);
+            assertThat(nobody.call(words[0], words[1], "").status() == 401).as(row.getKey())
+                    .isNotEqualTo(row.getValue().contains("anybody"));
+        }
+    }
+
+    @Test
+    void roleForOneClusterGivesNothingElsewhere() throws Exception {
+        grantBob("beta", Role.CONSOLE_ADMIN);
+        assertThat(bob.get("/clusters").ok()).isEmpty();
+        assertThat(bob.get("/clusters/alpha/state?cluster=beta").code()).isEqualTo("forbidden");
+        assertThat(bob.get("/users?cluster=beta").code()).isEqualTo("forbidden");
+        assertThat(ann.get("/audit").ok().at("/entries/0").toString()).contains("bob", "/users", "denied: forbidden");
+    }
+
+    @Test
+    void refusesANodeThatAnotherUserEnrolled() throws Exception {
+        grantBob("alpha", Role.CLUSTER_ADMIN);
+        assertThat(bob.call("PUT", "/clusters/alpha/nodes/n1/agent", agent).json().toString()).contains("its code");
+    }
+
+    @Test
+    void refusesToCreateAClusterOverAnother() throws Exception {
+        assertThat(ann.call("POST", "/clusters", Map.of("name", "beta", "agents", Map.of("n1", agent))).status())
+                .isEqualTo(409);
+        assertThat(node.clusterConf()).hasContent(CONF);
+    }
+
+    @Test
+    void keepsTheLastAdministrator() throws Exception {
+        grantBob("*", Role.VIEWER);
+        assertThat(ann.call("DELETE", "/users/ann", "").status()).isEqualTo(409);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"X-CSRF-Token, wrong, csrf", "Origin, https://other.example, cross-site",
+        "Sec-Fetch-Site, same-site, cross-site", "Content-Type, text/plain, cross-site",
+        "Authorization, Bearer wrong, login"})
+    void refusesAWriteWithAWrongHeader(String header, String value, String code) throws Exception {
+        assertThat(ann.with(header, value).call("DELETE", DRAFT, "").code()).isEqualTo(code);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{", "null", "[]", "{'more':1}", "{'action':'fence','subject':'n1'}",
+        "{'action':'enable','subject':'-l'}", "{'action':'enable'}"})
+    void refusesABadServiceAction(String body) throws Exception {
+        assertThat(ann.call("POST", "/clusters/alpha/service-actions", body.replace('\'', '"')).status())
+                .isEqualTo(400);
+    }
+
+    @Test
+    void refusesALargeBody() throws Exception {
+        assertThat(nobody.call("POST", "/session", " ".repeat((16 << 10) + 1)).status()).isEqualTo(413);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"localhost, 200", "other.example, 421"})
+    void checksTheHostNameAndSendsSecurityHeaders(String host, int status) throws IOException {
+        try (var socket = http.sslContext().getSocketFactory().createSocket("127.0.0.1", luci.port())) {
+            socket.getOutputStream().write(("GET / HTTP/1.0\r\nHost: " + host + "\r\n\r\n").getBytes(UTF_8));
+            assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8)).startsWith("HTTP/1.1 " + status)
+                    .contains("Strict-Transport-Security", "frame-ancestors 'none'", "nosniff");
+        }
+    }
+
+    @Test
+    void reloadsItsCertificate() throws Exception {
+        var file = Luci.folder(node).resolve("server.pem");
+        Files.delete(file);
+        String next = Identity.open(file, List.of()).fingerprint();
+        luci.reloadCertificate();
+        assertThat(RicciClient.probe(Ricci.identity(node), new RicciClient.Address("127.0.0.1", luci.port(), ""))
+                .fingerprint()).isEqualTo(next);
+    }
+
+    @Test
+    void passwordsSessionsAndTokensExpire() throws Exception {
+        var token = tokenOf(ann, Role.VIEWER);
+        assertThat(token.get("/users").code()).isEqualTo("forbidden");
+        SECONDS.addAndGet(10 * 60);
+        assertThat(ann.call("POST", "/clusters/alpha/fence-actions", "").code()).isEqualTo("fresh-login");
+        ann.call("POST", "/session/fresh", Map.of("password", ApiUser.PASSWORD)).ok();
+        grantBob("*", Role.VIEWER);
+        bob.with("X-Unattended", "1").get("/clusters").ok();
+        SECONDS.addAndGet(10 * 60);
+        assertThat(bob.get("/clusters").status()).isEqualTo(401);
+        for (int minute = 20; minute <= 490; minute += 10, SECONDS.addAndGet(10 * 60)) {
+            assertThat(ann.get("/clusters").status()).isEqualTo(minute <= 480 ? 200 : 401);
+        }
+        token.get("/clusters").ok();
+        SECONDS.addAndGet(Duration.ofDays(1).toSeconds());
+        assertThat(token.get("/clusters").status()).isEqualTo(401);
+        ann = nobody.logIn("ann");
+        bob = nobody.logIn("bob");
+    }
+
+    @Test
+    @Timeout(60)
+    void limitsStreamsAndEndsThemWithTheRole() throws Exception {
+        grantBob("alpha", Role.VIEWER);
+        var streams = new ArrayList<InputStream>();
+        for (int i = 0; i < 8; i++) {
+            streams.add(bob.open("GET", "/clusters/alpha/stream", "").body());
+        }
+        assertThat(bob.get("/clusters/alpha/stream").status()).isEqualTo(429);
+        grantBob("beta", Role.VIEWER);
+        for (var stream : streams) {
+            assertThat(new String(stream.readAllBytes(), UTF_8)).startsWith("event: snapshot");
+        }
+    }
+
+    @Test
+    void appliesAnEditWithoutShowingOrLosingAnything() throws Exception {
+        var view = setVotes();
+        assertThat(view.toString()).doesNotContain("s3cret");
+        assertThat(ann.call("PUT", DRAFT, Map.of("revision", "older", "text", "")).status()).isEqualTo(409);
+        apply(view).ok();
+        assertThat(node.clusterConf()).hasContent(CONF.replace("\"7\"", "\"8\"").replace("\"1\"", "\"1\" votes=\"2\""));
+    }
+
+    @Test
+    void mergesADraftWithANewerConfiguration() throws Exception {
+        var view = setVotes();
+        Files.writeString(node.clusterConf(), CONF.replace("nodeid=\"1\"", "nodeid=\"3\""));
+        assertThat(ann.call("POST", DRAFT + "/rebase", "").status()).isEqualTo(409);
+        Files.writeString(node.clusterConf(), CONF.replace("\"7\"", "\"8\"").replace("'4'", "'5'"));
+        assertThat(apply(view).code()).isEqualTo("outdated");
+        apply(ann.call("POST", DRAFT + "/rebase", "").ok()).ok();
+        assertThat(node.clusterConf()).content().contains("\"9\"", "'5'", "votes=\"2\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"' passwd=', ' login=', 400", "</cluster>, '', 422"})
+    void keepsButDoesNotApplyABrokenDraft(String from, String to, int status) throws Exception {
+        var view = ann.get(DRAFT).ok();
+        var broken = ann.call("PUT", DRAFT,
+                Map.of("revision", view.get("revision"), "text", view.get("text").asText().replace(from, to))).ok();
+        assertThat(broken.toString()).doesNotContain("s3cret");
+        assertThat(apply(broken).status()).isEqualTo(status);
+        assertThat(ann.call("POST", DRAFT + "/undo", "").ok().get("difference")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"member, true", "lost, true", "offline, false"})
+    void refusesToReplaceAMachineThatMayStillRun(String state, boolean quorate) {
+        var status = new NodeStatus("alpha", "n1", 1, new NodeStatus.Quorum(1, quorate, 2, 2, 3, 0),
+                List.of(new NodeStatus.Node("n3", 3, 1, state, false, false, 1, 0, 0, List.of())), true, false,
+                List.of(), List.of());
+        assertThatThrownBy(() -> MembershipApi.requireVacant(status, "n3")).isInstanceOf(ApiException.class);
+    }
+
+    private static JsonNode setVotes() throws Exception {
+        return ann.call("PATCH", DRAFT, Map.of("revision", ann.get(DRAFT).ok().get("revision"),
+                "edits", List.of(new Edit("set", List.of(0, 0), "", Map.of("votes", "2"))))).ok();
+    }
+
+    private static ApiUser.Reply apply(JsonNode view) throws Exception {
+        return ann.call("POST", DRAFT + "/apply", Map.of("revision", view.get("revision")));
+    }
+}

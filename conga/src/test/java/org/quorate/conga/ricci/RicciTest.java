@@ -1,0 +1,192 @@
+package org.quorate.conga.ricci;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.io.BufferedReader;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.List;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.conga.client.RicciClient;
+import org.quorate.conga.config.ConfigText;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.node.ManagedNode;
+import org.quorate.conga.node.NodeConfiguration;
+import org.quorate.conga.node.Operation;
+import org.quorate.conga.node.Task;
+import org.quorate.conga.security.AuditLog;
+import org.quorate.conga.security.Identity;
+import org.quorate.system.AtomicFile;
+import org.quorate.system.Paths;
+
+class RicciTest {
+    private static final String CONF = "<cluster name='a' config_version='1'><!-- a > b --><x pass='s3>t'/></cluster>";
+    private static final List<String> READ_ONLY = List.of("GET hello", "GET status", "GET explain", "GET /metrics",
+            "GET tasks/x", "GET config/x", "GET history", "GET forms", "GET forms/x", "POST validate");
+
+    @TempDir
+    Path folder;
+    private Paths paths;
+    private Identity identity;
+    private Ricci ricci;
+    private RicciClient client;
+
+    @BeforeEach
+    void start() throws IOException {
+        paths = new Paths(folder);
+        identity = Identity.open(folder.resolve("client/identity.pem"), List.of());
+        ricci = new Ricci(paths, new InetSocketAddress("127.0.0.1", 0), true);
+        client = new RicciClient(identity, RicciClient.probe(identity, address("")));
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        client.close();
+        ricci.close();
+    }
+
+    private RicciClient.Address address(String fingerprint) {
+        return new RicciClient.Address("127.0.0.1", ricci.port(), fingerprint);
+    }
+
+    private String codeOf(String route) {
+        try {
+            client.send(route.split(" ")[0], route.split(" ")[1], List.of());
+            return "";
+        } catch (ApiException | IOException refused) {
+            return refused instanceof ApiException known ? known.code() : "";
+        }
+    }
+
+    @Test
+    void everyRouteNeedsEnrolmentAndOnlyReadsAreOpenToReadOnlyClients() throws IOException {
+        var routes = new AgentApi(ManagedNode.open(paths, folder), Ricci.clients(paths), new AuditLog(folder)).routes()
+                .stream().map(one -> one.method() + " " + one.path().replace("/agent/v1/", "").replaceAll("\\{.*", "x"))
+                .filter(route -> !route.endsWith("enrolment")).toList();
+        assertThat(routes).allMatch(route -> codeOf(route).equals("not-enrolled"));
+        client.enrol("test", Ricci.clients(paths).newCode(true));
+        assertThat(routes).filteredOn(route -> !codeOf(route).equals("read-only")).hasSameElementsAs(READ_ONLY);
+        new NodeConfiguration(paths).write(new ConfigText(CONF));
+        assertThat(client.config("disk").text()).contains("hidden:").doesNotContain("s3>t");
+        client.send("DELETE", "enrolment", List.of());
+        assertThat(client.enrolled()).isFalse();
+    }
+
+    @Test
+    void clientRefusesAnotherKey() {
+        try (var pinned = new RicciClient(identity, address(identity.fingerprint()))) {
+            assertThatThrownBy(pinned::hello).hasMessageContaining("its key has changed");
+        }
+    }
+
+    @Test
+    void taskGetsNamesAsTextRunsOnceAndSurvivesARestart() throws IOException {
+        AtomicFile.write(Files.createDirectories(paths.at("usr/sbin")).resolve("clusvcadm"), """
+                #!/bin/sh
+                echo run >> "$0.runs"
+                while [ -e "$0" ]; do sleep 0.05; done
+                echo "$2"
+                """.getBytes(UTF_8), 0755);
+        client.enrol("test", Ricci.clients(paths).newCode(false));
+        var order = new Task.Order("once", new Operation("disable", "it's $HOME; *", ""), "ann");
+        client.send("POST", "tasks", order);
+        await().until(() -> Files.exists(paths.at("usr/sbin/clusvcadm.runs")));
+        stop();
+        start();
+        var task = client.send("POST", "tasks", order, Task.class);
+        assertThat(task.running()).isTrue();
+        Files.delete(paths.at("usr/sbin/clusvcadm"));
+        assertThat(client.finish(task)).extracting(Task::state, Task::output)
+                .containsExactly("succeeded", "it's $HOME; *");
+        assertThat(paths.at("usr/sbin/clusvcadm.runs")).hasContent("run");
+    }
+
+    @Test
+    void speaksTheDialogueOfVersionOne() throws IOException {
+        try (var old = new OldClient()) {
+            assertThat(old.read()).isEqualTo("<ricci version=\"1.0\" authenticated=\"false\"/>");
+            assertThat(old.ask("list_modules", "", "")).contains("success=\"5\"");
+            assertThat(old.ask("authenticate", "password='" + Ricci.clients(paths).newCode(false) + "'", ""))
+                    .contains("success=\"0\"", "authenticated=\"true\"");
+            assertThat(old.send("<ricci/>")).contains("success=\"1\"");
+            assertThat(old.send("<?xml version='1.0'?><ricci version='2.0'/>")).contains("success=\"2\"");
+            assertThat(old.ask("", "", "")).contains("success=\"3\"");
+            assertThat(old.ask("dance", "", "")).contains("success=\"4\"");
+            assertThat(old.ask("process_batch", "", "")).contains("success=\"11\"");
+            assertThat(old.ask("list_modules", "", "")).contains("<module name=\"cluster\"/>");
+            String batch = "<batch>"
+                    + call("cluster", "set_cluster.conf", "<var name='cluster.conf'>" + CONF + "</var>")
+                    + call("cluster", "get_cluster.conf", "") + call("service", "list", "")
+                    + call("log", "get", "<var name='age' value='60'/>") + call("rpm", "list", "")
+                    + call("cluster", "status", "") + "</batch>";
+            Files.writeString(Files.createDirectories(paths.logFolder()).resolve("fenced.log"),
+                    "%tF %<tT.000 fenced INFO  a <b>%n".formatted(LocalDateTime.now()));
+            assertThat(old.ask("process_batch", "", batch)).containsSubsequence(CONF, "name=\"cman\"", "a &lt;b>",
+                    "name=\"rpm\" status=\"4\"", "not supported", "name=\"cluster\" status=\"5\"");
+            String id = old.ask("process_batch", "async='true'", batch).replaceAll(".*(batch_id=\"\\d+\").*", "$1");
+            await().until(() -> old.ask("batch_report", id, "").contains(id + " status=\"4\""));
+            assertThat(old.ask("batch_report", id, "")).contains("success=\"12\"");
+            assertThat(old.ask("unauthenticate", "", "")).contains("authenticated=\"false\"");
+            assertThat(old.send("<other/>")).isEqualTo("<not_ricci_message/>");
+        }
+    }
+
+    @Test
+    void closesVersionOneAfterFourFailures() throws IOException {
+        try (var old = new OldClient()) {
+            old.read();
+            for (int i = 0; i < 4; i++) {
+                assertThat(old.ask("authenticate", "password=''", "")).contains("success=\"10\"");
+            }
+            assertThat(old.read()).isEqualTo("<bye/>");
+        }
+    }
+
+    private static String call(String module, String function, String variables) {
+        return "<module name='%s'><request><function_call name='%s'>%s</function_call></request></module>"
+                .formatted(module, function, variables);
+    }
+
+    private final class OldClient implements Closeable {
+        private final SSLSocket socket;
+        private final BufferedReader in;
+
+        OldClient() throws IOException {
+            socket = (SSLSocket) identity.context(_ -> true).getSocketFactory().createSocket("127.0.0.1", ricci.port());
+            socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+            socket.setSoTimeout(30_000);
+            in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+        }
+
+        String ask(String function, String attributes, String content) throws IOException {
+            return send("<ricci version='1.0' function='%s' %s>%s</ricci>\n".formatted(function, attributes, content));
+        }
+
+        String send(String message) throws IOException {
+            socket.getOutputStream().write(message.getBytes(UTF_8));
+            return read();
+        }
+
+        String read() throws IOException {
+            String line = in.readLine();
+            return line.startsWith("<?xml") ? in.readLine() : line;
+        }
+
+        @Override
+        public void close() throws IOException {
+            socket.close();
+        }
+    }
+}

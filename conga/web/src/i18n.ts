@@ -1,0 +1,37 @@
+// Language and theme. The English text is the key of its translation.
+import { computed, signal } from '@preact/signals';
+
+export const language = signal('en');
+const dictionary = signal<Record<string, string>>({});
+
+export async function setLanguage(code: string) {
+  dictionary.value = code === 'zh' ? (await import('./zh.json')).default : {};
+  language.value = document.documentElement.lang = localStorage.language = code;
+}
+
+/** Translates a text and fills in {0}, {1}, ... */
+export function t(text: string, ...values: (string | number)[]) {
+  const translated = Object.hasOwn(dictionary.value, text) ? dictionary.value[text] : text;
+  return translated.replace(/\{(\d)\}/g, (_, index) => String(values[index]));
+}
+
+const timeFormat = computed(
+  () =>
+    new Intl.DateTimeFormat(language.value, {
+      month: 'short',
+      day: 'numeric',
+      hour: '2-digit',
+      minute: '2-digit',
+      second: '2-digit',
+      hourCycle: 'h23',
+    }),
+);
+
+export const formatTime = (ms: number) => (ms ? timeFormat.value.format(ms) : '');
+
+export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
+
+export function toggleTheme() {
+  const dark = localStorage.theme ? localStorage.theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
+  document.documentElement.dataset.theme = localStorage.theme = dark ? 'light' : 'dark';
+}

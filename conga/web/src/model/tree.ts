@@ -1,0 +1,130 @@
+// Queries and edits on the tree of cluster.conf. No state, no requests.
+import { type Attributes, type Edit, type Tree } from '../types';
+
+export function connectTree(element: Tree, path: number[], parent?: Tree) {
+  Object.assign(element, { path, parent });
+  element.children.forEach((child, index) => connectTree(child, [...path, index], element));
+}
+
+/** The elements at a path of names, such as `rm/resources`; a step may be a star. */
+export const findAll = (from: Tree | undefined, path: string) =>
+  path
+    .split('/')
+    .reduce(
+      (found, name) => found.flatMap((one) => one.children.filter((child) => name === '*' || child.name === name)),
+      from ? [from] : [],
+    );
+
+export const descendants = (element: Tree): Tree[] => element.children.flatMap((one) => [one, ...descendants(one)]);
+
+export const keyAttribute = (element: Tree) =>
+  ['ref', 'name', 'address', 'InstanceName', 'SID', 'program'].find((key) => key in element.attributes) ?? 'name';
+export const nameOf = (element: Tree) => element.attributes[keyAttribute(element)] ?? '';
+export const fullName = (element: Tree) => `${element.name}:${nameOf(element)}`;
+export const shortName = (service: string) => service.replace(/^service:/, '');
+
+export const nodesOf = (root?: Tree) => findAll(root, 'clusternodes/clusternode');
+export const devicesOf = (root?: Tree) => findAll(root, 'fencedevices/fencedevice');
+export const domainsOf = (root?: Tree) => findAll(root, 'rm/failoverdomains/failoverdomain');
+export const resourcesOf = (root?: Tree) => findAll(root, 'rm/resources/*');
+export const servicesOf = (root?: Tree) => [...findAll(root, 'rm/service'), ...findAll(root, 'rm/vm')];
+export const named = (elements: Tree[], name?: string) => elements.find((one) => nameOf(one) === name);
+
+const rootOf = (element: Tree): Tree => (element.parent ? rootOf(element.parent) : element);
+
+/** The same element in another version of the file. */
+export function counterpart(element: Tree, otherRoot?: Tree): Tree | undefined {
+  if (!element.parent) return otherRoot;
+  const alike = (one: Tree) => fullName(one) === fullName(element);
+  return counterpart(element.parent, otherRoot)?.children.filter(alike)[
+    element.parent.children.filter(alike).indexOf(element)
+  ];
+}
+
+/** The node, service or domain that an element is part of. */
+export const ownerOf = (element: Tree): Tree =>
+  !element.parent || /^(clusternode|service|vm|failoverdomain)$/.test(element.name) ? element : ownerOf(element.parent);
+
+/** The attributes elsewhere that name an element, in document order. */
+export function referencesTo(element: Tree) {
+  const where = (types: string[], key: string, prefix = '') =>
+    descendants(rootOf(element))
+      .filter((one) => types.includes(one.name) && one.attributes[key] === prefix + nameOf(element))
+      .map((from) => ({ from, key, prefix }));
+  switch (element.parent?.name) {
+    case 'clusternodes':
+      return where(['failoverdomainnode', 'master'], 'name');
+    case 'fencedevices':
+      return where(['device'], 'name');
+    case 'failoverdomains':
+      return where(['service', 'vm'], 'domain');
+    case 'resources':
+      return where([element.name], 'ref');
+    case 'rm':
+      return where(['service', 'vm'], 'depend', element.name + ':');
+    default:
+      return [];
+  }
+}
+
+export const usersOf = (element: Tree) =>
+  [...new Set(referencesTo(element).map((one) => nameOf(ownerOf(one.from))))].join(', ');
+
+const set = (element: Tree, attributes: Attributes): Edit => ({ op: 'set', path: element.path, attributes });
+
+/** Sets an attribute. References follow a new name. */
+export function setAttribute(element: Tree, key: string, value: string) {
+  const references = key === keyAttribute(element) && value ? referencesTo(element) : [];
+  return [set(element, { [key]: value }), ...references.map((one) => set(one.from, { [one.key]: one.prefix + value }))];
+}
+
+/** Adds an element at a path of names, with any parents that are missing. Also returns where it will be. */
+export function addElement(from: Tree, names: string, attributes: Attributes) {
+  const edits: Edit[] = [];
+  let { path, children } = from;
+  names.split('/').forEach((name, step, steps) => {
+    const last = step === steps.length - 1;
+    const present = last ? undefined : children.find((child) => child.name === name);
+    if (!present) edits.push({ op: 'add', path, name, attributes: last ? attributes : {} });
+    path = present?.path ?? [...path, children.length];
+    children = present?.children ?? [];
+  });
+  return { edits, path };
+}
+
+/** Removes an element and what refers to it, from the end of the file backwards so that the paths stay valid. */
+export function removeElement(element: Tree): Edit[] {
+  const root = rootOf(element);
+  const references = referencesTo(element);
+  const optional = references.filter((one) => one.key === 'domain' || one.key === 'depend');
+  const gone = new Set([element, ...references.filter((one) => !optional.includes(one)).map((one) => one.from)]);
+  return [
+    ...optional.map((one) => set(one.from, { [one.key]: '' })),
+    ...(element.name === 'clusternode' ? twoNodeMode(root, nodesOf(root).length - 1) : []),
+    ...descendants(root)
+      .filter((one) => gone.has(one))
+      .reverse()
+      .map((one): Edit => ({ op: 'remove', path: one.path })),
+  ];
+}
+
+/** Switches two-node mode on for two nodes without a quorum disk, and off otherwise. */
+export function twoNodeMode(root: Tree, nodeCount: number) {
+  const [cman] = findAll(root, 'cman');
+  if (nodeCount === 2 && !findAll(root, 'quorumd').length) {
+    const mode = { expected_votes: '1', two_node: '1' };
+    return cman ? [set(cman, mode)] : addElement(root, 'cman', mode).edits;
+  }
+  return cman?.attributes.two_node === '1' ? [set(cman, { two_node: '', expected_votes: '' })] : [];
+}
+
+/** How a failover domain ranks a node: lower is better, Infinity is forbidden. */
+export function rankIn(domain: Tree | undefined, node: string) {
+  if (!domain) return 0;
+  const member = named(domain.children, node);
+  if (!member) return Number(domain.attributes.restricted) ? Infinity : 1000;
+  return Number(domain.attributes.ordered) ? Number(member.attributes.priority ?? 0) : 0;
+}
+
+export const domainOf = (service: Tree) =>
+  domainsOf(rootOf(service)).find((one) => nameOf(one).toLowerCase() === service.attributes.domain?.toLowerCase());

@@ -1,0 +1,206 @@
+// Users and their roles, the audit log, and a user's own account.
+import { useState } from 'preact/hooks';
+import { language, t } from '../i18n';
+import { api, session } from '../state/api';
+import { type Attributes, type ClusterState } from '../types';
+import { ask, Check, Choice, Dialog, Input } from '../ui/dialog';
+import { Button, Filter, Head, Loaded, Note, Section, State, Table, Time } from '../ui/parts';
+
+interface User {
+  name: string;
+  system: boolean;
+  roles: Attributes;
+}
+
+const roleNames = (): Attributes => ({
+  VIEWER: t('Viewer'),
+  PLANNER: t('Planner'),
+  SERVICE_OPERATOR: t('Service operator'),
+  OPERATOR: t('Operator'),
+  FENCE_OPERATOR: t('Fence operator'),
+  CONFIGURATOR: t('Configurator'),
+  CLUSTER_ADMIN: t('Cluster administrator'),
+  CONSOLE_ADMIN: t('Console administrator'),
+});
+const scopeName = (scope: string) => (scope === '*' ? t('All clusters') : scope);
+
+function UserDialog({ user, clusters, onSaved }: { user?: User; clusters: ClusterState[]; onSaved: () => void }) {
+  const scopes = [...new Set(['*', ...clusters.map((cluster) => cluster.name), ...Object.keys(user?.roles ?? {})])];
+  function save({ name = user!.name, password, system, ...chosen }: Attributes) {
+    const roles = Object.fromEntries(
+      scopes.map((scope) => [scope, chosen['role ' + scope]]).filter(([, role]) => role),
+    );
+    return api('PUT', '/users/' + encodeURIComponent(name), { password, system: !!system, roles }).then(onSaved);
+  }
+  return (
+    <Dialog title={user?.name ?? t('Add user')} verb={t('Save')} onSubmit={save}>
+      {!user && <Input name="name" label={t('Name')} />}
+      <Check name="system" label={t('System account of this machine')} on={user?.system} />
+      <Input
+        name="password"
+        label={t('New password')}
+        secret
+        optional
+        complete="new-password"
+        help={t('At least 10 characters. Leave it empty for a system account.')}
+      />
+      {scopes.map((scope) => (
+        <Choice
+          name={'role ' + scope}
+          label={scopeName(scope)}
+          initial={user?.roles[scope]}
+          options={[['', t('none')], ...Object.entries(roleNames())]}
+        />
+      ))}
+    </Dialog>
+  );
+}
+
+export const Users = () => (
+  <Loaded from={() => Promise.all([api<User[]>('GET', '/users'), api<ClusterState[]>('GET', '/clusters')])}>
+    {([users, clusters], reload) => (
+      <>
+        <Head title={t('Users')}>
+          <Button kind="primary" onClick={() => ask(<UserDialog clusters={clusters} onSaved={reload} />)}>
+            {t('Add user')}…
+          </Button>
+        </Head>
+        <Table
+          heads={[t('Name'), t('Type'), t('Roles'), t('Action')]}
+          items={users}
+          row={(user) => [
+            user.name,
+            user.system ? t('system') : t('local'),
+            Object.entries(user.roles).map(([scope, role]) => (
+              <p>
+                {scopeName(scope)}: {roleNames()[role]}
+              </p>
+            )),
+            <div class="actions">
+              <Button onClick={() => ask(<UserDialog user={user} clusters={clusters} onSaved={reload} />)}>
+                {t('Change…')}
+              </Button>
+              <Button
+                onClick={() =>
+                  ask(
+                    <Dialog
+                      title={t('Remove {0}', user.name)}
+                      verb={t('Remove')}
+                      danger
+                      onSubmit={() => api('DELETE', '/users/' + user.name).then(reload)}
+                    />,
+                  )
+                }
+              >
+                {t('Remove…')}
+              </Button>
+            </div>,
+          ]}
+        />
+      </>
+    )}
+  </Loaded>
+);
+
+export function Audit() {
+  const [filter, setFilter] = useState('');
+  return (
+    <Loaded from={() => api<{ entries: Attributes[]; intact: boolean }>('GET', '/audit')}>
+      {({ entries, intact }) => (
+        <>
+          <Head title={t('Audit')} lead={t('The latest changes and refused attempts.')}>
+            <Filter onInput={setFilter} />
+          </Head>
+          {!intact && <Note tone="error">{t('Entries were changed or lost. Compare them with syslog.')}</Note>}
+          <Table
+            heads={[t('Time'), t('User'), t('Address'), t('Action'), t('Result')]}
+            items={entries.filter((one) => Object.values(one).join(' ').toLowerCase().includes(filter))}
+            row={(one) => [
+              <Time ms={Date.parse(one.at)} />,
+              one.user,
+              one.address,
+              <>
+                <code>{one.action.replace('/api/v1', '')}</code> {one.detail}
+              </>,
+              <State word={one.result} tone={one.result === 'allowed' ? 'ok' : 'warn'} />,
+            ]}
+          />
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+function TokenDialog({ onCreated }: { onCreated: () => void }) {
+  async function create({ name, days, role, cluster }: Attributes) {
+    const { token } = await api<Attributes>('POST', '/tokens', {
+      name,
+      days: Number(days),
+      roles: { [cluster || '*']: role },
+    });
+    onCreated();
+    ask(
+      <Dialog title={name}>
+        <p>{t('Copy the token now. It is not shown again.')}</p>
+        <pre>{token}</pre>
+      </Dialog>,
+    );
+  }
+  return (
+    <Dialog title={t('Add token')} verb={t('Add')} onSubmit={create}>
+      <Input name="name" label={t('Name')} />
+      <Input name="days" label={t('Valid for days')} initial="90" />
+      <Choice name="role" label={t('Roles')} options={Object.entries(roleNames())} />
+      <Input name="cluster" label={t('Cluster')} optional help={t('Leave it empty for all clusters.')} />
+    </Dialog>
+  );
+}
+
+export function Account() {
+  const password = (
+    <Dialog title={t('Change password')} verb={t('Save')} onSubmit={(values) => api('PUT', '/password', values)}>
+      <Input name="password" label={t('New password')} secret complete="new-password" />
+    </Dialog>
+  );
+  const revoke = (path: string, reload: () => void) => (
+    <Button onClick={() => api('DELETE', path).then(reload)}>{t('Revoke')}</Button>
+  );
+  return (
+    <>
+      <Head title={session.value!.user}>
+        {!session.value!.system && <Button onClick={() => ask(password)}>{t('Change password')}…</Button>}
+      </Head>
+      <div class="stack">
+        <Loaded from={() => api<{ id: string; address: string; beganMs: number }[]>('GET', '/session/list')}>
+          {(all, reload) => (
+            <Section title={t('Sessions')}>
+              <Table
+                heads={[t('Time'), t('Address'), t('Action')]}
+                items={all}
+                row={(one) => [<Time ms={one.beganMs} />, one.address, revoke('/session/list/' + one.id, reload)]}
+              />
+            </Section>
+          )}
+        </Loaded>
+        <Loaded from={() => api<{ id: string; name: string; expiresMs: number }[]>('GET', '/tokens')}>
+          {(all, reload) => (
+            <Section
+              title={t('API tokens')}
+              action={<Button onClick={() => ask(<TokenDialog onCreated={reload} />)}>{t('Add token')}…</Button>}
+            >
+              <Table
+                heads={[t('Name'), t('Expires'), t('Action')]}
+                items={all}
+                row={(one) => [
+                  one.name,
+                  new Date(one.expiresMs).toLocaleDateString(language.value),
+                  revoke('/tokens/' + one.id, reload),
+                ]}
+              />
+            </Section>
+          )}
+        </Loaded>
+      </div>
+    </>
+  );
+}

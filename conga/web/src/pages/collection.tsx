@@ -1,0 +1,84 @@
+// The frame of the pages that list elements of one kind, and show one of them when the address names it.
+import { type ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import { ElementForm, RemoveButton } from '../forms/element';
+import { compareNames, t } from '../i18n';
+import { fullName, named, nameOf, usersOf } from '../model/tree';
+import { link, pageName, route } from '../state/router';
+import { type Tree } from '../types';
+import { ask } from '../ui/dialog';
+import { Button, Filter, Head, Note, type Parent, Section, Table } from '../ui/parts';
+
+interface Kind {
+  title: string;
+  lead: string;
+  elements: Tree[];
+  addLabel: string;
+  addDialog: ComponentChildren;
+  actions?: ComponentChildren;
+  heads: string[];
+  row: (element: Tree) => ComponentChildren[];
+  detail?: (element: Tree) => ComponentChildren;
+}
+
+export function Collection({ title, lead, elements, addLabel, addDialog, actions, heads, row, detail }: Kind) {
+  const [filter, setFilter] = useState('');
+  const wanted = route.value[3];
+  const chosen = elements.find((one) => fullName(one) === wanted) ?? named(elements, wanted);
+  if (chosen) return <div key={chosen.path.join()}>{detail ? detail(chosen) : <Detail element={chosen} />}</div>;
+  const shown = elements
+    .filter((one) => fullName(one).toLowerCase().includes(filter))
+    .sort((a, b) => compareNames(nameOf(a), nameOf(b)));
+  return (
+    <>
+      <Head title={title} lead={lead}>
+        {elements.length > 10 && <Filter onInput={setFilter} />}
+        {actions}
+        <Button kind="primary" needs="EDIT" onClick={() => ask(addDialog)}>
+          {addLabel}…
+        </Button>
+      </Head>
+      {wanted && <Note tone="warn">{t('Your draft has no {0}.', wanted)}</Note>}
+      <Table
+        heads={[t('Name'), ...heads]}
+        items={shown}
+        row={(one) => [<a href={link(pageName.value, fullName(one))}>{nameOf(one) || one.name}</a>, ...row(one)]}
+      />
+    </>
+  );
+}
+
+export function Detail({
+  element,
+  state,
+  lead,
+  actions,
+  tools,
+  children,
+}: Parent & { element: Tree; state?: string; lead?: string; actions?: ComponentChildren; tools?: ComponentChildren }) {
+  return (
+    <>
+      <Head
+        title={nameOf(element) || element.name}
+        state={state}
+        lead={lead ?? (usersOf(element) && t('Used by {0}.', usersOf(element)))}
+      >
+        {actions}
+      </Head>
+      <div class="stack">
+        {children}
+        <Section
+          title={t('Configuration')}
+          action={
+            <div class="actions">
+              {tools}
+              <RemoveButton element={element} />
+            </div>
+          }
+        >
+          <ElementForm element={element} />
+        </Section>
+      </div>
+    </>
+  );
+}

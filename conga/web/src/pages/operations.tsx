@@ -1,0 +1,136 @@
+// Immediate actions on services and nodes. Each says what it will do before it is done.
+import { t } from '../i18n';
+import { shortName } from '../model/tree';
+import { api, inCluster } from '../state/api';
+import { live, nodeStatus } from '../state/live';
+import { type Attributes, type ClusterNode, type Service } from '../types';
+import { ask, Choice, Dialog } from '../ui/dialog';
+import { Button } from '../ui/parts';
+import { ConnectNode } from './clusters';
+
+const PERMISSIONS = { service: 'SERVICE', node: 'NODE', cluster: 'NODE', fence: 'FENCE' };
+
+interface Operation {
+  group: keyof typeof PERMISSIONS;
+  action: string;
+  subjects: string[];
+  verb: string;
+  outcome: string;
+  targets?: string[];
+}
+
+function Confirm({ group, action, subjects, verb, outcome, targets }: Operation) {
+  const start = ({ target }: Attributes) =>
+    Promise.all(subjects.map((subject) => api('POST', inCluster(`/${group}-actions`), { action, subject, target })));
+  return (
+    <Dialog
+      title={[verb, subjects.map(shortName).join(', ')].filter(Boolean).join(': ')}
+      verb={verb}
+      onSubmit={start}
+      danger={/fence|confirm|leave|reboot|disable|stop/.test(action)}
+      typed={group === 'fence' ? subjects[0] : undefined}
+    >
+      <p>{outcome}</p>
+      {targets && (
+        <Choice name="target" label={t('Node')} options={targets.map((name) => [name, name || t('the best one')])} />
+      )}
+    </Dialog>
+  );
+}
+
+export const OperationButton = (operation: Operation) => (
+  <Button
+    needs={PERMISSIONS[operation.group]}
+    kind={operation.group === 'fence' ? 'danger' : undefined}
+    onClick={() => ask(<Confirm {...operation} />)}
+  >
+    {operation.verb}…
+  </Button>
+);
+
+export const takesServices = (node: ClusterNode) => node.state === 'member' && node.rgmanager && !node.maintenance;
+
+function placing(service: Service, targets: string[]): Operation {
+  const common = { group: 'service' as const, subjects: [service.name], targets };
+  return service.owner
+    ? {
+        ...common,
+        action: 'relocate',
+        verb: t('Move'),
+        outcome: t('It stops on {0} and is down until it has started on the other node.', service.owner),
+      }
+    : { ...common, action: 'enable', verb: t('Enable'), outcome: t('It starts, and is recovered if it fails.') };
+}
+
+export const askToPlace = (service: Service, node: string) => ask(<Confirm {...placing(service, [node])} />);
+
+export function ServiceActions({ service }: { service: Service }) {
+  const others = live
+    .value!.status.nodes.filter((node) => takesServices(node) && node.name !== service.owner)
+    .map((node) => node.name);
+  const offer = (action: string, verb: string, outcome: string, targets?: string[]) => (
+    <OperationButton group="service" subjects={[service.name]} {...{ action, verb, outcome, targets }} />
+  );
+  const started = service.state === 'started';
+  if (service.frozen) return offer('unfreeze', t('Unfreeze'), t('It is checked and recovered again.'));
+  return (
+    <>
+      {/^(started|stopped|disabled)$/.test(service.state) && <OperationButton {...placing(service, ['', ...others])} />}
+      {started &&
+        service.name.startsWith('vm:') &&
+        offer('migrate', t('Migrate'), t('It keeps running while it moves.'), others)}
+      {service.partial && offer('convalesce', t('Repair'), t('Its failed resources are started again.'))}
+      {started && offer('restart', t('Restart'), t('It is down while it stops and starts on the same node.'))}
+      {started && offer('freeze', t('Freeze'), t('It is not checked or recovered until you unfreeze it.'))}
+      {started && offer('stop', t('Stop'), t('It is down until the next change in the cluster.'))}
+      {service.state !== 'disabled' && offer('disable', t('Disable'), t('It is down until you enable it.'))}
+    </>
+  );
+}
+
+export function effectOfLosing(node: ClusterNode) {
+  const { quorum, services } = live.value!.status;
+  const count = services.filter((service) => service.owner === node.name).length;
+  if (quorum.votes - node.votes < quorum.needed) return t('Quorum is lost: all services stop.');
+  return count ? t('Services that must move: {0}.', count) : t('Nothing moves.');
+}
+
+export function NodeActions({ name }: { name: string }) {
+  const node = nodeStatus(name);
+  const offer = (group: Operation['group'], action: string, verb: string, outcome: string) => (
+    <OperationButton subjects={[name]} {...{ group, action, verb, outcome }} />
+  );
+  const member = node?.state === 'member';
+  const loss = member ? effectOfLosing(node) : t('Nothing moves.');
+  const reachable = live.value!.agents[name] === '';
+  return (
+    <>
+      {!reachable && (
+        <Button needs="MEMBERSHIP" kind="primary" onClick={() => ask(<ConnectNode name={name} />)}>
+          {t('Connect machine…')}
+        </Button>
+      )}
+      {reachable && !node?.rgmanager && offer('node', 'join', t('Join'), t('The cluster software starts on it.'))}
+      {node &&
+        (node.maintenance
+          ? offer('cluster', 'maintenance-off', t('End maintenance'), t('It takes services again.'))
+          : offer('cluster', 'maintenance-on', t('Maintenance'), t('Its services move away. It keeps its vote.')))}
+      {reachable && member && offer('node', 'leave', t('Leave'), loss)}
+      {reachable && offer('node', 'reboot', t('Reboot'), loss)}
+      {node &&
+        offer(
+          'fence',
+          'fence',
+          t('Fence'),
+          t('It is cut off at once, without a shutdown.') + (member ? ' ' + loss : ''),
+        )}
+      {node?.state === 'lost' &&
+        offer(
+          'fence',
+          'confirm-off',
+          t('It is off'),
+          t('Its services start elsewhere at once. If it still runs, they run twice and shared data can be destroyed.'),
+        )}
+    </>
+  );
+}

@@ -1,0 +1,271 @@
+// The state of the cluster in a sentence, what is wrong, and the board of services and nodes.
+import { computed } from '@preact/signals';
+import { compareNames, formatTime, t } from '../i18n';
+import { type Problem, problemsOf, serviceState, toneOf } from '../model/health';
+import { domainOf, fullName, rankIn, servicesOf, shortName } from '../model/tree';
+import { may } from '../state/api';
+import { activeRoot } from '../state/draft';
+import { isStale, live, now } from '../state/live';
+import { link } from '../state/router';
+import { type ClusterNode, type Service, type Status } from '../types';
+import { Facts, Icon, Loaded, Note, Section, State, usePaging, Waiting } from '../ui/parts';
+import { EventTable, loadLogs } from './activity';
+import { askToPlace, effectOfLosing, takesServices } from './operations';
+
+const MOST_PROBLEMS = 8;
+
+export const problems = computed(() => (live.value ? problemsOf(live.value, activeRoot()) : []));
+
+export function Overview() {
+  if (!live.value) return <Waiting />;
+  const { status, events } = live.value;
+  const [worst] = problems.value;
+  const running = status.services.filter((service) => serviceState(status, service) === 'started').length;
+  const members = status.nodes.filter((node) => node.state === 'member').length;
+  const tone = isStale.value ? 'unknown' : (worst?.tone ?? 'ok');
+  return (
+    <>
+      {tone === 'error' ? (
+        <Alarm worst={worst} />
+      ) : (
+        <div class={'calm ' + tone}>
+          <Icon name={tone} />
+          <div>
+            <h1>{isStale.value ? t('The state is unknown') : (worst?.title ?? t('All is well'))}</h1>
+            {status.node && (
+              <p class="lead">
+                {t(
+                  'Services running: {0} of {1}. Nodes in the cluster: {2} of {3}.',
+                  running,
+                  status.services.length,
+                  members,
+                  status.nodes.length,
+                )}
+              </p>
+            )}
+          </div>
+        </div>
+      )}
+      <div class="split">
+        <div class="stack">
+          {worst && tone !== 'error' && (
+            <div class="rows">
+              {problems.value.slice(0, MOST_PROBLEMS).map((problem) => (
+                <Note tone={problem.tone}>
+                  <Advice {...problem} />
+                </Note>
+              ))}
+            </div>
+          )}
+          {status.node && <Board status={status} />}
+          {tone !== 'error' && (
+            <Section title={t('Recent activity')} action={<a href={link('activity')}>{t('All activity')}</a>}>
+              <EventTable events={events.slice(0, 6)} />
+            </Section>
+          )}
+        </div>
+        {status.node && (
+          <div class="stack">
+            <Votes status={status} />
+            <Section title={t('Configuration')}>
+              <Facts
+                rows={[
+                  [t('Version'), status.configVersion],
+                  [t('Seen from'), status.node],
+                ]}
+              />
+            </Section>
+          </div>
+        )}
+      </div>
+    </>
+  );
+}
+
+const Advice = ({ title, advice, page }: Problem) => (
+  <>
+    <a href={link(...page)}>
+      <b>{title}</b>
+    </a>
+    <p>{advice}</p>
+  </>
+);
+
+function Clock({ sinceMs }: { sinceMs: number }) {
+  const seconds = Math.max(0, Math.floor((now.value - sinceMs) / 1000));
+  const parts = [seconds / 3600, (seconds / 60) % 60, seconds % 60].map((part) =>
+    String(Math.floor(part)).padStart(2, '0'),
+  );
+  return (
+    <p class="clock">
+      <b>{parts.join(':').replace(/^00:0?/, '')}</b>
+      <span>{t('since {0}', formatTime(sinceMs))}</span>
+    </p>
+  );
+}
+
+function Alarm({ worst }: { worst: Problem }) {
+  const others = problems.value.filter((problem) => problem.tone === 'error').slice(1, 4);
+  return (
+    <div class="alarm">
+      <div class="alarm-head">
+        <Icon name="error" />
+        <div role="alert">
+          <h1>{worst.title}</h1>
+          <p>{others.map((problem) => problem.title).join(' · ')}</p>
+        </div>
+        {!!worst.sinceMs && <Clock sinceMs={worst.sinceMs} />}
+      </div>
+      <div class="alarm-body">
+        <Section title={t('What is happening')}>
+          <EventTable events={live.value!.events.slice(0, 3)} />
+          {may('LOGS') && <FencingProgress />}
+        </Section>
+        <Section title={t('What you can do')}>
+          <ol class="todo">
+            {problems.value.slice(0, MOST_PROBLEMS).map((problem) => (
+              <li>
+                <Advice {...problem} />
+              </li>
+            ))}
+          </ol>
+        </Section>
+      </div>
+    </div>
+  );
+}
+
+/** What fenced has logged about the lost nodes. Any member may be the one that fences. */
+function FencingProgress() {
+  const { nodes } = live.value!.status;
+  const lost = nodes.filter((node) => node.state === 'lost');
+  const members = nodes.filter((node) => node.state === 'member' && live.value!.agents[node.name] === '');
+  return lost.length ? (
+    <Loaded from={() => loadLogs(members.map((node) => node.name))} version={Math.floor(now.value / 5000)}>
+      {(lines) =>
+        lines
+          .filter(([, , text]) => text.startsWith('fenced ') && lost.some((node) => text.includes(node.name)))
+          .slice(0, 4)
+          .map(([time, , text]) => (
+            <p class="finding">
+              <code>
+                {time.slice(0, 19)} {text}
+              </code>
+            </p>
+          ))
+      }
+    </Loaded>
+  ) : null;
+}
+
+export function Votes({ status: { quorum, nodes } }: { status: Status }) {
+  return (
+    <Section title={t('Quorum')}>
+      <ul class="votes">
+        {nodes.map((node) => (
+          <li class={toneOf(node.state)}>
+            <Icon name={toneOf(node.state)} />
+            {node.name}
+          </li>
+        ))}
+      </ul>
+      <p>
+        {t('Votes: {0} present, {1} needed.', quorum.votes, quorum.needed)}{' '}
+        {quorum.votes === quorum.needed && <b>{t('No node to spare.')}</b>}
+      </p>
+      {quorum.deviceVotes > 0 && <p>{t('Votes of the quorum disk: {0}.', quorum.deviceVotes)}</p>}
+    </Section>
+  );
+}
+
+function Board({ status }: { status: Status }) {
+  const configured = new Map(servicesOf(activeRoot()).map((service) => [fullName(service), service]));
+  const calm = (service: Service) => Number(!/failed|stopped|unknown/.test(serviceState(status, service)));
+  const [services, more] = usePaging(
+    status.services.toSorted((a, b) => calm(a) - calm(b) || compareNames(a.name, b.name)),
+  );
+  const shade = (node: ClusterNode) => (node.state === 'member' ? undefined : 'lost');
+  function row(service: Service) {
+    const element = configured.get(service.name);
+    const domain = element && domainOf(element);
+    const state = serviceState(status, service);
+    return (
+      <tr key={service.name}>
+        <th scope="row">
+          <a href={link('services', service.name)}>{shortName(service.name)}</a>
+          {!service.owner && <State word={state} />}
+        </th>
+        {status.nodes.map((node) => (
+          <td class={shade(node)}>{seat(service, state, node, rankIn(domain, node.name) < Infinity)}</td>
+        ))}
+      </tr>
+    );
+  }
+  return (
+    <section>
+      <div
+        class="board scroll"
+        tabIndex={0}
+        role="region"
+        aria-label={t('Services and nodes')}
+        style={{ '--nodes': status.nodes.length }}
+      >
+        <table>
+          <colgroup>
+            <col />
+          </colgroup>
+          <thead>
+            <tr>
+              <td />
+              {status.nodes.map((node) => (
+                <th scope="col" class={shade(node)}>
+                  <a href={link('nodes', node.name)}>{node.name}</a>
+                  <State word={node.state} />
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>{services.map(row)}</tbody>
+          <tbody class="about">
+            <tr>
+              <th scope="row">{t('If it fails')}</th>
+              {status.nodes.map((node) => (
+                <td class={shade(node)}>{node.state === 'member' && effectOfLosing(node)}</td>
+              ))}
+            </tr>
+          </tbody>
+        </table>
+      </div>
+      {more}
+    </section>
+  );
+}
+
+function seat(service: Service, state: string, node: ClusterNode, allowed: boolean) {
+  if (service.owner === node.name) {
+    return (
+      <div class={'seat here ' + toneOf(state)}>
+        <State word={state === 'unknown' ? t('may still be running') : state} tone={toneOf(state)} />
+      </div>
+    );
+  }
+  if (!allowed)
+    return (
+      <div class="seat never">
+        <span class="sr">{t('not allowed by its failover domain')}</span>
+      </div>
+    );
+  if (!takesServices(node)) return null;
+  if (!/^(started|stopped|disabled)$/.test(state) || service.frozen || !may('SERVICE'))
+    return <div class="seat may">{t('stands by')}</div>;
+  const verb = service.owner ? t('Move here…') : t('Start here…');
+  return (
+    <button
+      class="seat may"
+      aria-label={`${verb} ${shortName(service.name)}, ${node.name}`}
+      onClick={() => askToPlace(service, node.name)}
+    >
+      {verb}
+    </button>
+  );
+}

@@ -1,0 +1,152 @@
+// The draft before it is applied: findings, effect and difference.
+import { t } from '../i18n';
+import { domainOf, fullName, named, nameOf, nodesOf, rankIn, servicesOf } from '../model/tree';
+import { api, banner, inCluster, isFile, may, session } from '../state/api';
+import { draft, draftRequest, draftRoot, loadDraft } from '../state/draft';
+import { live, serviceStatus } from '../state/live';
+import { link } from '../state/router';
+import { type Attributes, type Impact } from '../types';
+import { ask, Check, Dialog, Input, SubmitForm } from '../ui/dialog';
+import { Button, Difference, Findings, Head, Loaded, Note, Section } from '../ui/parts';
+import { takesServices } from './operations';
+
+export function Review() {
+  const { difference, findings, outdated, revision, canUndo } = draft.value!;
+  if (!difference.length)
+    return (
+      <Head title={t('Review')} lead={t('Your draft has no changes.')}>
+        {session.value!.member && <SendButton />}
+      </Head>
+    );
+  const discard = (
+    <Dialog title={t('Discard the draft')} verb={t('Discard')} danger onSubmit={() => draftRequest('DELETE', '/draft')}>
+      <p>{t('All its changes are lost.')}</p>
+    </Dialog>
+  );
+  const invalid = findings.some((finding) => finding.severity === 'error');
+  return (
+    <>
+      <Head
+        title={t('Review')}
+        lead={invalid ? t('Correct the errors before you apply the draft.') : t('These changes are not in effect yet.')}
+      >
+        {canUndo && (
+          <Button needs="EDIT" onClick={() => draftRequest('POST', '/draft/undo')}>
+            {t('Undo last change')}
+          </Button>
+        )}
+        <Button needs="EDIT" onClick={() => ask(discard)}>
+          {t('Discard')}…
+        </Button>
+      </Head>
+      <div class="halves wide-left">
+        <div class="stack">
+          {findings.length > 0 && (
+            <Section title={t('Findings')} action={<a href={link('source')}>{t('Edit the text')}</a>}>
+              <Findings items={findings} />
+            </Section>
+          )}
+          <Section title={t('Difference')}>
+            <Difference lines={difference} />
+          </Section>
+        </div>
+        {outdated && (
+          <Note
+            tone="warn"
+            action={<Button onClick={() => draftRequest('POST', '/draft/rebase')}>{t('Update the draft')}</Button>}
+          >
+            {t('The configuration has changed since you began.')}
+          </Note>
+        )}
+        {!outdated && !invalid && (
+          <Section title={t('Effect')}>
+            <Loaded
+              key={revision}
+              from={() => api<Impact>('POST', inCluster('/draft/preview'))}
+              version={live.value?.status.quorum.epoch}
+            >
+              {(impact) => (
+                <div class="rows">
+                  {isFile() ? (
+                    <p>{t('{0} is replaced. The three previous versions are kept beside it.', session.value!.file!)}</p>
+                  ) : (
+                    <ImpactNotes impact={impact} />
+                  )}
+                  {!impact.refusals.length && <ApplyForm revision={revision} risky={impact.dangers.length > 0} />}
+                </div>
+              )}
+            </Loaded>
+          </Section>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** The running services whose node the draft ranks below another, or excludes. rgmanager reports only restarts. */
+function displaced() {
+  const candidates = live.value?.status.nodes.filter(takesServices) ?? [];
+  return servicesOf(draftRoot()).flatMap((service) => {
+    const owner = serviceStatus(fullName(service))?.owner;
+    if (!owner) return [];
+    const domain = domainOf(service);
+    const rank = rankIn(domain, owner);
+    const excluded = rank === Infinity || named(nodesOf(draftRoot()), owner)?.attributes.maintenance === '1';
+    const outranked =
+      !Number(domain?.attributes.nofailback) && candidates.some((node) => rankIn(domain, node.name) < rank);
+    if (excluded) return [t('{0} is no longer allowed on {1}.', nameOf(service), owner)];
+    return outranked ? [t('{0} can move: its domain prefers another node to {1}.', nameOf(service), owner)] : [];
+  });
+}
+
+function ImpactNotes({ impact }: { impact: Impact }) {
+  const notes = [
+    ...[...impact.refusals, ...impact.dangers].map((line) => <Note tone="error">{line}</Note>),
+    ...impact.services.map((one) => (
+      <Note tone={one.interrupts ? 'warn' : 'ok'}>
+        {one.lines.map((line) => (
+          <p>{line}</p>
+        ))}
+      </Note>
+    )),
+    ...[...displaced(), ...impact.notices].map((line) => <Note tone="warn">{line}</Note>),
+  ];
+  return notes.length ? <>{notes}</> : <Note tone="ok">{t('No service restarts or moves, and quorum stays.')}</Note>;
+}
+
+function announce(text: string, warnings: string[]) {
+  banner.value = { tone: warnings.length ? 'warn' : 'ok', text: [text, ...warnings].join(' ') };
+}
+
+function ApplyForm({ revision, risky }: { revision: string; risky: boolean }) {
+  async function apply({ comment, force }: Attributes) {
+    const { version, warnings } = await api<{ version: number; warnings: string[] }>(
+      'POST',
+      inCluster('/draft/apply'),
+      { revision, comment, force: !!force },
+    );
+    await loadDraft();
+    announce(isFile() ? t('Version {0} is saved.', version) : t('Version {0} is applied.', version), warnings);
+  }
+  if (!may('APPLY')) return <p>{t('Your role does not allow this. Ask a console administrator.')}</p>;
+  return (
+    <SubmitForm verb={isFile() ? t('Save') : t('Apply')} danger={risky} onSubmit={apply}>
+      {!isFile() && <Input name="comment" label={t('Reason')} optional help={t('Shown in the history.')} />}
+      {risky && <Check name="force" label={t('I accept these risks')} required />}
+    </SubmitForm>
+  );
+}
+
+function SendButton() {
+  const send = async () => announce(t('The cluster uses the file now.'), await api<string[]>('POST', '/send'));
+  const dialog = (
+    <Dialog title={t('Send to Cluster')} verb={t('Send to Cluster')} onSubmit={send}>
+      <Loaded from={() => api<Impact>('POST', '/send/preview')}>{(impact) => <ImpactNotes impact={impact} />}</Loaded>
+    </Dialog>
+  );
+  return (
+    <Button kind="primary" onClick={() => ask(dialog)}>
+      {t('Send to Cluster')}…
+    </Button>
+  );
+}

@@ -1,0 +1,271 @@
+// The frame around every page: top bar, navigation, alarm band and messages.
+import { type ComponentChildren } from 'preact';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { formatTime, language, setLanguage, t, toggleTheme } from './i18n';
+import { Account, Audit, Users } from './pages/access';
+import { Activity, describeTask, Logs } from './pages/activity';
+import { Clusters, ClusterWizard } from './pages/clusters';
+import { Domains, Fencing, Quorum, Resources, Settings } from './pages/configuration';
+import { Versions } from './pages/history';
+import { Login, PasswordAgain } from './pages/login';
+import { Nodes } from './pages/nodes';
+import { Overview, problems } from './pages/overview';
+import { Review } from './pages/review';
+import { Services } from './pages/services';
+import { Source } from './pages/source';
+import { about, api, banner, inCluster, isFile, may, session } from './state/api';
+import { catalogue, draft, draftRoot, loadDraft, pendingEdits } from './state/draft';
+import { followCluster, heardAt, isStale, live } from './state/live';
+import { clusterName, link, pageName } from './state/router';
+import { type Catalogue } from './types';
+import { ask, Dialog, openDialog } from './ui/dialog';
+import { Button, Icon, Note, type Parent, State, Waiting } from './ui/parts';
+
+interface Page {
+  path: string;
+  label: string;
+  icon: string;
+  View: () => ComponentChildren;
+  /** What it shows: the draft's text, or its tree, which only a well-formed text has. */
+  needs?: 'text' | 'tree';
+}
+
+const page = (path: string, label: string, icon: string, View: Page['View'], needs?: Page['needs']): Page => ({
+  path,
+  label,
+  icon,
+  View,
+  needs,
+});
+
+function navigation(): Page[][] {
+  if (!clusterName.value) {
+    return [
+      [page('', t('Clusters'), 'topology', Clusters), page('account', t('Account'), 'settings', Account)],
+      may('ADMIN') ? [page('users', t('Users'), 'access', Users), page('audit', t('Audit'), 'history', Audit)] : [],
+    ];
+  }
+  return [
+    [
+      page('', t('Overview'), 'overview', Overview),
+      page('activity', t('Activity'), 'activity', Activity),
+      page('logs', t('Logs'), 'search', Logs),
+    ],
+    [
+      page('nodes', t('Nodes'), 'node', Nodes, 'tree'),
+      page('services', t('Services'), 'service', Services, 'tree'),
+      page('resources', t('Resources'), 'resource', Resources, 'tree'),
+      page('fencing', t('Fencing'), 'fence', Fencing, 'tree'),
+      page('domains', t('Domains'), 'domain', Domains, 'tree'),
+      page('quorum', t('Quorum'), 'topology', Quorum, 'tree'),
+      page('settings', t('Settings'), 'settings', Settings, 'tree'),
+    ],
+    [
+      page('source', 'XML', 'file', Source, 'text'),
+      page('review', t('Review'), 'whatif', Review, 'text'),
+      page('history', t('History'), 'history', Versions),
+    ],
+  ].map((group) => group.filter((one) => one.needs || !isFile()));
+}
+
+export function App() {
+  const [menu, setMenu] = useState(false);
+  const groups = navigation().filter((group) => group.length);
+  const current = groups.flat().find((one) => one.path === pageName.value) ?? groups[0][0];
+  const alarm = problems.value.find((problem) => problem.tone === 'error');
+  const title = [alarm ? '✕ ' + alarm.title : session.value && current.label, live.value?.name, 'Quorate']
+    .filter(Boolean)
+    .join(' - ');
+  useEffect(() => void (document.title = title), [title]);
+  if (!session.value) {
+    return (
+      <div class="alone">
+        <Bar />
+        <main class="door">
+          <Login />
+        </main>
+        {!isFile() && (
+          <footer>
+            {t('Certificate')} <code>SHA-256 {about.value.fingerprint}</code>
+          </footer>
+        )}
+      </div>
+    );
+  }
+  const View = /^(new|import)$/.test(pageName.value) ? ClusterWizard : current.View;
+  return (
+    <div class="app">
+      <Bar
+        band={
+          alarm &&
+          current.path && (
+            <div class="band">
+              <a href={link()}>
+                <Icon name="error" />
+                {alarm.title}
+              </a>
+            </div>
+          )
+        }
+      >
+        <button class="narrow" aria-expanded={menu} onClick={() => setMenu(!menu)}>
+          {t('Menu')}
+        </button>
+      </Bar>
+      <nav class={menu ? 'nav open' : 'nav'} onClick={() => setMenu(false)}>
+        {groups.map((group) => (
+          <ul>
+            {group.map((one) => (
+              <li>
+                <a
+                  href={clusterName.value ? link(one.path) : '/' + one.path}
+                  aria-current={one === current ? 'page' : undefined}
+                >
+                  <Icon name={one.icon} />
+                  {one.label}
+                </a>
+              </li>
+            ))}
+          </ul>
+        ))}
+      </nav>
+      <main id="main" tabIndex={-1} class={isStale.value ? 'stale' : undefined} aria-busy={pendingEdits.value > 0}>
+        {clusterName.value ? <ClusterPage key={clusterName.value} current={current} /> : <View />}
+        <Messages />
+      </main>
+      {openDialog.value}
+      <PasswordAgain />
+    </div>
+  );
+}
+
+async function logOut() {
+  await api('DELETE', '/session');
+  session.value = banner.value = undefined;
+}
+
+function Bar({ band, children }: Parent & { band?: ComponentChildren }) {
+  const quorum = live.value?.status.quorum;
+  const changed = !!draft.value?.difference.length;
+  const quit = (
+    <Dialog title={t('Discard the draft')} verb={t('Quit')} danger onSubmit={logOut}>
+      <p>{t('All its changes are lost.')}</p>
+    </Dialog>
+  );
+  return (
+    <header>
+      {session.value && (
+        <a class="skip" href="#main">
+          {t('Skip to the content')}
+        </a>
+      )}
+      <div class="bar">
+        {children}
+        <a class="mark" href={isFile() ? link() : '/'} aria-label="Quorate">
+          <svg aria-hidden="true">
+            <use href="#i-mark" />
+          </svg>
+          <span>Quorate</span>
+        </a>
+        <b>{session.value?.file ?? live.value?.name}</b>
+        {quorum && (
+          <span class="wide">
+            <State word={isStale.value || !quorum.epoch ? 'unknown' : quorum.quorate ? 'quorate' : 'inquorate'} />
+          </span>
+        )}
+        <span class="push" />
+        {changed && (
+          <a class="button primary" href={link('review')}>
+            {t('Review draft')}
+          </a>
+        )}
+        <Button kind="plain" onClick={() => setLanguage(language.value === 'zh' ? 'en' : 'zh')}>
+          {language.value === 'zh' ? 'English' : '中文'}
+        </Button>
+        <Button kind="plain" label={t('Light or dark')} onClick={toggleTheme}>
+          <Icon name="theme" />
+        </Button>
+        {session.value && !isFile() && (
+          <a class="button plain wide" href="/account">
+            {session.value.user}
+          </a>
+        )}
+        {session.value && (
+          <Button kind="plain" onClick={() => (isFile() && changed ? ask(quit) : logOut())}>
+            {isFile() ? t('Quit') : t('Log out')}
+          </Button>
+        )}
+      </div>
+      {band}
+    </header>
+  );
+}
+
+/** Keeps the cluster's state and the draft loaded. Pages that show only the state do not wait for the draft. */
+function ClusterPage({ current: { View, needs, path } }: { current: Page }) {
+  const [failure, setFailure] = useState('');
+  async function load() {
+    try {
+      await loadDraft();
+      catalogue.value ??= await api<Catalogue>('GET', inCluster('/forms'));
+      setFailure('');
+    } catch (error) {
+      setFailure((error as Error).message);
+    }
+  }
+  useLayoutEffect(() => {
+    const stop = isFile() ? undefined : followCluster();
+    return () => {
+      stop?.();
+      draft.value = catalogue.value = undefined;
+    };
+  }, []);
+  useEffect(() => void load(), [live.value?.status.configVersion, path === 'review']);
+  if (needs ? !draft.value || !catalogue.value : !live.value) {
+    return failure ? (
+      <Note tone="error" action={<Button onClick={load}>{t('Try again')}</Button>}>
+        {failure}
+      </Note>
+    ) : (
+      <Waiting />
+    );
+  }
+  return needs === 'tree' && !draftRoot() ? (
+    <Note tone="error">
+      {t('The draft is not well-formed XML.')} <a href={link('source')}>{t('Edit the text')}</a>
+    </Note>
+  ) : (
+    <View />
+  );
+}
+
+/** Below the page, so that nothing jumps when a message arrives. */
+function Messages() {
+  const [dismissedMs, setDismissedMs] = useState(Date.now());
+  const tasks = live.value?.tasks.map(({ task }) => task) ?? [];
+  const running = tasks.filter((task) => task.state === 'running').map((task) => `${describeTask(task)} (${task.by})`);
+  const dismiss = (action: () => unknown) => <Button onClick={action}>{t('Dismiss')}</Button>;
+  return (
+    <div class="messages" aria-live="polite">
+      {isStale.value && (
+        <Note tone="unknown">
+          {t('The console has not answered since {0}. This page may be out of date.', formatTime(heardAt.value))}
+        </Note>
+      )}
+      {running.length > 0 && <Note tone="busy">{running.join(' · ')}</Note>}
+      {tasks
+        .filter((task) => task.state === 'failed' && task.atMs > dismissedMs)
+        .map((task) => (
+          <Note tone="error" action={dismiss(() => setDismissedMs(task.atMs))}>
+            <b>{describeTask(task)}</b>
+            <pre>{task.output}</pre>
+          </Note>
+        ))}
+      {banner.value && (
+        <Note tone={banner.value.tone} action={dismiss(() => (banner.value = undefined))}>
+          {banner.value.text}
+        </Note>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,44 @@
+// Requests to the server, and the session that they belong to.
+import { signal } from '@preact/signals';
+import { t } from '../i18n';
+import { type Attributes, type Session } from '../types';
+import { clusterName } from './router';
+
+export const about = signal({ mode: '', setup: false, fingerprint: '' });
+export const session = signal<Session | undefined>(undefined);
+/** Set while a request waits for the user to enter the password again. */
+export const passwordWanted = signal<((entered: boolean) => void) | undefined>(undefined);
+/** The outcome of the last action outside a dialog. It stays until it is dismissed. */
+export const banner = signal<{ tone: string; text: string } | undefined>(undefined);
+
+export const isFile = () => about.value.mode === 'file';
+export const inCluster = (path: string) => '/clusters/' + encodeURIComponent(clusterName.peek()) + path;
+export const may = (permission: string) =>
+  ['*', clusterName.value].some((scope) => session.value?.permissions[scope]?.includes(permission));
+
+let lastInput = Date.now();
+for (const type of ['pointerdown', 'keydown']) addEventListener(type, () => (lastInput = Date.now()));
+
+export async function api<T = unknown>(method: string, path: string, body?: unknown): Promise<T> {
+  const headers: Attributes = { 'Content-Type': 'application/json', 'X-CSRF-Token': session.peek()?.csrf ?? '' };
+  if (sessionStorage.bearer) headers.Authorization = 'Bearer ' + sessionStorage.bearer;
+  if (Date.now() - lastInput > 60_000) headers['X-Unattended'] = '1';
+  const response = await fetch('/api/v1' + path, { method, headers, body: JSON.stringify(body) }).catch(() => {
+    throw new Error(t('The console does not answer. Check that it runs, then try again.'));
+  });
+  const answer = await response.json().catch(() => ({ title: 'HTTP ' + response.status }));
+  if (response.ok) return answer;
+  if (answer.code === 'login') session.value = undefined;
+  if (answer.code === 'fresh-login' && (await new Promise<boolean>((done) => (passwordWanted.value = done)))) {
+    return api(method, path, body);
+  }
+  throw new Error(t(answer.title));
+}
+
+export async function loadSession() {
+  session.value = await api<Session>('GET', '/session');
+}
+
+export function showFailure(error: Error) {
+  banner.value = { tone: 'error', text: error.message };
+}

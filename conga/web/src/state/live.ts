@@ -1,0 +1,48 @@
+// The state of the open cluster, from its event stream, or by polling while there is no stream.
+import { computed, signal } from '@preact/signals';
+import { type ClusterState } from '../types';
+import { api, inCluster } from './api';
+
+const STALE_MS = 10_000;
+
+export const live = signal<ClusterState | undefined>(undefined);
+export const now = signal(Date.now());
+export const heardAt = signal(Date.now());
+export const isStale = computed(() => !!live.value && now.value - heardAt.value > STALE_MS);
+
+setInterval(() => (now.value = Date.now()), 1000);
+
+/** Follows the open cluster until the result is called. */
+export function followCluster() {
+  let source: EventSource;
+  let stopped = false;
+  const accept = (state?: ClusterState) => {
+    if (stopped) return;
+    heardAt.value = Date.now();
+    live.value = state;
+  };
+  const connect = () => {
+    source = new EventSource('/api/v1' + inCluster('/stream'));
+    source.addEventListener('snapshot', (event) => accept(JSON.parse(event.data)));
+    source.addEventListener('alive', () => accept(live.peek()));
+  };
+  const timer = setInterval(() => {
+    if (source.readyState === EventSource.OPEN && !isStale.peek()) return;
+    source.close();
+    connect();
+    // A failure shows as stale data.
+    api<ClusterState>('GET', inCluster('/state')).then(accept, () => {});
+  }, 4000);
+  connect();
+  return () => {
+    accept(undefined);
+    stopped = true;
+    clearInterval(timer);
+    source.close();
+  };
+}
+
+export const nodeStatus = (name: string) => live.value?.status.nodes.find((node) => node.name === name);
+
+const servicesByName = computed(() => new Map(live.value?.status.services.map((one) => [one.name, one])));
+export const serviceStatus = (name: string) => servicesByName.value.get(name);

@@ -1,0 +1,146 @@
+// The JSON of the API. Each type mirrors a Java record.
+
+export interface ClusterNode {
+  name: string;
+  id: number;
+  votes: number;
+  state: 'member' | 'lost' | 'offline';
+  rgmanager: boolean;
+  maintenance: boolean;
+  configVersion: number;
+  joinedAtMs: number;
+  fencedAtMs: number;
+  addresses: string[];
+}
+
+export interface Service {
+  name: string;
+  state: string;
+  owner: string;
+  lastOwner: string;
+  restarts: number;
+  sinceMs: number;
+  frozen: boolean;
+  partial: boolean;
+}
+
+export interface Status {
+  node: string;
+  configVersion: number;
+  nodes: ClusterNode[];
+  servicesKnown: boolean;
+  locked: boolean;
+  services: Service[];
+  quorum: { epoch: number; quorate: boolean; votes: number; needed: number; expected: number; deviceVotes: number };
+}
+
+export interface Task {
+  id: string;
+  operation: { action: string; subject: string; target: string };
+  by: string;
+  atMs: number;
+  state: string;
+  output: string;
+}
+
+export interface ClusterEvent {
+  atMs: number;
+  kind: string;
+  subject: string;
+  state: string;
+  node: string;
+}
+
+export interface ClusterState {
+  name: string;
+  status: Status;
+  agents: Record<string, string>;
+  tasks: { node: string; task: Task }[];
+  events: ClusterEvent[];
+}
+
+export type Attributes = Record<string, string>;
+
+/** An element of cluster.conf. The page adds `path` and `parent`. */
+export interface Tree {
+  name: string;
+  line: number;
+  attributes: Attributes;
+  children: Tree[];
+  path: number[];
+  parent?: Tree;
+}
+
+export interface Finding {
+  line: number;
+  column: number;
+  severity: string;
+  what: string;
+  remedy: string;
+}
+
+export interface Draft {
+  revision: string;
+  text: string;
+  root: Tree[];
+  base: Tree[];
+  findings: Finding[];
+  difference: string[];
+  outdated: boolean;
+  canUndo: boolean;
+}
+
+export interface Edit {
+  op: 'set' | 'add' | 'remove' | 'up';
+  path: number[];
+  name?: string;
+  attributes?: Attributes;
+}
+
+export interface Field {
+  name: string;
+  help: string;
+  type: string;
+  preset: string;
+  choices: string[];
+  traits: string[];
+  effect: string;
+  aliases: string[];
+}
+
+export interface Form {
+  name: string;
+  help: string;
+  repeats: boolean;
+  fields: Field[];
+  children: Form[];
+}
+
+export interface Catalogue {
+  cluster: Form;
+  resources: Form[];
+  anyResource: Field[];
+  fenceAgents: string[];
+}
+
+export interface Impact {
+  refusals: string[];
+  dangers: string[];
+  notices: string[];
+  services: { name: string; kind: string; interrupts: boolean; lines: string[] }[];
+}
+
+export interface AgentAddress {
+  host: string;
+  port: number;
+  fingerprint: string;
+}
+
+export interface Session {
+  user: string;
+  permissions: Record<string, string[]>;
+  csrf?: string;
+  system?: boolean;
+  file?: string;
+  member?: boolean;
+}

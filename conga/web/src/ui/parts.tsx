@@ -1,0 +1,231 @@
+// Small components that all pages use.
+import { type ComponentChildren } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { formatTime, t } from '../i18n';
+import { toneOf } from '../model/health';
+import { may, showFailure } from '../state/api';
+import { type Finding } from '../types';
+
+export interface Parent {
+  children?: ComponentChildren;
+}
+
+export const Icon = ({ name }: { name: string }) => (
+  <svg class="i" aria-hidden="true">
+    <use href={'#i-' + name} />
+  </svg>
+);
+
+/** A state: always icon, word and colour. */
+export const State = ({ word, tone = toneOf(word) }: { word: string; tone?: string }) => (
+  <span class={'st ' + tone}>
+    <Icon name={tone} />
+    <span>{t(word)}</span>
+  </span>
+);
+
+export const Note = ({ tone, children, action }: Parent & { tone: string; action?: ComponentChildren }) => (
+  <div class={'note ' + tone} role={tone === 'error' ? 'alert' : undefined}>
+    <Icon name={tone} />
+    <div>{children}</div>
+    {action}
+  </div>
+);
+
+export const Head = ({ title, state, lead, children }: Parent & { title: string; state?: string; lead?: string }) => (
+  <div class="head">
+    <div>
+      <div class="title">
+        <h1>{title}</h1>
+        {state && <State word={state} />}
+      </div>
+      {lead && <p class="lead">{lead}</p>}
+    </div>
+    <div class="actions">{children}</div>
+  </div>
+);
+
+export const Section = ({ title, action, children }: Parent & { title: string; action?: ComponentChildren }) => (
+  <section>
+    <div class="with">
+      <h2>{title}</h2>
+      {action}
+    </div>
+    {children}
+  </section>
+);
+
+/** Without the permission it stays visible and reachable, and says why it does nothing. */
+export function Button({
+  needs,
+  kind,
+  label,
+  onClick,
+  children,
+}: Parent & { needs?: string; kind?: string; label?: string; onClick: () => unknown }) {
+  const [busy, setBusy] = useState(false);
+  const refusal = needs && !may(needs) ? t('Your role does not allow this. Ask a console administrator.') : undefined;
+  async function press() {
+    if (refusal) throw new Error(refusal);
+    setBusy(true);
+    await onClick();
+  }
+  return (
+    <button
+      type="button"
+      class={kind}
+      aria-label={label}
+      aria-disabled={busy || !!refusal}
+      title={refusal}
+      onClick={() =>
+        busy ||
+        press()
+          .catch(showFailure)
+          .finally(() => setBusy(false))
+      }
+    >
+      {children}
+    </button>
+  );
+}
+
+/** Shows the first items of a long list, with a button for more. */
+export function usePaging<T>(items: T[]): [T[], ComponentChildren] {
+  const [limit, setLimit] = useState(100);
+  const more = (
+    <Button kind="gap-top" onClick={() => setLimit(limit * 3)}>
+      {t('Show more ({0} left)', items.length - limit)}
+    </Button>
+  );
+  return [items.slice(0, limit), items.length > limit && more];
+}
+
+export function Table<T>({
+  heads,
+  items,
+  row,
+  empty,
+}: {
+  heads: string[];
+  items: T[];
+  row: (item: T, index: number) => ComponentChildren[];
+  empty?: string;
+}) {
+  const [shown, more] = usePaging(items);
+  if (!items.length) return <p class="empty">{empty ?? t('Nothing yet.')}</p>;
+  return (
+    <div class="scroll" tabIndex={0}>
+      <table class="list">
+        <thead>
+          <tr>
+            {heads.map((head) => (
+              <th scope="col">{head}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {shown.map((item, index) => (
+            <tr>{row(item, index).map((cell, column) => (column ? <td>{cell}</td> : <th scope="row">{cell}</th>))}</tr>
+          ))}
+        </tbody>
+      </table>
+      {more}
+    </div>
+  );
+}
+
+export const Facts = ({ rows }: { rows: [string, ComponentChildren][] }) => (
+  <dl class="facts">
+    {rows
+      .filter(([, value]) => value != null && value !== '')
+      .map(([term, value]) => (
+        <>
+          <dt>{term}</dt>
+          <dd>{value}</dd>
+        </>
+      ))}
+  </dl>
+);
+
+export const Time = ({ ms }: { ms: number }) => <span class="time">{formatTime(ms)}</span>;
+
+export const Waiting = () => (
+  <p class="muted" role="status">
+    {t('Waiting for the answer…')}
+  </p>
+);
+
+export const Filter = ({ onInput }: { onInput: (text: string) => void }) => (
+  <input
+    type="search"
+    class="filter"
+    aria-label={t('Filter')}
+    placeholder={t('Filter')}
+    onInput={(event) => onInput(event.currentTarget.value.toLowerCase())}
+  />
+);
+
+/** Loads data, and again when `version` changes. The old data stays meanwhile; use `key` to drop it. */
+export function Loaded<T>({
+  from,
+  version,
+  children,
+}: {
+  from: () => Promise<T>;
+  version?: unknown;
+  children: (data: T, reload: () => void) => ComponentChildren;
+}) {
+  const [result, setResult] = useState<{ data: T } | Error | undefined>(undefined);
+  const [attempt, setAttempt] = useState(0);
+  const reload = () => setAttempt((count) => count + 1);
+  useEffect(() => {
+    let wanted = true;
+    from().then(
+      (data) => wanted && setResult({ data }),
+      (error) => wanted && setResult(error),
+    );
+    return () => void (wanted = false);
+  }, [version, attempt]);
+  if (result instanceof Error)
+    return (
+      <Note tone="error" action={<Button onClick={reload}>{t('Try again')}</Button>}>
+        {result.message}
+      </Note>
+    );
+  return result ? <>{children(result.data, reload)}</> : <Waiting />;
+}
+
+export function Difference({ lines }: { lines: string[] }) {
+  let next = 0;
+  function line(text: string) {
+    const hunk = /^@@ .* \+(\d+)/.exec(text);
+    if (hunk) next = Number(hunk[1]);
+    return hunk ? (
+      <li class="gap" data-n="⋯" />
+    ) : (
+      <li class={{ '+': 'add', '-': 'cut' }[text[0]]} data-n={text[0] === '-' ? '' : next++}>
+        <i>{text[0]}</i>
+        <code>{text.slice(1)}</code>
+      </li>
+    );
+  }
+  return (
+    <div class="code" tabIndex={0}>
+      <ol>{lines.map(line)}</ol>
+    </div>
+  );
+}
+
+export const Findings = ({ items }: { items: Finding[] }) => (
+  <>
+    {items.map((one) => (
+      <p class={'finding ' + toneOf(one.severity)}>
+        <Icon name={toneOf(one.severity)} />
+        <span>
+          {t('Line {0}', one.line)}: {one.what}
+          {one.remedy && '; ' + one.remedy}
+        </span>
+      </p>
+    ))}
+  </>
+);

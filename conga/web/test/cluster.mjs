@@ -1,0 +1,209 @@
+// luci on am1, and three machines that run only ricci when it begins.
+import assert from 'node:assert/strict';
+import {
+  add,
+  answer,
+  box,
+  dialog,
+  fill,
+  heading,
+  inspect,
+  open,
+  page,
+  press,
+  request,
+  scenario,
+  see,
+} from './browser.mjs';
+
+const PASSWORD = 'correct horse battery';
+const sh = (machine, line) => request('sh', machine, line);
+const seat = (number) =>
+  page
+    .locator('.board tbody tr')
+    .first()
+    .locator('td')
+    .nth(number - 1);
+
+async function enrol(number) {
+  await press('Show fingerprint');
+  const [, fingerprint, , code] = (await sh(number, 'ricci_admin enrol')).split(/\s+/);
+  await see(fingerprint, dialog);
+  await answer({ 'The fingerprints are the same': true, Code: code }, 'Connect');
+}
+
+async function apply(version, reason) {
+  await fill({ Reason: reason });
+  await press('Apply');
+  await see(`Version ${version} is applied.`);
+  await press('Dismiss');
+}
+
+async function createsTheUsers() {
+  const token = (await sh(1, 'luci_admin init')).trim().split(' ').at(-1);
+  await page.goto('https://192.168.100.21:8084/');
+  await fill({ 'One-time password': token, User: 'ann', Password: PASSWORD });
+  await inspect('setup');
+  await press('Create and log in');
+  await open('Users');
+  await press('Add user…');
+  await answer({ Name: 'vera', 'System account of this machine': true, 'All clusters': 'VIEWER' }, 'Save');
+  await inspect('users');
+}
+
+async function createsAClusterOfThree() {
+  await open('Clusters');
+  await press('Create a cluster');
+  for (const number of [1, 2, 3]) {
+    await press('Add node…');
+    await fill({ Name: 'amcluster' + number }, dialog);
+    await enrol(number);
+  }
+  await fill({ 'Cluster name': 'factory' });
+  await inspect('create');
+  await press('Create and start');
+  for (const number of [1, 2, 3]) await see(`amcluster${number} cannot be fenced`);
+  await heading('amcluster1 cannot be fenced');
+}
+
+async function addsFencingAndAService() {
+  await open('Fencing');
+  await add('Add fence device…', { name: 'AMM', agent: 'fence_bladecenter' });
+  await fill({ ip: '192.168.110.47', username: 'USERID', password: 'PASSW0RD' });
+  for (const number of ['1', '2', '3']) {
+    await open('Nodes', 'amcluster' + number);
+    await add('Add fence method…', { Port: number });
+  }
+  await inspect('node');
+  await open('Fencing', 'AMM');
+  await press('Test connection');
+  await dialog.getByRole('row', { name: /^amcluster3 on/ }).waitFor();
+  await press('Close');
+  await open('Services');
+  await add('Add service…', {
+    Name: 'web',
+    'IP address': '192.168.100.18',
+    'Init script or systemd unit': '/etc/init.d/worker-web',
+  });
+  await open('Review');
+  await apply(2, '<b>first</b> service');
+  await open('Overview');
+  await see('Services running: 1 of 1');
+  await heading('All is well');
+}
+
+async function showsTheEffectOfAnUpdateAndRollsItBack() {
+  await open('Services', 'web');
+  await inspect('service');
+  await fill({ address: '192.168.100.19' }, page.getByRole('group', { name: /^ip / }));
+  await box('ip 192.168.100.19').waitFor();
+  await open('Review');
+  await see(/stop\s+ip:192.168.100.18/);
+  await inspect('review');
+  await apply(3, 'new address');
+  assert.match(await sh(2, 'cat /etc/cluster/cluster.conf'), /PASSW0RD.*192.168.100.19/s);
+  await open('History');
+  await see('<b>first</b> service');
+  await inspect('history');
+  await press('Go back to 2');
+  await apply(4, 'back');
+  assert.match(await sh(3, 'cat /etc/cluster/cluster.conf'), /config_version="4".*192.168.100.18/s);
+}
+
+async function movesTheService() {
+  await open('Overview');
+  await see('started', page.locator('.board'));
+  for (const number of (await request('owners')) === '[am3]' ? [2, 3] : [3]) {
+    await seat(number).getByRole('button').click();
+    await answer({}, 'Move');
+    await see('started', seat(number));
+  }
+  assert.equal(await request('owners'), '[am3]');
+  await inspect('overview');
+}
+
+/** The power switch is unreachable at first, so that the alarm lasts until it has been seen. */
+async function showsAPowerCutAndTheRecovery() {
+  for (const number of [1, 2]) await sh(number, 'ip route add unreachable 192.168.110.47');
+  await sh(3, 'rm -r /etc/cluster/* /var/lib/ricci /var/lib/cluster/history');
+  await request('off', 3);
+  await heading('amcluster3 is silent and not fenced yet');
+  await see(/fenced (INFO|WARN|ERROR)/, page.locator('.alarm'));
+  await inspect('alarm');
+  for (const number of [1, 2]) await sh(number, 'ip route del unreachable 192.168.110.47');
+  await see('Services running: 1 of 1');
+  assert.match(await request('owners'), /^\[am[12]\]$/);
+  await open('Activity');
+  await page.getByRole('row', { name: 'amcluster3 lost' }).first().waitFor();
+  await page.getByRole('row', { name: 'web unknown' }).first().waitFor();
+  await inspect('activity');
+  await open('Logs');
+  await see(/fence/);
+  await inspect('logs');
+}
+
+async function replacesTheMachine() {
+  await request('on', 3);
+  await sh(3, '/etc/init.d/ricci start');
+  await open('Nodes', 'amcluster3');
+  await see('its key has changed');
+  await press('Connect machine…');
+  await enrol(3);
+  await open('Overview');
+  await heading('All is well');
+}
+
+async function refusesAViewer() {
+  await sh(1, `useradd vera && echo 'vera:${PASSWORD}' | chpasswd`);
+  await press('Log out');
+  await fill({ User: 'vera', Password: 'not her password' });
+  await press('Log in');
+  await see('wrong user or password');
+  await fill({ Password: PASSWORD });
+  await press('Log in');
+  await open('Services', 'web');
+  await page.getByRole('button', { name: 'Disable…', disabled: true }).press('Enter');
+  await see('Your role does not allow this');
+  await press('Dismiss');
+}
+
+async function fitsAPhoneInChinese() {
+  await open('Overview');
+  await page.setViewportSize({ width: 375, height: 800 });
+  await press('中文');
+  await heading('一切正常');
+  await inspect('phone');
+  await press('菜单');
+  await open('节点', 'amcluster1');
+  await inspect('phone-node');
+}
+
+async function stopsTheCluster() {
+  await page.setViewportSize({ width: 1360, height: 800 });
+  await press('English');
+  await press('Log out');
+  await fill({ User: 'ann', Password: PASSWORD });
+  await press('Log in');
+  await open('Nodes');
+  await press('Stop all…');
+  await answer({ 'Type factory to confirm': 'factory' }, 'Stop all');
+  await see('The cluster is stopped');
+  assert.equal(await request('owners'), '[]');
+  await page.getByRole('link', { name: 'ann' }).click();
+  await inspect('account');
+  await open('Audit');
+  await see('POST /clusters/factory/stop');
+}
+
+await scenario(
+  createsTheUsers,
+  createsAClusterOfThree,
+  addsFencingAndAService,
+  showsTheEffectOfAnUpdateAndRollsItBack,
+  movesTheService,
+  showsAPowerCutAndTheRecovery,
+  replacesTheMachine,
+  refusesAViewer,
+  fitsAPhoneInChinese,
+  stopsTheCluster,
+);
