@@ -47,6 +47,13 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <!-- Provided: it is built first, but stays off the class path of the other programs. -->
+      <groupId>org.quorate</groupId>
+      <artifactId>quorate-conga</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <!-- While building only: provided, so that it is not installed. -->
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
@@ -156,6 +163,7 @@
             <configuration>
               <excludes>
                 <exclude>org/quorate/dist/tree/**</exclude>
+                <exclude>org/quorate/dist/console/**</exclude>
                 <exclude>org/quorate/dist/amha/**</exclude>
                 <exclude>org/quorate/dist/trio/**</exclude>
                 <exclude>org/quorate/dist/systemd/**</exclude>
@@ -177,6 +185,7 @@
               <includes>
                 <include>org/quorate/dist/tree/**/*Test.java</include>
                 <include>org/quorate/dist/amha/**/*Test.java</include>
+                <include>org/quorate/dist/console/*Test.java</include>
                 <include>org/quorate/dist/trio/*Test.java</include>
                 <include>org/quorate/dist/systemd/*Test.java</include>
                 <include>org/quorate/dist/trouble/*Test.java</include>

@@ -22,6 +22,9 @@ JAVA=$(JAVA_HOME="${JAVA_HOME:-}" sh "$dist/src/main/package/java.sh" "$lib/laun
 "$JAVA" -cp "$dist/target/classes" org.quorate.dist.build.CurrentFormat "$dist/target/lib" "$lib"
 cp "$dist/target/quorate-dist.jar" "$lib"
 touch -d @1767225600 "$lib/quorate-dist.jar"
+for jar in "$source"/conga/target/lib/*.jar "$source/conga/target/quorate-conga.jar"; do
+    [ -e "$lib/${jar##*/}" ] || cp "$jar" "$lib"
+done
 
 # put FROM TO MODE: the files of a folder, if there is one
 put() {
@@ -49,7 +52,8 @@ put "$source/rgmanager/src/main/agents" "$tree/usr/share/cluster" 755
 mkdir -p "$tree/usr/share/doc/quorate"
 "$JAVA" -cp "$dist/target/classes:$dist/target/build-lib/commonmark.jar" org.quorate.dist.build.ManualPages \
     "$source/docs/man" "$tree/usr/share/man"
-for file in "$source"/README.md "$source"/LICENSE "$source"/CHANGELOG.md "$source"/docs/*.md "$source"/docs/cluster.rng; do
+for file in "$source"/README.md "$source"/LICENSE "$source"/CHANGELOG.md "$source"/docs/*.md "$source"/docs/cluster.rng \
+    "$source"/docs/grafana.json; do
     [ ! -f "$file" ] || cp "$file" "$tree/usr/share/doc/quorate"
 done
 # What is only read by others is not run: rgmanager takes every executable file there for an agent.
@@ -62,7 +66,7 @@ mkdir -p "$tree/usr/share/quorate/fence"
 put "$source/rgmanager/src/main/sbin" "$tree/usr/sbin" 755
 while read -r name kind _ main; do
     case $name in '' | \#*) continue ;; esac
-    if ! "$JAVA" --dry-run -cp "$lib/quorate-dist.jar" "$main" 2>/dev/null; then
+    if ! "$JAVA" --dry-run -cp "$lib/quorate-dist.jar:$lib/quorate-conga.jar" "$main" 2>/dev/null; then
         echo "assemble: $name is left out: there is no class $main" >&2
         continue
     fi

@@ -62,6 +62,11 @@ public final class Demo {
             Runtime.getRuntime().addShutdownHook(closing);
             Demo demo = new Demo(site, System.out);
             status = wishes.contains("up") ? demo.up() : demo.all();
+            if (status == 0 && wishes.contains("--console")) {
+                status = 1;
+                new DemoConsole(site, plan.tree()).serve(System.out);
+                System.exit(0);
+            }
             Runtime.getRuntime().removeShutdownHook(closing);
             if (keep) {
                 site.leave();

@@ -77,6 +77,10 @@ public final class Machines implements AutoCloseable {
         return all().stream().filter(one -> !one.equals(machine)).findFirst().orElseThrow();
     }
 
+    public Site site() {
+        return site;
+    }
+
     public List<Blade> all() {
         return site.blades();
     }

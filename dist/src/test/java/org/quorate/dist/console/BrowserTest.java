@@ -1,0 +1,88 @@
+package org.quorate.dist.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.config.ClusterFile;
+import org.quorate.config.Element;
+import org.quorate.dist.kit.Build;
+import org.quorate.dist.kit.Machines;
+import org.quorate.dist.kit.Needs;
+import org.quorate.dist.kit.Sites;
+
+class BrowserTest {
+    /** The forms use the names of today's fence agents. */
+    private static final Map<String, String> NEWER_NAMES =
+            Map.of("ipaddr", "ip", "login", "username", "passwd", "password", "blade", "port");
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void needs() {
+        Needs.tree();
+        Needs.packagedFenceAgent();
+        Browser.require();
+    }
+
+    @Test
+    void editorBuildsTheAmhaFileByClicks() throws Exception {
+        var file = folder.resolve("cluster.conf");
+        try (var site = Sites.bare(folder)) {
+            var editor = site.client().start("env", "QUORATE_ROOT=" + folder,
+                    Build.TREE.resolve("usr/sbin/system-config-cluster").toString(), "-n", file.toString());
+            String address = editor.inputReader().lines().filter(line -> line.startsWith("http")).findFirst()
+                    .orElseThrow();
+            Browser.run(site, "editor.mjs", _ -> address);
+            assertThat(editor.waitFor(30, TimeUnit.SECONDS)).as("Quit ends the editor").isTrue();
+        }
+        var amha = Build.HOME.resolve("dist/src/main/site/amha/disk/etc/cluster/cluster.conf");
+        assertThat(meaning(ClusterFile.read(file).root().orElseThrow()))
+                .isEqualTo(meaning(ClusterFile.read(amha).root().orElseThrow()));
+    }
+
+    private static String meaning(Element element) {
+        return element.name() + element.attributes().stream()
+                .map(one -> NEWER_NAMES.getOrDefault(one.name(), one.name()) + "=" + one.value()).sorted().toList()
+                + "\n" + element.children().stream().map(BrowserTest::meaning).toList();
+    }
+
+    @Test
+    void consoleCreatesAndOperatesACluster() throws Exception {
+        try (var machines = Machines.boot(folder, 3)) {
+            for (var machine : machines.all()) {
+                machines.install(Build.TREE, machine);
+            }
+            try {
+                machines.everywhere("/etc/init.d/ricci start");
+                machines.sh(machines.machine(1), "/etc/init.d/luci start");
+                Browser.run(machines.site(), "cluster.mjs", line -> serve(machines, line.split(" ", 3)));
+                assertThat(machines.twice()).isEmpty();
+                assertThat(machines.sh(machines.machine(1), "cat /var/log/cluster/luci.log /var/log/cluster/ricci.log"))
+                        .doesNotContain("\tat ", "PASSW0RD", "correct horse");
+            } finally {
+                machines.report(Browser.PICTURES);
+            }
+        }
+    }
+
+    private static String serve(Machines machines, String[] words) {
+        if (words[0].equals("owners")) {
+            return machines.running().toString();
+        }
+        var machine = machines.machine(Integer.parseInt(words[1]));
+        switch (words[0]) {
+            case "off" -> machine.powerOff();
+            case "on" -> machine.powerOn();
+            default -> {
+                return machines.sh(machine, words[2]);
+            }
+        }
+        return "";
+    }
+}
