@@ -20,6 +20,7 @@
     <module>ccsd</module>
     <module>cman</module>
     <module>fenced</module>
+    <module>qdisk</module>
     <module>dlm</module>
     <module>rgmanager</module>
     <module>tools</module>

@@ -6,6 +6,9 @@ mkdir -p $QUORATE_REHEARSAL
 quietly() { timeout 60 "$@" </dev/null || echo "rehearse: $*: status $?"; }
 
 ccs_tool help
+# mkqdisk is rarely run, so its classes stay out of the cache; below another root it searches no devices.
+truncate -s 1M /var/training/qdisk
+echo y | QUORATE_REHEARSAL= QUORATE_ROOT=/var/training mkqdisk -c /var/training/qdisk -l rehearsal
 for s in ccsd cman fenced rgmanager; do quietly /etc/init.d/$s start; done
 quietly ccs_tool status
 quietly cman_tool status

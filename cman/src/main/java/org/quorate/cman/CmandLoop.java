@@ -193,10 +193,7 @@ final class CmandLoop implements Closeable {
             waitsFor += (waitsFor.isEmpty() ? "" : "; ") + "the same cluster key as " + String.join(", ", mismatches)
                     + " (copy one /etc/cluster/authkey to all nodes, and restart ccsd and cman where it changed)";
         }
-        return new CmanReply.Status(status.state(), status.configVersion(), status.clusterName(), status.clusterId(),
-                status.epoch(), status.expectedVotes(), status.deviceVotes(), status.nodeVotes(), status.flags(),
-                status.subsystems(), status.ports(), status.nodeName(), status.nodeId(), status.multicast(),
-                status.addresses(), status.present(), waitsFor);
+        return status.waitingFor(waitsFor);
     }
 
     /** What programs of this node ask. */

@@ -1,5 +1,7 @@
 package org.quorate.agents;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +27,17 @@ public final class FileFindings {
         Map<String, Optional<ResourceType>> asked = new HashMap<>();
         var validation = ClusterValidation.of(file, name -> asked.computeIfAbsent(name, agents::own))
                 .and(file.root().map(root -> OcfProblems.of(root, OcfFolder.of(paths))).orElse(List.of()));
-        return validation.and(validation.config().map(SettingAdvice::of).orElse(List.of()));
+        return validation.and(validation.config().map(SettingAdvice::of).orElse(List.of()))
+                .and(validation.config().filter(config -> config.hasQuorumDisk() && !isQdiskdRunning(paths))
+                        .map(SettingAdvice::withoutQdiskd).orElse(List.of()));
+    }
+
+    private static boolean isQdiskdRunning(Paths paths) {
+        try {
+            return ProcessHandle.of(Long.parseLong(Files.readString(paths.pidFile("qdiskd")).strip())).isPresent();
+        } catch (IOException | NumberFormatException none) {
+            return false;
+        }
     }
 
     /** Advice about the file as a whole: no fencing, and settings without effect. */

@@ -38,7 +38,7 @@ public final class ClusterReader {
         List<NodeConfig> nodes = new NodesReader(clusternodes, fencing, quorumDisk).read();
         TotemConfig totem = TotemConfig.of(cluster.child("totem"), nodes);
         Section cman = cluster.child("cman");
-        CmanConfig cmanConfig = CmanConfig.of(cman, name, nodes, totem);
+        CmanConfig cmanConfig = CmanConfig.of(cman, name, nodes, totem, QuorumDiskConfig.votes(root, nodes.size()));
         if (cman.has("nodename")) {
             cman.warning("internal", "nodename is set by cman itself", "it is ignored");
         }

@@ -14,7 +14,8 @@ import java.util.Optional;
 /**
  * Membership: the section {@code cman}.
  *
- * @param expectedVotes        votes of the complete cluster; all nodes' votes unless written, 1 in two-node mode
+ * @param expectedVotes        votes of the complete cluster; those of all nodes and the quorum disk unless written, 1
+ *                             in two-node mode
  * @param twoNode              whether one of two nodes is quorate
  * @param transport            how messages travel
  * @param multicast            ring 0
@@ -45,14 +46,14 @@ public record CmanConfig(int expectedVotes, boolean twoNode, Transport transport
     private static final Map<String, Boolean> ON_OFF =
             Map.of("yes", true, "on", true, "1", true, "no", false, "off", false, "0", false);
 
-    static CmanConfig of(Section cman, String clusterName, List<NodeConfig> nodes, TotemConfig totem) {
+    static CmanConfig of(Section cman, String clusterName, List<NodeConfig> nodes, TotemConfig totem, int diskVotes) {
         Transport transport = transport(cman);
         boolean upgrading = cman.word("upgrading", false, ON_OFF, WARNING, "yes or no");
         MulticastConfig ring0 = ring0(cman, nodes);
         MulticastConfig ring1 = MulticastConfig.of(cman.child("altmulticast"),
                 transport == Transport.UDPB ? ALT_BROADCAST_PORT : PORT, ring0.ttl());
         boolean twoNode = cman.flag("two_node", false);
-        int allVotes = nodes.stream().mapToInt(NodeConfig::votes).sum();
+        int allVotes = nodes.stream().mapToInt(NodeConfig::votes).sum() + diskVotes;
         return new CmanConfig(
                 cman.number("expected_votes", twoNode ? 1 : allVotes,
                         Range.POSITIVE.codes("expected-votes", "expected-votes-range")),

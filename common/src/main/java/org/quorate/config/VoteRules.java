@@ -65,7 +65,7 @@ public final class VoteRules {
         }
         if (quorumDisk) {
             cman.warning("two-node-qdisk", "two_node together with quorumd",
-                    "leave out quorumd: each of two nodes is quorate without it");
+                    "the disk gives no votes in two-node mode; use two_node=\"0\" expected_votes=\"3\"");
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.quorate.system.Paths;
 import org.quorate.system.SystemLog;
@@ -62,6 +63,16 @@ public final class Daemon {
      * @param ownOptions lines of the short help for those that only this daemon has
      */
     public static void main(String name, String[] args, String ownOptions, Starter starter) {
+        main(name, args, ownOptions, starter, UnaryOperator.identity());
+    }
+
+    /**
+     * The same for a daemon whose manual prescribes its own message or status for a failed start.
+     *
+     * @param reworded gives the failure to report
+     */
+    public static void main(String name, String[] args, String ownOptions, Starter starter,
+            UnaryOperator<StartFailure> reworded) {
         var arguments = new ArrayList<String>();
         boolean foreground = false;
         boolean debug = false;
@@ -79,7 +90,7 @@ public final class Daemon {
         }
         var paths = Paths.ofSystem();
         Logs.begin(name, paths, foreground, debug);
-        run(new Context(name, paths, List.copyOf(arguments), debug), starter);
+        run(new Context(name, paths, List.copyOf(arguments), debug), starter, reworded);
     }
 
     private static void finish(String text) {
@@ -87,7 +98,7 @@ public final class Daemon {
         System.exit(ExitStatus.OK.number());
     }
 
-    private static void run(Context context, Starter starter) {
+    private static void run(Context context, Starter starter, UnaryOperator<StartFailure> reworded) {
         try {
             var pidFile = PidFile.claim(context.paths().pidFile(context.name()), context.name());
             var daemon = new CompletableFuture<Closeable>();
@@ -104,7 +115,8 @@ public final class Daemon {
             new CountDownLatch(1).await();
         } catch (InterruptedException never) {
             Thread.currentThread().interrupt();
-        } catch (StartFailure failure) {
+        } catch (StartFailure cause) {
+            var failure = reworded.apply(cause);
             failure.getMessage().lines().forEach(LOG::error);
             // Without a launcher that listens the person at the terminal must see it.
             if (!report(failure.getMessage().lines()

@@ -19,7 +19,9 @@ public enum ExitStatus {
     /** The cluster does not want this node, or put it out. */
     NOT_IN_CLUSTER(7),
     /** It contradicted itself and stopped at once; the cluster treats that as a failure. */
-    CONTRADICTION(70);
+    CONTRADICTION(70),
+    /** qdiskd cannot start; RHCS has this one status for all reasons. */
+    NO_QUORUM_DISK(255);
 
     private final int number;
 

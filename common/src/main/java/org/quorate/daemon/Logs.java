@@ -47,6 +47,14 @@ public final class Logs {
                 "/var/log/cluster/" + daemon + ".log", false));
     }
 
+    /** Switches debug messages on or off. */
+    public static synchronized void toggleDebug() {
+        var settings = inUse;
+        debug = !debug;
+        inUse = null;
+        use(settings);
+    }
+
     /** Whether a person at the terminal sees the log. */
     static boolean onStandardError() {
         return foreground;

@@ -2,7 +2,6 @@ package org.quorate.rgmanager;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +23,7 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
+import org.quorate.system.Rebooter;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.server.FrameServer;
@@ -173,8 +173,7 @@ public final class Rgmanager {
     }
 
     private Rebooter machine(RgmanagerOptions options) {
-        boolean real = context.paths().root().equals(Path.of("/")) && "root".equals(System.getProperty("user.name"));
-        return new Rebooter(real && !options.noWatchdog() && !context.debug());
+        return Rebooter.of(context.paths(), !options.noWatchdog() && !context.debug());
     }
 
     /** The core has nothing to do any more; if that was not our wish, the process ends with it. */

@@ -17,6 +17,7 @@ import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
+import org.quorate.system.Rebooter;
 import org.quorate.system.WriteQueue;
 import org.quorate.time.Clock;
 import org.slf4j.Logger;

@@ -57,7 +57,8 @@ public record JoinOverrides(
         return new Settings(config.version(), nodes, votes.orElse(node.votes()),
                 expectedVotes.orElse(config.cman().expectedVotes()), twoNode || config.cman().twoNode(),
                 config.fence().cleanStart(), config.cman().shutdownTimeout(), config.cman().quorumDevPoll(),
-                Settings.EXCHANGE_RETRY, Settings.silence(config.totem().token()), config.cman().waitForAll());
+                Settings.EXCHANGE_RETRY, Settings.silence(config.totem().token()), config.cman().waitForAll(),
+                Settings.Disk.of(config));
     }
 
     private static Optional<String> text(Map<String, String> environment, String name) {

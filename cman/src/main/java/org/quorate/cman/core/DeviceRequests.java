@@ -1,11 +1,13 @@
 package org.quorate.cman.core;
 
 import java.util.List;
+import org.quorate.api.cman.CmanRequest;
 import org.quorate.cman.core.message.VoteChange;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEffect.WakeAt;
 import org.quorate.cman.core.state.MembershipEffect.Warn;
+import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.MembershipEvent.ClientAsked;
 import org.quorate.cman.core.state.MembershipEvent.DeviceOverdue;
 import org.quorate.time.Moment;
@@ -14,10 +16,12 @@ import org.quorate.time.Moment;
 final class DeviceRequests {
     private final LocalMember me;
     private final ClientRequests requests;
+    private final DiskLease disk;
 
-    DeviceRequests(LocalMember me, ClientRequests requests) {
+    DeviceRequests(LocalMember me, ClientRequests requests, DiskLease disk) {
         this.me = me;
         this.requests = requests;
+        this.disk = disk;
     }
 
     List<MembershipEffect> register(ClientAsked asked, String name, int votes) {
@@ -57,6 +61,16 @@ final class DeviceRequests {
                 : List.of(ClientRequests.done(asked));
     }
 
+    List<MembershipEffect> lease(ClientAsked asked, CmanRequest.LeaseDevice lease, Moment now) {
+        if (lease.name().isEmpty() || requests.idOf(lease.name()).isPresent()) {
+            return ClientRequests.refuse(asked, "EINVAL", "a quorum device needs a name that no node has");
+        }
+        var end = disk.renew(lease);
+        return now.isBefore(end)
+                ? List.of(ClientRequests.done(asked), new WakeAt(end, new MembershipEvent.DiskOverdue()))
+                : List.of(ClientRequests.done(asked));
+    }
+
     List<MembershipEffect> unregister(ClientAsked asked) {
         if (!me.device().registered()) {
             return ClientRequests.refuse(asked, "EINVAL", "there is no quorum device");
@@ -65,6 +79,7 @@ final class DeviceRequests {
             return ClientRequests.refuse(asked, "EBUSY", "the quorum device is alive");
         }
         me.device().unregister();
+        disk.drop();
         me.hasNews();
         return List.of(ClientRequests.done(asked));
     }

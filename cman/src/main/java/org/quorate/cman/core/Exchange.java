@@ -189,7 +189,8 @@ final class Exchange {
         return said;
     }
 
-    private List<Peer> counting() {
+    /** The peers of the view, less those without whom this one goes on. */
+    List<Peer> counting() {
         return without.isEmpty() ? members : members.stream().filter(p -> !without.containsKey(p)).toList();
     }
 

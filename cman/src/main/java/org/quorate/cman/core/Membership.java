@@ -51,6 +51,8 @@ public final class Membership {
 
     private final LocalMember me;
     private final AdmissionWait waiting = new AdmissionWait();
+    private final DiskLease disk;
+    private final DiskWait diskWait;
     private final Rounds rounds;
     private final Ordering ordering = new Ordering();
     private final ClientRequests requests;
@@ -63,10 +65,12 @@ public final class Membership {
     /** A node that has not heard of anybody yet. */
     public Membership(LocalIdentity self, Settings settings) {
         me = new LocalMember(self, settings);
-        rounds = new Rounds(me, waiting);
+        disk = new DiskLease(me);
+        diskWait = new DiskWait(me);
+        rounds = new Rounds(me, waiting, disk);
         requests = new ClientRequests(me, ordering);
         departing = new LeaveProcedure(me, requests, ordering);
-        device = new DeviceRequests(me, requests);
+        device = new DeviceRequests(me, requests, disk);
     }
 
     /** The epoch in force here; {@link Epoch#NONE} before the first. */
@@ -95,12 +99,15 @@ public final class Membership {
             case ShutdownOverdue(var attempt) -> departing.overdue(attempt);
             case LeaveOverdue() -> departing.leaveOverdue();
             case DeviceOverdue() -> device.overdue(now);
+            case MembershipEvent.DiskOverdue() -> diskWait.overdue(now);
         });
-        rounds.agreed().ifPresent(agreement -> effects.addAll(install(agreement, now)));
+        effects.addAll(rounds.followDisk(now));
+        effects.addAll(installAgreed(now));
         if (me.newsToTell() && rounds.completed()) {
             effects.addAll(rounds.next(now));
-            rounds.agreed().ifPresent(agreement -> effects.addAll(install(agreement, now)));
+            effects.addAll(installAgreed(now));
         }
+        effects.addAll(disk.reportPartition());
         dead = effects.stream().anyMatch(e -> e instanceof Die);
         return effects;
     }
@@ -167,10 +174,17 @@ public final class Membership {
         return effects;
     }
 
+    private List<MembershipEffect> installAgreed(Moment now) {
+        return rounds.agreed()
+                .map(agreement -> diskWait.postpones(agreement, now) ? diskWait.begin(now) : install(agreement, now))
+                .orElse(List.of());
+    }
+
     /** Brings into force what the members have agreed on, and hears again what came too early for it. */
     private List<MembershipEffect> install(Agreement agreement, Moment now) {
         ordering.install(rounds.epochOf(agreement), agreement.nodes(), me.self().id());
         var effects = new ArrayList<>(me.install(agreement));
+        effects.addAll(diskWait.epochInstalled());
         effects.addAll(requests.epochInstalled(agreement));
         effects.addAll(departing.epochInstalled());
         effects.addAll(neighbour.epochInstalled(ordering.epoch(), agreement.nodes(), me.self().peer(), now,
@@ -199,6 +213,7 @@ public final class Membership {
 
     private List<MembershipEffect> lose(long client, Moment now) {
         requests.gone(client);
+        disk.clientGone(client);
         var groups = me.groups().of(client);
         for (var group : groups) {
             if (me.groups().holds(group)) {
@@ -239,6 +254,8 @@ public final class Membership {
             case CmanRequest.ActivateConfiguration(var version) -> requests.activate(asked, version);
             case CmanRequest.RegisterDevice(var name, var votes) -> device.register(asked, name, votes);
             case CmanRequest.PollDevice(var alive) -> device.poll(asked, alive, now);
+            case CmanRequest.LeaseDevice lease -> device.lease(asked, lease, now);
+            case CmanRequest.AwaitPartition _ -> disk.awaitPartition(asked);
             case CmanRequest.UnregisterDevice() -> device.unregister(asked);
             // Of the network alone, and answered there.
             case CmanRequest.AwaitQuiet _, CmanRequest.ReportOff _ -> List.of();

@@ -31,14 +31,16 @@ final class Rounds {
     private final LocalMember me;
     private final Exchange exchange = new Exchange();
     private final AdmissionWait waiting;
+    private final DiskLease disk;
     /** Warnings given before: a view that lasts is exchanged about more than once. */
     private final TreeMap<Peer, String> warned = new TreeMap<>();
     /** What the last complete exchange came to, until somebody takes it. */
     private Optional<Agreement> agreed = Optional.empty();
 
-    Rounds(LocalMember me, AdmissionWait waiting) {
+    Rounds(LocalMember me, AdmissionWait waiting, DiskLease disk) {
         this.me = me;
         this.waiting = waiting;
+        this.disk = disk;
     }
 
     /** The agreement of an exchange that is complete, told once. */
@@ -69,6 +71,7 @@ final class Rounds {
 
     private List<MembershipEffect> begin(int round, Moment now) {
         var effects = new ArrayList<MembershipEffect>();
+        disk.update(exchange.counting(), now);
         effects.add(new Multicast(exchange.begin(round, me.self().peer(), me.describe(), now)));
         effects.add(new WakeAt(now.plus(me.settings().exchangeRetry()), new ExchangeOverdue(exchange.view(), round)));
         effects.addAll(look(now));
@@ -146,6 +149,15 @@ final class Rounds {
         boolean wrong = exchange.mine() != null && !exchange.completed()
                 && me.groups().stateful() && !exchange.mine().node().stateful();
         return wrong ? next(now) : List.of();
+    }
+
+    /** Begins another round if this node has reported votes of the quorum disk that no longer hold. */
+    List<MembershipEffect> followDisk(Moment now) {
+        if (!disk.update(exchange.counting(), now) || exchange.mine() == null) {
+            return List.of();
+        }
+        agreed = Optional.empty();
+        return next(now);
     }
 
     private List<MembershipEffect> look(Moment now) {

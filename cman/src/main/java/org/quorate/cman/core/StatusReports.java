@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
@@ -18,6 +19,7 @@ import org.quorate.cman.core.state.LocalMember;
 final class StatusReports {
     private static final int CMAN_PORT = 0;
     private static final int RGMANAGER_PORT = 177;
+    private static final int QDISK_PORT = 178;
 
     private StatusReports() {}
 
@@ -37,11 +39,27 @@ final class StatusReports {
         if (me.groups().ownerOf("rgmanager").isPresent()) {
             ports.add(RGMANAGER_PORT);
         }
+        if (me.groups().ownerOf(CmanRequest.LeaseDevice.GROUP).isPresent()) {
+            ports.add(QDISK_PORT);
+        }
         String state = me.epoch().number() == 0 ? "Joining" : leaving ? "Leaving" : "Cluster-Member";
         return new CmanReply.Status(state, me.settings().version(), self.cluster(), self.clusterId(),
                 me.epoch().number(), me.expected(), me.deviceVotes(), me.localVotes().votes(), flags, subscribers + 1,
                 ports, self.name().name(), self.id().number(), self.multicast(), self.addresses(), me.epoch(),
-                waiting.refusal().map(r -> "admission: " + r.why()).orElseGet(() -> waitsFor(me)));
+                waiting.refusal().map(r -> "admission: " + r.why()).orElseGet(() -> waitsFor(me)), diskWarning(me));
+    }
+
+    /** What it means for a survivor that the configured quorum disk gives no votes here; empty while it does. */
+    static String diskWarning(LocalMember me) {
+        var epoch = me.epoch();
+        if (me.settings().disk().votes() == 0 || epoch.number() == 0 || me.device().alive()) {
+            return "";
+        }
+        int own = me.localVotes().votes();
+        return "the quorum disk gives this node no votes ("
+                + (me.device().registered() ? "qdiskd.log says why" : "qdiskd is not running") + "): on its own it has "
+                + votes(own) + " and needs " + epoch.quorum()
+                + (own < epoch.quorum() ? ", so as the last survivor it runs no services" : "");
     }
 
     /** What is missing until the present epoch would be quorate, in words. */

@@ -45,7 +45,7 @@ class MembershipScenariosTest {
             "its cluster is ", "its cluster.conf has version", "node id 1 is already used by",
             "its clock is behind",
             "died while it held state", "leaving the cluster", "forced leave",
-            "is in use", "loading cluster.conf", "lost the quorum device",
+            "is in use", "loading cluster.conf", "lost the quorum device", "for the quorum disk",
             "another program of this node is in group", "not in group", "is unknown", "is not a member",
             "is leaving already", "still needs the cluster", "votes makes the quorum",
             "votes for that node make the quorum",
@@ -149,7 +149,8 @@ class MembershipScenariosTest {
             boolean cleanStart = given.getOrDefault("clean_start", "0").equals("1");
             return SimulatedCluster.settings(version, count, s -> new Settings(version, configured(s.nodes()), votes,
                     expected, twoNode, cleanStart, s.shutdownTimeout(), s.devicePoll(), s.exchangeRetry(), s.silence(),
-                    given.getOrDefault("wait_for_all", "0").equals("1")));
+                    given.getOrDefault("wait_for_all", "0").equals("1"),
+                    new Settings.Disk(Integer.parseInt(given.getOrDefault("disk", "0")), Duration.ofSeconds(18))));
         }
 
         /** The usual nodes, or those that are given as {@code names=node1,node4}: the second has number 2 then. */
@@ -191,6 +192,10 @@ class MembershipScenariosTest {
                 case "registers" -> new CmanRequest.RegisterDevice(words.length > 2 ? words[2] : "",
                         Integer.parseInt(words[1]));
                 case "polls" -> new CmanRequest.PollDevice(words[1].equals("yes"));
+                // leases until MILLISECONDS [for NODE...]
+                case "leases" -> new CmanRequest.LeaseDevice("disk",
+                        Stream.of(words).skip(4).map(id -> new NodeId(Integer.parseInt(id))).toList(),
+                        Duration.ofMillis(Long.parseLong(words[2])).toNanos());
                 case "unregisters" -> new CmanRequest.UnregisterDevice();
                 default -> throw new IllegalArgumentException(String.join(" ", words));
             };

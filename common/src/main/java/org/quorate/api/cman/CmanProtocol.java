@@ -26,12 +26,15 @@ public final class CmanProtocol {
                     .with(16, CmanRequest.PollDevice.class)
                     .with(17, CmanRequest.UnregisterDevice.class)
                     .with(18, CmanRequest.AwaitQuiet.class)
-                    .with(19, CmanRequest.ReportOff.class),
+                    .with(19, CmanRequest.ReportOff.class)
+                    .with(20, CmanRequest.LeaseDevice.class)
+                    .with(21, CmanRequest.AwaitPartition.class),
             new Messages<CmanReply>()
                     .with(1, CmanReply.Done.class)
                     .with(2, CmanReply.Status.class)
                     .with(3, CmanReply.Nodes.class)
-                    .with(4, CmanReply.Quiet.class),
+                    .with(4, CmanReply.Quiet.class)
+                    .with(5, CmanReply.Partition.class),
             new Messages<CmanEvent>()
                     .with(1, CmanEvent.EpochInstalled.class)
                     .with(2, CmanEvent.Delivered.class)

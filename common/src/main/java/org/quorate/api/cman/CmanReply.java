@@ -20,7 +20,7 @@ public sealed interface CmanReply {
      * @param nodeVotes       votes of this node
      * @param flags           words such as {@code 2node}
      * @param subsystems      number of clients and groups
-     * @param ports           0 (cman itself), 177 (rgmanager)
+     * @param ports           0 (cman itself), 177 (rgmanager), 178 (qdiskd)
      * @param nodeName        this node
      * @param nodeId          this node
      * @param multicast       addresses that heartbeats go to
@@ -28,6 +28,7 @@ public sealed interface CmanReply {
      * @param present         the present epoch
      * @param waitsFor        what is missing until this node is admitted, or its epoch quorate, in words; empty when
      *                        nothing is
+     * @param warning         the consequences of a quorum disk that is configured and gives no votes; else empty
      */
     record Status(
             String state,
@@ -46,9 +47,20 @@ public sealed interface CmanReply {
             List<String> multicast,
             List<String> addresses,
             Epoch present,
-            String waitsFor) implements CmanReply {
+            String waitsFor,
+            String warning) implements CmanReply {
         public Status {
             waitsFor = waitsFor == null ? "" : waitsFor;
+            warning = warning == null ? "" : warning;
+        }
+
+        /** The status of a node without a warning. */
+        public Status(String state, int configVersion, String clusterName, int clusterId, long epoch,
+                int expectedVotes, int deviceVotes, int nodeVotes, List<String> flags, int subsystems,
+                List<Integer> ports, String nodeName, int nodeId, List<String> multicast, List<String> addresses,
+                Epoch present, String waitsFor) {
+            this(state, configVersion, clusterName, clusterId, epoch, expectedVotes, deviceVotes, nodeVotes, flags,
+                    subsystems, ports, nodeName, nodeId, multicast, addresses, present, waitsFor, "");
         }
 
         /** The status of a node that waits for nothing. */
@@ -63,7 +75,8 @@ public sealed interface CmanReply {
         /** The same status of a node that waits for something else. */
         public Status waitingFor(String what) {
             return new Status(state, configVersion, clusterName, clusterId, epoch, expectedVotes, deviceVotes,
-                    nodeVotes, flags, subsystems, ports, nodeName, nodeId, multicast, addresses, present, what);
+                    nodeVotes, flags, subsystems, ports, nodeName, nodeId, multicast, addresses, present, what,
+                    warning);
         }
     }
 
@@ -100,4 +113,24 @@ public sealed interface CmanReply {
             long lastFencedMillis,
             String lastFencedHow,
             boolean victim) {}
+
+    /**
+     * This node's partition, known before the epoch for it is installed; see {@link CmanRequest.AwaitPartition}.
+     *
+     * @param epoch     the present epoch
+     * @param reachable its members with which this node is still in contact, itself included
+     */
+    record Partition(Epoch epoch, List<NodeId> reachable) implements CmanReply {
+        /** The partition of a node that has not joined. */
+        public static final Partition NONE = new Partition(Epoch.NONE, List.of());
+
+        public Partition {
+            reachable = reachable == null ? List.of() : List.copyOf(reachable);
+        }
+
+        /** The request for the next change. */
+        public CmanRequest awaitChange() {
+            return new CmanRequest.AwaitPartition(epoch.number(), reachable);
+        }
+    }
 }

@@ -1,5 +1,7 @@
 package org.quorate.api.cman;
 
+import java.util.List;
+
 /** What cmand can be asked or told. All but queries want root. */
 public sealed interface CmanRequest {
     /**
@@ -104,4 +106,34 @@ public sealed interface CmanRequest {
 
     /** A member's fence device says that it is off: it counts as failed at once. Told, not asked. */
     record ReportOff(String node) implements CmanRequest {}
+
+    /**
+     * Registers the quorum disk and says, for a limited time, what it means for this node (qdiskd). It replaces the
+     * lease before it. The number of votes comes from cluster.conf.
+     *
+     * @param name       a device or label, that of no node
+     * @param granted    the votes count while all these members are reachable. Otherwise, and if there are none, this
+     *                   node stands by: cmand waits for the disk's decision before it gives up quorum
+     * @param untilNanos the end of the lease on this machine's monotonic clock, so that a delayed request cannot
+     *                   extend it; a moment in the past withdraws the lease
+     */
+    record LeaseDevice(String name, List<NodeId> granted, long untilNanos) implements CmanRequest {
+        /** The group that a qdiskd joins once it has written to its disk. */
+        public static final String GROUP = "qdisk";
+
+        public LeaseDevice {
+            name = name == null ? "" : name;
+            granted = granted == null ? List.of() : List.copyOf(granted);
+        }
+    }
+
+    /**
+     * Waits until the epoch or its reachable members differ from these; answered with {@link CmanReply.Partition}.
+     * One program at a time is told.
+     */
+    record AwaitPartition(long epoch, List<NodeId> reachable) implements CmanRequest {
+        public AwaitPartition {
+            reachable = reachable == null ? List.of() : List.copyOf(reachable);
+        }
+    }
 }

@@ -19,7 +19,7 @@ final class MembershipSections {
                 cluster_id | int 1..65535 | hash of the name | cluster | numeric id of the cluster
                 hash_cluster_id | word yes no on off 1 0 | no | cluster | derive cluster_id with the stronger hash
                 keyfile | path | /etc/cluster/authkey | old never | file of the cluster key
-                quorum_dev_poll | ms 0.. | token | daemon | a quorum device silent for so long is lost
+                quorum_dev_poll | ms 0.. | token | daemon | timeout of a quorum device other than qdiskd's
                 shutdown_timeout | ms 0.. | 5000 | daemon | how long a leave waits for local daemons to agree
                 ccsd_poll | ms 0.. | 1000 | old never | interval of polling for a new configuration version
                 startup_config_timeout | s 0.. | 0 | old never | how long to wait at start for a newer version
@@ -84,21 +84,21 @@ final class MembershipSections {
                 device | path | - | daemon | block device; it or label must be written
                 label | text | - | daemon | label on the disk; wins over device
                 cman_label | text | device | daemon | name under which its votes appear
-                votes | int 0.. | nodes - 1 | now | votes given while this node's score suffices
+                votes | int 0.. | nodes - 1 | now | added to the partition of the disk's master
                 interval | s 1.. | 1 | daemon | length of a cycle
                 tko | cycles 1.. | (token / 1000 - interval) / 2 | daemon | missed until a node is dead; 4 or more
                 tko_up | cycles 2.. | tko / 3 | daemon | seen until a node is alive
                 upgrade_wait | cycles 1.. | 2 | daemon | wait before bidding for master
-                master_wait | cycles 0.. | tko / 2 | daemon | wait for votes after a bid; at least tko_up + 1
+                master_wait | cycles 0.. | tko / 2 | daemon | a bid must stay uncontested so long; at least tko_up + 1
                 min_score | int 0.. | 0 | daemon | least score to be alive; 0 is half of all and one
-                reboot | flag | 1 | now | reboot when the score drops below the minimum
+                reboot | flag | 1 | now | reboot when evicted, or when the score is lost while another node has its own
                 allow_kill | flag | 1 | now | have nodes killed that are dead on the disk
                 stop_cman | flag | 0 | now | leave the cluster when the disk cannot be used at start
                 paranoid | flag | 0 | now | reboot when a cycle took longer than interval x tko
                 io_timeout | flag | 0 | now | reboot when no write worked for interval x tko
                 max_error_cycles | int 0.. | 0 | now | exit after so many cycles with errors; 0 is no limit
-                master_wins | flag | 0 | daemon | only the master gives its votes; two nodes without heuristics
-                use_uptime | flag | 1 | daemon | measure time by the kernel's uptime
+                master_wins | flag | 0 | daemon | always on: only the master's partition has the votes
+                use_uptime | flag | 1 | daemon | always on: time comes from the monotonic clock
                 scheduler | rr, fifo or other | rr | now | scheduling class; the first letter counts
                 priority | 1 to 100; -20 to 20 with other | 1 | now | in that class
                 status_file | path | - | now | state written here each cycle

@@ -4,20 +4,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.Problem;
+import org.quorate.config.Problems;
+import org.quorate.config.QuorumDiskConfig;
 import org.quorate.config.Range;
 import org.quorate.config.Section;
 import org.quorate.config.VoteRules;
 
 /** What must hold for the quorum disk: its place, its timing beside the token's, its votes and heuristics. */
-final class QuorumDiskRules {
+public final class QuorumDiskRules {
     private static final int LEAST_TOKEN = 10000;
     private static final int MOST_HEURISTICS = 10;
     private static final int LEAST_TKO = 4;
-    private static final int LEAST_TKO_UP = 2;
-    private static final int UPGRADE_WAIT = 2;
     private static final Range LOG_LEVEL = Range.of(0, 7).codes("int", "log-level-range");
     private static final Range REAL_TIME_PRIORITY = Range.of(1, 100).codes("priority", "priority-range");
     private static final Range NICENESS = Range.of(-20, 20).codes("priority", "priority-range");
@@ -32,6 +33,13 @@ final class QuorumDiskRules {
         this.cluster = cluster;
         this.config = config;
         this.heuristics = quorumd.children("heuristic");
+    }
+
+    /** The errors with which qdiskd does not start. */
+    public static List<Problem> errors(ClusterConfig config) {
+        var problems = new Problems();
+        check(Section.of(config.root(), problems), config);
+        return problems.inOrder().stream().filter(Problem::isError).toList();
     }
 
     static void check(Section cluster, ClusterConfig config) {
@@ -67,15 +75,12 @@ final class QuorumDiskRules {
         if (wrong(quorumd, "interval", "tko", "tko_up", "master_wait", "upgrade_wait")) {
             return;
         }
-        long interval = Math.max(1, number(quorumd, "interval").orElse(1));
-        long tko = number(quorumd, "tko").orElse((int) Math.max(1, (token / 1000 - interval) / 2));
+        var timing = QuorumDiskConfig.Timing.of(quorumd.element().orElseThrow(), config.totem().token());
+        int tko = timing.tko();
         if (tko < LEAST_TKO) {
             quorumd.warning("qdisk-tko-low", "quorumd tko " + tko + " is too low", "write " + LEAST_TKO + " or more");
         }
-        long up = Math.max(LEAST_TKO_UP, number(quorumd, "tko_up").orElse((int) tko / 3));
-        long wait = Math.max(up + 1, number(quorumd, "master_wait").orElse((int) tko / 2));
-        long upgrade = number(quorumd, "upgrade_wait").orElse(UPGRADE_WAIT);
-        long needed = interval * (tko + wait + upgrade) * 1000;
+        long needed = TimeUnit.MILLISECONDS.convert(timing.failover());
         if (needed >= token) {
             long round = (needed / 1000 + 1) * 1000;
             quorumd.error("qdisk-timing", "quorum disk needs " + needed + " ms to fail over, the token timeout is "

@@ -9,13 +9,10 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.Problem;
 import org.quorate.config.Problems;
+import org.quorate.config.QuorumDiskConfig;
 import org.quorate.config.Section;
 
-/**
- * Warnings about right settings that do not do here what somebody expects of them: fencing that may leave a node
- * running,
- * and a quorum disk, for which there is no daemon.
- */
+/** Warnings about valid settings that may not do what is expected: unreliable fencing, an idle quorum disk. */
 public final class SettingAdvice {
     /** They report success while the node may still run, or run again, when its power is only cycled. */
     private static final Set<String> BY_BMC = Set.of("fence_ipmilan", "fence_ilo3", "fence_ilo4", "fence_ilo5",
@@ -23,12 +20,11 @@ public final class SettingAdvice {
 
     private SettingAdvice() {}
 
-    /** All of them, by place. */
+    /** Those that follow from the file alone, by place. */
     public static List<Problem> of(ClusterConfig config) {
         Problems problems = new Problems();
         Section cluster = Section.of(config.root(), problems);
         check(cluster, config);
-        quorumDisk(cluster.child("quorumd"), config);
         return problems.inOrder();
     }
 
@@ -60,13 +56,17 @@ public final class SettingAdvice {
                         + "administrator runs fence_ack_manual. Add fencedevices, and a method to each node.");
     }
 
-    private static void quorumDisk(Section quorumd, ClusterConfig config) {
-        if (quorumd.element().isPresent()) {
+    /** The consequences of a configured quorum disk on a node where qdiskd is not running. */
+    public static List<Problem> withoutQdiskd(ClusterConfig config) {
+        Problems problems = new Problems();
+        if (QuorumDiskConfig.of(config).filter(disk -> disk.votes() > 0).isPresent()) {
             int votes = config.nodes().stream().mapToInt(NodeConfig::votes).sum();
-            quorumd.warning("qdisk-absent", "quorumd gives no votes, since there is no quorum disk daemon here",
-                    "leave it out, and give cman " + (config.nodes().size() == 2
-                            ? "two_node=\"1\" expected_votes=\"1\"" : "expected_votes=\"" + votes + "\""));
+            Section.of(config.root(), problems).child("quorumd").warning("qdisk-absent",
+                    "qdiskd is not running on this node: without the disk, survivors stop their services unless they"
+                            + " have " + (config.cman().expectedVotes() / 2 + 1) + " of the nodes' " + votes + " votes",
+                    "create the disk with mkqdisk, and start cman or qdiskd on every node");
         }
+        return problems.inOrder();
     }
 
     private static void key(Section device, String agent, ClusterConfig config) {

@@ -40,9 +40,10 @@ class SettingAdviceTest {
     }
 
     @Test
-    void aQuorumDiskGivesNoVotesAndTheAdviceWorksWithoutOne() {
-        assertThat(SettingAdvice.of(file("agent='fence_x'", "", "<quorumd label='q'/>"))).singleElement()
-                .satisfies(one -> assertThat(one.remedy()).contains("two_node=\"1\" expected_votes=\"1\""));
+    void saysWhatSurvivorsNeedWhileQdiskdIsNotRunning() {
+        assertThat(SettingAdvice.withoutQdiskd(file("agent='fence_x'", "", "<quorumd label='q'/>"))).singleElement()
+                .satisfies(one -> assertThat(one.what()).endsWith("unless they have 2 of the nodes' 2 votes"));
+        assertThat(SettingAdvice.withoutQdiskd(file("agent='fence_x'", "", ""))).isEmpty();
     }
 
     @Test

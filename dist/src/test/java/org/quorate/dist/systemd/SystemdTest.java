@@ -178,6 +178,26 @@ class SystemdTest {
         assertThat(nodes.switched()).startsWith("blade " + owner.number() + " on");
     }
 
+    @Test
+    @Order(8)
+    void qdiskdStartsAndStopsWithCmanOnceItIsConfigured() {
+        Blade node = nodes.owner();
+        assertThat(node.pidOf("qdiskd")).isEmpty();
+        node.run(STOPPING, "sh", "-ec", """
+                systemctl stop rgmanager fenced dlmd cmand ccsd
+                truncate -s 1M /var/qdisk
+                echo y | QUORATE_ROOT=/var/empty mkqdisk -c /var/qdisk -l units
+                echo '<cluster name="alone" config_version="9"><quorumd device="/var/qdisk" votes="1" reboot="0"/>
+                  <clusternodes><clusternode name="amcluster%d" nodeid="1"/></clusternodes>
+                </cluster>' > /etc/cluster/cluster.conf
+                systemctl start cmand
+                cman_tool wait -q -t 60
+                """.formatted(node.number())).text();
+        assertThat(node.run("cman_tool", "status").text()).contains("Quorum device votes: 1");
+        node.run(STOPPING, "systemctl", "stop", "cmand").text();
+        assertThat(moments(node, List.of("qdiskd", "cmand"), "ActiveExit", "InactiveEnter")).isSorted();
+    }
+
     /** When each of these units did this and that, one after the other, in microseconds since the machine's start. */
     private static List<Long> moments(Blade blade, List<String> units, String... changes) {
         List<Long> moments = blade.run("sh", "-c", "for unit in " + String.join(" ", units) + "; do for change in "

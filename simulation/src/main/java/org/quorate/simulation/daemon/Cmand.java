@@ -88,7 +88,7 @@ public final class Cmand implements GroupMember.Listener {
         return new Settings(config.version(), nodes, self.votes(),
                 config.cman().expectedVotes(), config.cman().twoNode(), config.fence().cleanStart(),
                 config.cman().shutdownTimeout(), config.cman().quorumDevPoll(), Settings.EXCHANGE_RETRY,
-                Settings.silence(config.totem().token()), config.cman().waitForAll());
+                Settings.silence(config.totem().token()), config.cman().waitForAll(), Settings.Disk.of(config));
     }
 
     public SimulatedProcess process() {

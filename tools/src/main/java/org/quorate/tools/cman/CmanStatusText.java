@@ -47,6 +47,9 @@ public final class CmanStatusText {
         }
         // Last, and with a name of its own: scripts look for the lines above.
         ClusterWaits.of(status, managerRuns).forEach(wait -> line(text, "Waiting for: " + wait));
+        if (!status.warning().isEmpty()) {
+            line(text, "Warning: " + status.warning());
+        }
         return text.toString();
     }
 

@@ -39,7 +39,7 @@ public record Quorum(int needed, int present) {
     }
 
     /** Whether the partition may act. */
-    boolean reached() {
+    public boolean reached() {
         return present >= needed;
     }
 

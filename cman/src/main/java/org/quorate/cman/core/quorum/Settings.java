@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.QuorumDiskConfig;
 
 /**
  * What membership needs of one version of cluster.conf.
@@ -19,6 +21,7 @@ import org.quorate.api.cman.NodeName;
  * @param exchangeRetry   after which a message that is missing in an exchange is asked for
  * @param silence         a member that says nothing in an exchange for so long has failed; see {@link #silence}
  * @param waitForAll      whether nodes that start are quorate only once all have been together (votequorum(5))
+ * @param disk            the quorum disk; {@link Disk#NONE} without one
  */
 public record Settings(
         int version,
@@ -31,7 +34,8 @@ public record Settings(
         Duration devicePoll,
         Duration exchangeRetry,
         Duration silence,
-        boolean waitForAll) {
+        boolean waitForAll,
+        Disk disk) {
     /** After which a missing message is asked for, unless a test says otherwise. */
     public static final Duration EXCHANGE_RETRY = Duration.ofMillis(200);
 
@@ -46,7 +50,7 @@ public record Settings(
     public Settings(int version, List<ConfiguredNode> nodes, int votes, int expectedVotes, boolean twoNode,
             boolean cleanStart, Duration shutdownTimeout, Duration devicePoll, Duration exchangeRetry) {
         this(version, nodes, votes, expectedVotes, twoNode, cleanStart, shutdownTimeout, devicePoll, exchangeRetry,
-                silence(devicePoll), false);
+                silence(devicePoll), false, Disk.NONE);
     }
 
     /** How long a member may say nothing in an exchange: the token timeout, but no less than views may differ. */
@@ -62,4 +66,21 @@ public record Settings(
      * @param votes its votes as the file gives them
      */
     public record ConfiguredNode(NodeId id, NodeName name, int votes) {}
+
+    /**
+     * The quorum disk of cluster.conf.
+     *
+     * @param votes    its votes
+     * @param decision the longest wait for its decision before quorum is given up
+     */
+    public record Disk(int votes, Duration decision) {
+        /** No quorum disk. */
+        public static final Disk NONE = new Disk(0, Duration.ZERO);
+
+        /** The disk of a configuration. The wait allows for a second election, should the first be disturbed. */
+        public static Disk of(ClusterConfig config) {
+            return QuorumDiskConfig.of(config)
+                    .map(disk -> new Disk(disk.votes(), disk.timing().failover().multipliedBy(2))).orElse(NONE);
+        }
+    }
 }

@@ -50,7 +50,8 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
         }
         if (absentVotes(nodes, settings, out) < without.quorum.needed()) {
             // Nobody else can go by that decision: all votes of cluster.conf are expected again.
-            int all = settings.nodes().stream().mapToInt(Settings.ConfiguredNode::votes).sum();
+            int all = settings.nodes().stream().mapToInt(Settings.ConfiguredNode::votes).sum()
+                    + settings.disk().votes();
             return of(nodes, nodes, all, gone, settings, new TreeSet<>());
         }
         nodes.forEach(n -> without.of.putIfAbsent(n.id(), 0));
@@ -64,7 +65,7 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
         return equal && !known.isEmpty() ? known : nodes;
     }
 
-    /** The most votes that expected nodes have which are not here. */
+    /** The most votes that expected nodes have which are not here; they may get the quorum disk, too. */
     private static int absentVotes(List<NodeReport> nodes, Settings settings, SortedSet<NodeName> out) {
         var votes = new TreeMap<NodeName, Integer>();
         settings.nodes().forEach(n -> votes.put(n.name(), n.votes()));
@@ -75,7 +76,7 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
         });
         nodes.forEach(n -> votes.remove(n.name()));
         votes.keySet().removeAll(out);
-        return votes.values().stream().mapToInt(v -> v).sum();
+        return votes.isEmpty() ? 0 : votes.values().stream().mapToInt(v -> v).sum() + settings.disk().votes();
     }
 
     /**

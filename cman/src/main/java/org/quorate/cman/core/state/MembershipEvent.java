@@ -73,4 +73,7 @@ public sealed interface MembershipEvent {
 
     /** The quorum device may be silent. */
     record DeviceOverdue() implements MembershipEvent {}
+
+    /** The quorum disk's lease, or the wait for its decision, may have ended. */
+    record DiskOverdue() implements MembershipEvent {}
 }

@@ -6,6 +6,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.QuorumDiskConfig;
 
 /**
  * The quorum now and with another cluster.conf, as cmand counts it.
@@ -23,7 +24,7 @@ public record QuorumOutlook(int present, int needed, int presentThen, int needed
 
     static QuorumOutlook of(Epoch epoch, ClusterConfig next) {
         int ofMembers = epoch.members().stream().mapToInt(Member::votes).sum();
-        int device = Math.max(0, epoch.votes() - ofMembers);
+        int device = epoch.votes() > ofMembers ? QuorumDiskConfig.of(next).map(QuorumDiskConfig::votes).orElse(0) : 0;
         int then = device + epoch.members().stream().mapToInt(member -> next.node(member.name().name())
                 .map(NodeConfig::votes).orElse(member.votes())).sum();
         var names = epoch.members().stream().map(member -> member.name().name()).toList();

@@ -1,4 +1,4 @@
-package org.quorate.rgmanager;
+package org.quorate.system;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,13 +12,19 @@ import org.slf4j.LoggerFactory;
  *
  * @param mayReboot whether it is the real one, and nobody is looking for an error on it
  */
-record Rebooter(boolean mayReboot) {
+public record Rebooter(boolean mayReboot) {
     private static final Logger LOG = LoggerFactory.getLogger(Rebooter.class);
     /** The kernel reboots at once, without any service's say. */
     private static final Path TRIGGER = Path.of("/proc/sysrq-trigger");
 
+    /** One that reboots only if that is wanted, and only an installed system: never from below another root. */
+    public static Rebooter of(Paths paths, boolean wanted) {
+        return new Rebooter(wanted && paths.root().equals(Path.of("/"))
+                && "root".equals(System.getProperty("user.name")));
+    }
+
     /** Starts the machine anew, at once. */
-    void reboot(String why) {
+    public void reboot(String why) {
         if (!mayReboot) {
             LOG.error("rebooting is disabled, so reboot this node manually: {}", why);
             return;

@@ -1,0 +1,85 @@
+package org.quorate.cman.core;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.cman.Member;
+import org.quorate.api.cman.NodeId;
+import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.state.LocalMember;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.time.Moment;
+
+/**
+ * The lease that this node's qdiskd has given. Only the disk's master reports votes in an exchange, so they count in
+ * no epoch without it. A node that stands by reports 0 votes; one without a lease reports no device.
+ */
+final class DiskLease {
+    private final LocalMember me;
+    /** The latest lease, which may have ended; empty while no qdiskd has registered. */
+    private Optional<CmanRequest.LeaseDevice> lease = Optional.empty();
+    /** The peers that the present exchange counts on. */
+    private List<Peer> peers = List.of();
+    /** The unanswered {@link CmanRequest.AwaitPartition}. */
+    private Optional<MembershipEvent.ClientAsked> waiting = Optional.empty();
+
+    DiskLease(LocalMember me) {
+        this.me = me;
+    }
+
+    /** Replaces the lease and returns its end. */
+    Moment renew(CmanRequest.LeaseDevice next) {
+        lease = Optional.of(next);
+        return new Moment(next.untilNanos());
+    }
+
+    void drop() {
+        lease = Optional.empty();
+    }
+
+    /** Applies the lease to the quorum device; returns whether the votes to report have changed. */
+    boolean update(List<Peer> counting, Moment now) {
+        peers = counting;
+        if (lease.isEmpty()) {
+            return false;
+        }
+        var device = me.device();
+        int before = device.votes();
+        var granted = lease.get().granted();
+        // After a loss qdiskd decides again: the lost members may form the better partition.
+        boolean holds = !granted.isEmpty() && reachable().containsAll(granted);
+        device.register(lease.get().name(), holds ? me.settings().disk().votes() : 0);
+        device.poll(now.isBefore(new Moment(lease.get().untilNanos())), now);
+        return device.votes() != before;
+    }
+
+    List<MembershipEffect> awaitPartition(MembershipEvent.ClientAsked asked) {
+        waiting = Optional.of(asked);
+        return List.of();
+    }
+
+    void clientGone(long client) {
+        waiting = waiting.filter(asked -> asked.client() != client);
+    }
+
+    /** Answers the waiting request once its partition is out of date. */
+    List<MembershipEffect> reportPartition() {
+        if (waiting.isEmpty()) {
+            return List.of();
+        }
+        var asked = waiting.get();
+        var partition = new CmanReply.Partition(me.epoch(), reachable());
+        if (partition.awaitChange().equals(asked.what())) {
+            return List.of();
+        }
+        waiting = Optional.empty();
+        return List.of(new MembershipEffect.Reply(asked.client(), asked.request(), partition));
+    }
+
+    private List<NodeId> reachable() {
+        return me.epoch().members().stream().filter(member -> peers.contains(me.lastHeard(member.name()).peer()))
+                .map(Member::id).toList();
+    }
+}

@@ -1,0 +1,25 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.quorate</groupId>
+    <artifactId>quorate</artifactId>
+    <version>0.1.0</version>
+  </parent>
+  <artifactId>quorate-qdisk</artifactId>
+  <name>Quorate qdisk</name>
+  <description>The quorum disk: votes from a shared disk and from heuristics</description>
+  <dependencies>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>quorate-common</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

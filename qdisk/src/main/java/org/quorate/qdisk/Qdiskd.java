@@ -1,0 +1,152 @@
+package org.quorate.qdisk;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.quorate.api.cman.CmanClient;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.NodeId;
+import org.quorate.cli.CommandLine;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.QuorumDiskConfig;
+import org.quorate.config.validation.QuorumDiskRules;
+import org.quorate.daemon.ConfigInForce;
+import org.quorate.daemon.Context;
+import org.quorate.daemon.Daemon;
+import org.quorate.daemon.DaemonOptions;
+import org.quorate.daemon.ExitStatus;
+import org.quorate.daemon.Logs;
+import org.quorate.daemon.Signals;
+import org.quorate.daemon.StartFailure;
+import org.quorate.qdisk.core.QuorumDisk;
+import org.quorate.qdisk.disk.DeviceScan;
+import org.quorate.qdisk.disk.SharedDisk;
+import org.quorate.system.Paths;
+import org.quorate.time.Clock;
+import org.quorate.wire.RefusedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The quorum disk daemon, qdiskd(8). */
+public final class Qdiskd {
+    static final String NAME = "qdiskd";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Qdiskd.class);
+    private static final Duration OPEN_LIMIT = Duration.ofSeconds(30);
+    private static final String HELP = """
+              -d           log debug messages
+              -Q           print nothing while running
+            """;
+
+    private Qdiskd() {}
+
+    /** Runs it. */
+    public static void main(String[] args) {
+        var line = CommandLine.read("fdQDVh", List.of(args));
+        if (line.has('Q')) {
+            System.setOut(new PrintStream(OutputStream.nullOutputStream()));
+            System.setErr(System.out);
+        }
+        // The frame reads its options only as separate words, and -fd is common for this daemon.
+        var words = line.mistake().isPresent() || !line.words().isEmpty() ? args
+                : line.options().stream().map(option -> "-" + option.letter()).toArray(String[]::new);
+        Daemon.main(NAME, words, HELP, Qdiskd::start, failure -> failure.status() == ExitStatus.ALREADY_RUNNING
+                ? new StartFailure(ExitStatus.OK, "QDisk services already running") : failure);
+    }
+
+    private static Closeable start(Context context) throws StartFailure {
+        var options = DaemonOptions.parse(NAME, "dQ", context.arguments());
+        if ((options.has('d') || System.getenv("QDISK_DEBUG") != null) && !context.debug()) {
+            Logs.toggleDebug();
+        }
+        Signals.on("USR1", Logs::toggleDebug);
+        try {
+            var source = new ConfigInForce(context.paths(), NAME, LOG::info);
+            var cluster = source.read();
+            Logs.use(cluster.logging().of(NAME));
+            var config = check(cluster);
+            var self = status(context.paths());
+            if (self.nodeId() > QuorumDiskConfig.MAX_NODES) {
+                throw new IOException("cmand still runs with node id " + self.nodeId() + "; restart cman");
+            }
+            var disk = openOrLeave(context.paths(), config, cluster.name());
+            LOG.info("Quorum Partition: {} Label: {}", disk.path(), disk.label());
+            if (Files.isRegularFile(disk.path())) {
+                LOG.warn("{} is a file, not a block device: make sure that all nodes share it", disk.path());
+            }
+            var core = new QuorumDisk(new NodeId(self.nodeId()), cluster,
+                    config.cmanLabel().orElse(disk.path().toString()),
+                    new Random(System.currentTimeMillis() ^ System.nanoTime()), Clock.MONOTONIC.now());
+            return new QdiskLoop(context, source, self.nodeName(), config, core, disk).start();
+        } catch (IOException | RefusedException failed) {
+            throw new StartFailure(ExitStatus.NO_QUORUM_DISK, failed.getMessage());
+        }
+    }
+
+    private static QuorumDiskConfig check(ClusterConfig cluster) throws IOException {
+        var errors = QuorumDiskRules.errors(cluster);
+        if (!errors.isEmpty()) {
+            throw new IOException(errors.getFirst().line("cluster.conf"));
+        }
+        var config = QuorumDiskConfig.of(cluster)
+                .orElseThrow(() -> new IOException("cluster.conf has no quorumd section; add one, see qdisk(5)"));
+        for (var heuristic : config.heuristics()) {
+            HeuristicRuns.checkInstalled(heuristic.program());
+        }
+        return config;
+    }
+
+    private static CmanReply.Status status(Paths paths) throws IOException, RefusedException {
+        try (var cman = CmanClient.connect(paths, NAME)) {
+            return cman.status();
+        } catch (IOException missing) {
+            throw new IOException("cmand does not answer (" + missing.getMessage()
+                    + "); start it first: cman_tool join", missing);
+        }
+    }
+
+    private static SharedDisk openOrLeave(Paths paths, QuorumDiskConfig config, String cluster) throws IOException {
+        try {
+            return open(paths, config, cluster);
+        } catch (IOException unusable) {
+            if (config.reactions().stopCman()) {
+                leaveCluster(paths);
+            }
+            throw unusable;
+        }
+    }
+
+    private static SharedDisk open(Paths paths, QuorumDiskConfig config, String cluster) throws IOException {
+        var path = config.label().isPresent() ? DeviceScan.of(paths).only(config.label().get())
+                : paths.at(config.device().orElseThrow());
+        var opening = new FutureTask<>(() -> SharedDisk.open(path, cluster));
+        Thread.ofPlatform().daemon().name("open").start(opening);
+        try {
+            return opening.get(OPEN_LIMIT.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException failed) {
+            throw new IOException(failed.getCause().getMessage(), failed);
+        } catch (TimeoutException | InterruptedException hangs) {
+            throw new IOException(path + " gave no answer within " + OPEN_LIMIT.toSeconds() + " s; check the storage",
+                    hangs);
+        }
+    }
+
+    /** Carries out {@code stop_cman}. By force: the other daemons may have started meanwhile, and would object. */
+    static void leaveCluster(Paths paths) {
+        LOG.warn("leaving the cluster (stop_cman)");
+        try (var cman = CmanClient.connect(paths, NAME)) {
+            cman.leave(true, false);
+        } catch (IOException | RefusedException failed) {
+            LOG.error("cannot leave the cluster: {}", failed.getMessage());
+        }
+    }
+}

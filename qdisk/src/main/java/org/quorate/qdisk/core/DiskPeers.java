@@ -1,0 +1,131 @@
+package org.quorate.qdisk.core;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
+import org.quorate.api.cman.NodeId;
+import org.quorate.config.QuorumDiskConfig;
+import org.quorate.time.Moment;
+
+/** All other nodes as the disk shows them, and the evictions that this node has issued. */
+final class DiskPeers {
+    private final NodeId self;
+    private final QuorumDiskConfig.Timing timing;
+    /** One record for every other status block, from the first read on. */
+    private final SortedMap<NodeId, PeerRecord> peers = new TreeMap<>();
+    /** The incarnations that this node has evicted; an entry goes when its node shows another. */
+    private final SortedMap<NodeId, Long> evictions = new TreeMap<>();
+    /** Consecutive reads that lacked a member which writes to a quorum disk. Kept while that node is away. */
+    private final SortedMap<NodeId, Integer> notOnThisDisk = new TreeMap<>();
+
+    DiskPeers(NodeId self, QuorumDiskConfig.Timing timing) {
+        this.self = self;
+        this.timing = timing;
+    }
+
+    void observe(SortedMap<NodeId, StatusBlock> blocks, Moment cycleStart, Moment now, List<QdiskEffect> effects) {
+        for (var node : NodeSet.ALL.ids()) {
+            if (!node.equals(self)) {
+                var peer = peers.computeIfAbsent(node, _ -> new PeerRecord(node, timing, now));
+                boolean wasOnline = peer.isOnline();
+                peer.observe(Optional.ofNullable(blocks.get(node)), cycleStart, now);
+                if (peer.isOnline() != wasOnline) {
+                    effects.add(describe(peer));
+                }
+            }
+        }
+        evictions.entrySet().removeIf(e -> peers.get(e.getKey()).block().incarnation() != e.getValue());
+    }
+
+    private QdiskEffect describe(PeerRecord peer) {
+        var node = "Node " + peer.block().node();
+        long seconds = peer.block().timeout().toSeconds();
+        if (peer.hasFailed()) {
+            return new QdiskEffect.Warn(node + " is DOWN: no write to the quorum disk for " + seconds + " s");
+        }
+        if (peer.isOnline() && !peer.block().timeout().equals(timing.timeout())) {
+            return new QdiskEffect.Warn(node + " is UP with interval x tko = " + seconds + " s, this node has "
+                    + timing.timeout().toSeconds() + " s; restart qdiskd where it runs with the older settings");
+        }
+        return new QdiskEffect.Log(node + (peer.isOnline() ? " is UP" : " shutdown"));
+    }
+
+    /** A qdiskd joins its group after its first write, so each member of the group must show on a shared disk. */
+    void checkSharedWith(Epoch epoch) {
+        for (var member : epoch.members()) {
+            var peer = peers.get(member.id());
+            if (peer != null && member.isIn(CmanRequest.LeaseDevice.GROUP) && peer.lacksWritesOf(member)) {
+                notOnThisDisk.merge(member.id(), 1, Integer::sum);
+            } else {
+                notOnThisDisk.remove(member.id());
+            }
+        }
+    }
+
+    private static boolean isWrittenBy(PeerRecord peer, Member member) {
+        return peer.block().network().incarnation() == member.incarnation();
+    }
+
+    Optional<NodeId> nodeOnAnotherDisk() {
+        return notOnThisDisk.keySet().stream().filter(node -> notOnThisDisk.get(node) >= timing.tko()).findFirst();
+    }
+
+    void evictFailed(Epoch epoch, boolean allowKill, List<QdiskEffect> effects) {
+        peers.forEach((node, peer) -> {
+            if (!peer.hasFailed()) {
+                return;
+            }
+            if (evictions.put(node, peer.block().incarnation()) == null) {
+                effects.add(new QdiskEffect.Warn("Node " + node + " evicted"));
+            }
+            // Repeated while it is a member. A node that has rebooted since its last write is left alone.
+            epoch.member(node).filter(member -> allowKill && isWrittenBy(peer, member))
+                    .map(member -> new CmanRequest.Kill(member.name().name(), "it was evicted from the quorum disk"))
+                    .ifPresent(kill -> effects.add(new QdiskEffect.AskCman(kill)));
+        });
+    }
+
+    SortedMap<NodeId, Long> evictions() {
+        return evictions;
+    }
+
+    Optional<NodeId> evictorOf(long ownIncarnation) {
+        return blocks(peer -> peer.block().evicts(self, ownIncarnation)).stream().map(StatusBlock::node).findFirst();
+    }
+
+    void forgiveMisses() {
+        peers.values().forEach(PeerRecord::forgiveMisses);
+    }
+
+    boolean anyClaim() {
+        return peers.values().stream().anyMatch(PeerRecord::mayClaim);
+    }
+
+    Optional<StatusBlock> master() {
+        return alive().stream().filter(block -> block.state() == DiskState.MASTER).findFirst();
+    }
+
+    List<StatusBlock> alive() {
+        return blocks(PeerRecord::isAlive);
+    }
+
+    List<StatusBlock> aliveWithin(Duration time, Moment now) {
+        return blocks(peer -> peer.isAlive() || peer.changedWithin(time, now));
+    }
+
+    /** The nodes that could be master. */
+    List<StatusBlock> candidates() {
+        return blocks(peer -> peer.isOnline() && peer.block().state().isFit()
+                && !evictions.containsKey(peer.block().node()));
+    }
+
+    private List<StatusBlock> blocks(Predicate<PeerRecord> wanted) {
+        return peers.values().stream().filter(wanted).map(PeerRecord::block).toList();
+    }
+}

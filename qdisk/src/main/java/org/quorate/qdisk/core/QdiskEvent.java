@@ -1,0 +1,41 @@
+package org.quorate.qdisk.core;
+
+import java.util.List;
+import java.util.SortedMap;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.NodeId;
+import org.quorate.config.NodeConfig;
+import org.quorate.config.QuorumDiskConfig;
+
+/** An event for {@link QuorumDisk}. */
+public sealed interface QdiskEvent {
+    /** An interval has passed. The shell sends the first one; the core asks for the rest. */
+    record IntervalPassed() implements QdiskEvent {}
+
+    /** A cycle has ended with these blocks read; a block without a valid copy is missing. */
+    record DiskRead(SortedMap<NodeId, StatusBlock> blocks) implements QdiskEvent {}
+
+    /** A cycle has ended with an error. */
+    record DiskFailed(String why) implements QdiskEvent {}
+
+    /** It is time to run the heuristic at this position in cluster.conf. */
+    record HeuristicDue(int index) implements QdiskEvent {}
+
+    /** A heuristic has ended; {@code outcome} says how, for the log. */
+    record HeuristicEnded(int index, boolean success, String outcome) implements QdiskEvent {}
+
+    /** cmand has a new epoch, or has lost contact with a member. */
+    record PartitionChanged(CmanReply.Partition partition) implements QdiskEvent {}
+
+    /** cmand has accepted the {@link QdiskEffect.Lease} of this number. */
+    record LeaseAccepted(long number) implements QdiskEvent {}
+
+    /** cluster.conf was read again. */
+    record Reconfigured(QuorumDiskConfig config, List<NodeConfig> nodes) implements QdiskEvent {}
+
+    /** The daemon is to stop. */
+    record StopRequested() implements QdiskEvent {}
+
+    /** cmand has ended, and its lease with it. The daemon stops. */
+    record CmanLost() implements QdiskEvent {}
+}

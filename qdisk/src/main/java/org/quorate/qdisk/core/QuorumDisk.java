@@ -1,0 +1,314 @@
+package org.quorate.qdisk.core;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.random.RandomGenerator;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.cman.NodeId;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
+import org.quorate.config.QuorumDiskConfig;
+import org.quorate.time.Moment;
+
+/** The core of qdiskd. One thread owns it; nothing in it blocks. */
+public final class QuorumDisk {
+    private final NodeId self;
+    /** The configuration at the start: timing, heuristics and minimum score do not change afterwards. */
+    private final QuorumDiskConfig initial;
+    private final QuorumDiskConfig.Timing timing;
+    private final Duration token;
+    private final RandomGenerator random;
+    private final Cycles cycles;
+    private final DiskPeers peers;
+    private final Heuristics heuristics;
+    private final Election election;
+    private final Leases leases;
+    /** The latest configuration, for votes and reactions; changes with {@code nodes}. */
+    private QuorumDiskConfig live;
+    /** The nodes of the latest configuration. */
+    private List<NodeConfig> nodes;
+    /** What cmand reported last. */
+    private CmanReply.Partition partition = CmanReply.Partition.NONE;
+    /** Names this start on the disk; replaced after an eviction, which holds for one incarnation. Never 0. */
+    private long incarnation;
+    /** Never MASTER: {@code election} knows that, and claims only while this is RUNNING. */
+    private DiskState state = DiskState.INITIALIZING;
+    /** Successful writes since {@code state} changed. */
+    private long cyclesInState;
+    /** Whether this node has had the minimum score; only losing it is a reason to reboot. */
+    private boolean hadScore;
+    /** Consecutive cycles in which this node had lost its score while another had its own. */
+    private int cyclesOutscored;
+    /** Whether the first interval has begun. */
+    private boolean started;
+    /** Whether this node has joined cmand's group, which it does after its first successful write. */
+    private boolean joined;
+    /** Whether the core has given its last effect. */
+    private boolean ended;
+
+    /**
+     * A node that has not read the disk yet.
+     *
+     * @param cluster    must have a quorum disk
+     * @param deviceName under which cmand lists the disk
+     */
+    public QuorumDisk(NodeId self, ClusterConfig cluster, String deviceName, RandomGenerator random, Moment now) {
+        this.self = self;
+        this.random = random;
+        initial = QuorumDiskConfig.of(cluster).orElseThrow();
+        live = initial;
+        nodes = cluster.nodes();
+        timing = initial.timing();
+        token = cluster.totem().token();
+        cycles = new Cycles(self, timing.timeout(), now);
+        peers = new DiskPeers(self, timing);
+        heuristics = new Heuristics(initial.heuristics());
+        election = new Election(timing);
+        leases = new Leases(deviceName, now);
+        incarnation = random.nextLong() | 1;
+    }
+
+    /** Takes an event and returns what to do about it, in order. */
+    public List<QdiskEffect> on(QdiskEvent event, Moment now) {
+        if (ended) {
+            return List.of();
+        }
+        var effects = new ArrayList<QdiskEffect>();
+        election.expire(now, effects);
+        switch (event) {
+            case QdiskEvent.IntervalPassed() -> tick(now, effects);
+            case QdiskEvent.DiskRead _, QdiskEvent.DiskFailed _ when state == DiskState.STOPPED -> cycles.abandon();
+            case QdiskEvent.DiskRead(var blocks) -> read(blocks, now, effects);
+            case QdiskEvent.DiskFailed(var why) -> fail(why, effects);
+            case QdiskEvent.HeuristicDue(var index) -> heuristics.run(index, now, effects);
+            case QdiskEvent.HeuristicEnded run -> heuristics.ended(run, now, effects);
+            case QdiskEvent.PartitionChanged(var changed) -> {
+                partition = changed;
+                lease(now, effects);
+            }
+            case QdiskEvent.LeaseAccepted(var number) -> leases.accepted(number, now);
+            case QdiskEvent.Reconfigured(var config, var configuredNodes) -> {
+                live = config;
+                nodes = configuredNodes;
+            }
+            case QdiskEvent.StopRequested() -> stop(now, effects);
+            case QdiskEvent.CmanLost() -> {
+                enter(DiskState.STOPPED, "cmand is gone", effects);
+                leases.cmanLost();
+            }
+        }
+        if (state == DiskState.STOPPED && !ended) {
+            signOff(now, effects);
+        }
+        assert state == DiskState.RUNNING || !election.claims() : "a claim in state " + state;
+        return effects;
+    }
+
+    /** The present state, for the status file. */
+    public StatusReport report(Moment now) {
+        return new StatusReport(block(0, now), cycles.isOverdue(now) ? List.of() : peers.alive(), initial.minScore());
+    }
+
+    private void tick(Moment now, List<QdiskEffect> effects) {
+        if (state == DiskState.STOPPED) {
+            return;
+        }
+        if (!started) {
+            started = true;
+            effects.add(new QdiskEffect.Log("Quorum Daemon Initializing"));
+            heuristics.runAll(now, effects);
+        }
+        if (live.reactions().ioTimeout() && cycles.isOverdue(now)) {
+            end(new QdiskEffect.Reboot("no successful I/O on the quorum disk for " + timeout() + " (io_timeout)"),
+                    effects);
+        } else if (live.reactions().paranoid() && cycles.isStalled(now)) {
+            end(new QdiskEffect.Reboot("a cycle took longer than " + timeout() + " (paranoid)"), effects);
+        } else {
+            effects.add(new QdiskEffect.WakeAt(now.plus(timing.interval()), new QdiskEvent.IntervalPassed()));
+            lease(now, effects);
+            // An earlier qdiskd's claim may be overwritten only once cmand has dropped its lease.
+            if (!cycles.isRunning() && (leases.anyAccepted() || !cycles.knowsCounter())) {
+                effects.add(cycles.begin(counter -> block(counter, now), now));
+            }
+        }
+    }
+
+    private void read(SortedMap<NodeId, StatusBlock> blocks, Moment now, List<QdiskEffect> effects) {
+        if (!cycles.isCurrent(blocks)) {
+            fail("it does not return the block just written; check for a cache on the way to it, and for another"
+                    + " machine that uses it as node " + self, effects);
+            return;
+        }
+        if (cycles.isOverdue(now)) {
+            peers.forgiveMisses();
+        }
+        cycles.succeeded(effects);
+        peers.observe(blocks, cycles.start(), now, effects);
+        peers.checkSharedWith(partition.epoch());
+        cycles.written().ifPresent(written -> {
+            if (!joined && written.network().incarnation() != 0) {
+                joined = true;
+                effects.add(new QdiskEffect.AskCman(new CmanRequest.JoinGroup(CmanRequest.LeaseDevice.GROUP, false)));
+            }
+            cyclesInState++;
+            peers.evictorOf(incarnation).ifPresentOrElse(master -> evicted(master, effects),
+                    () -> advance(now, effects));
+        });
+        lease(now, effects);
+    }
+
+    private void advance(Moment now, List<QdiskEffect> effects) {
+        if (state == DiskState.INITIALIZING && cyclesInState >= timing.tko()) {
+            completeInitialization(now, effects);
+        }
+        if (state == DiskState.UNFIT && whyUnfit(now).isEmpty()) {
+            effects.add(new QdiskEffect.Log("Score sufficient for master operation " + score() + "; upgrading"));
+            enter(DiskState.RUNNING, "", effects);
+            hadScore = true;
+        }
+        downgradeIfUnfit(now, effects);
+        if (state == DiskState.RUNNING && cyclesInState >= timing.upgradeWait()) {
+            election.advance(peers, arbitration(now), cycles.start(), effects);
+        }
+        if (election.isMaster()) {
+            peers.evictFailed(partition.epoch(), live.reactions().allowKill(), effects);
+        }
+        // If all nodes lose their score, as when the router they ping is down, rebooting them all helps nobody.
+        cyclesOutscored = hadScore && !hasScore() && !peers.candidates().isEmpty() ? cyclesOutscored + 1 : 0;
+        if (live.reactions().reboot() && cyclesOutscored > timing.tko()) {
+            end(new QdiskEffect.Reboot("the score is insufficient " + score() + " and another node's is not"), effects);
+        }
+    }
+
+    private void completeInitialization(Moment now, List<QdiskEffect> effects) {
+        effects.add(new QdiskEffect.Log("Initial score " + heuristics.score() + "/" + initial.maxScore()));
+        effects.add(new QdiskEffect.Log("Initialization complete"));
+        enter(DiskState.UNFIT, "", effects);
+        whyUnfit(now).ifPresent(why -> effects.add(new QdiskEffect.Warn(why)));
+        if (live.reactions().stopCman() && !hadScore && !hasScore()) {
+            end(new QdiskEffect.Exit("the score is insufficient at the start " + score(), true), effects);
+        }
+    }
+
+    private void evicted(NodeId master, List<QdiskEffect> effects) {
+        var why = "node " + master + " has evicted this node from the quorum disk";
+        if (live.reactions().reboot()) {
+            end(new QdiskEffect.Reboot(why), effects);
+        } else {
+            effects.add(new QdiskEffect.Warn(why + "; initializing again"));
+            enter(DiskState.INITIALIZING, why, effects);
+            incarnation = random.nextLong() | 1;
+        }
+    }
+
+    private void fail(String why, List<QdiskEffect> effects) {
+        cycles.failed(why, effects);
+        int limit = live.reactions().maxErrorCycles();
+        if (limit > 0 && cycles.errors() >= limit) {
+            end(new QdiskEffect.Exit(limit + " cycles in a row have failed (max_error_cycles): " + why, false),
+                    effects);
+        }
+    }
+
+    private void downgradeIfUnfit(Moment now, List<QdiskEffect> effects) {
+        whyUnfit(now).filter(_ -> state == DiskState.RUNNING).ifPresent(why -> {
+            effects.add(new QdiskEffect.Warn(why + "; downgrading"));
+            enter(DiskState.UNFIT, "this node is downgraded", effects);
+        });
+    }
+
+    private Optional<String> whyUnfit(Moment now) {
+        if (!hasScore()) {
+            return Optional.of("Score insufficient for master operation " + score());
+        }
+        if (cycles.isOverdue(now)) {
+            return Optional.of("No successful I/O on the quorum disk for " + timeout());
+        }
+        if (network(now).partition().isEmpty()) {
+            return Optional.of("cmand does not answer, or has not joined the cluster");
+        }
+        return peers.nodeOnAnotherDisk().map(node -> "Node " + node + " uses another quorum disk than this node;"
+                + " give all nodes the same shared device");
+    }
+
+    /** Tells cmand whether this node has the votes, stands by to take them, or has no prospect of them. */
+    private void lease(Moment now, List<QdiskEffect> effects) {
+        if (state == DiskState.STOPPED) {
+            return;
+        }
+        downgradeIfUnfit(now, effects);
+        election.arbitrate(arbitration(now), effects);
+        if (election.isMaster()) {
+            effects.add(leases.next(election.granted(), election.leaseEnd()));
+            return;
+        }
+        boolean lost = peers.master().map(StatusBlock::granted)
+                .filter(granted -> !granted.isEmpty() && !granted.overlaps(network(now).partition())).isPresent();
+        effects.add(leases.next(NodeSet.EMPTY, state == DiskState.RUNNING && !lost ? cycles.deadline() : now));
+    }
+
+    private void stop(Moment now, List<QdiskEffect> effects) {
+        if (state != DiskState.STOPPED) {
+            enter(DiskState.STOPPED, "qdiskd is stopping", effects);
+            effects.add(leases.next(NodeSet.EMPTY, now));
+            effects.add(new QdiskEffect.AskCman(new CmanRequest.UnregisterDevice()));
+        }
+    }
+
+    /** Writes the block that tells the others of a clean stop, once the disk is free and the votes are withdrawn. */
+    private void signOff(Moment now, List<QdiskEffect> effects) {
+        if (cycles.isRunning() || leases.mayHoldVotes(now)) {
+            return;
+        }
+        if (cycles.written().filter(block -> block.state() != DiskState.STOPPED).isPresent()) {
+            effects.add(cycles.begin(counter -> block(counter, now), now));
+        } else {
+            end(new QdiskEffect.Stopped(), effects);
+        }
+    }
+
+    private void enter(DiskState next, String why, List<QdiskEffect> effects) {
+        election.resign(why, effects);
+        state = next;
+        cyclesInState = 0;
+    }
+
+    private void end(QdiskEffect last, List<QdiskEffect> effects) {
+        enter(DiskState.STOPPED, "qdiskd is stopping", effects);
+        effects.add(last);
+        ended = true;
+    }
+
+    private Arbitration arbitration(Moment now) {
+        // A partition that has lost the disk may stay quorate until its cmands time out; do not form a second one.
+        var others = partition.epoch().quorate() ? peers.alive() : peers.aliveWithin(token.multipliedBy(2), now);
+        return new Arbitration(block(0, now), others, peers.candidates(), nodes, live.votes());
+    }
+
+    private StatusBlock block(long counter, Moment now) {
+        return new StatusBlock(self, incarnation, counter, timing.timeout(),
+                election.isMaster() ? DiskState.MASTER : state, election.claims() || leases.mayHoldVotes(now),
+                heuristics.score(), initial.maxScore(), network(now), election.granted(), peers.evictions());
+    }
+
+    private NetworkView network(Moment now) {
+        var view = NetworkView.of(self, partition);
+        return leases.isCmanSilent(now, timing.timeout()) ? view.silent() : view;
+    }
+
+    private boolean hasScore() {
+        return heuristics.score() >= initial.minScore();
+    }
+
+    private String score() {
+        return "(" + heuristics.score() + "/" + initial.maxScore() + "; required=" + initial.minScore() + ")";
+    }
+
+    private String timeout() {
+        return timing.timeout().toSeconds() + " s";
+    }
+}

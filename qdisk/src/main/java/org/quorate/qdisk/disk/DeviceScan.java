@@ -1,0 +1,127 @@
+package org.quorate.qdisk.disk;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.quorate.api.cman.NodeId;
+import org.quorate.system.Paths;
+
+/**
+ * The quorum disks among this machine's block devices.
+ *
+ * @param disks      in the order of their names
+ * @param unanswered devices that did not answer in time
+ */
+public record DeviceScan(List<Found> disks, List<Path> unanswered) {
+    private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final int DEFAULT_SECTOR_BYTES = 512;
+    private static final String SYSFS = "sys/class/block";
+
+    /** A quorum disk. */
+    public record Found(Path path, DiskHeader header, SortedMap<NodeId, StoredBlock> blocks) {}
+
+    /** Reads all devices in parallel, so that one that hangs hides no other. */
+    public static DeviceScan of(Paths paths) {
+        var probes = new TreeMap<Path, CompletableFuture<Optional<Found>>>();
+        for (var entry : list(paths.at(SYSFS))) {
+            // A path of a multipath device has that device as its holder, and must be used only through it.
+            if (list(entry.resolve("holders")).isEmpty()) {
+                var device = paths.at("dev").resolve(entry.getFileName().toString().replace('!', '/'));
+                probes.put(device, CompletableFuture
+                        .supplyAsync(() -> probe(device), Thread.ofPlatform().daemon().name("probe")::start)
+                        .orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS));
+            }
+        }
+        var disks = new ArrayList<Found>();
+        var unanswered = new ArrayList<Path>();
+        probes.forEach((device, probe) -> {
+            try {
+                probe.join().ifPresent(disks::add);
+            } catch (CompletionException hangs) {
+                unanswered.add(device);
+            }
+        });
+        return new DeviceScan(disks, unanswered);
+    }
+
+    /** The quorum disk on one device or file; empty if it has none or cannot be read, as many devices cannot. */
+    public static Optional<Found> probe(Path path) {
+        try (var device = BlockDevice.open(path, false)) {
+            var contents = device.read();
+            return contents.header().map(header -> new Found(path, header, contents.blocks()));
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** The disks with this label. */
+    public List<Found> labelled(String label) {
+        return disks.stream().filter(disk -> disk.header().label().equals(label)).toList();
+    }
+
+    /**
+     * The one disk with this label.
+     *
+     * @throws IOException with one line for the administrator, if there is none or more than one
+     */
+    public Path only(String label) throws IOException {
+        var matches = labelled(label).stream().map(Found::path).toList();
+        if (matches.isEmpty()) {
+            throw new IOException("Unable to match label '" + label + "' to any device"
+                    + (unanswered.isEmpty() ? "" : " (no answer from " + unanswered + ")")
+                    + "; list the disks with mkqdisk -L, or create one with mkqdisk -c DEVICE -l " + label);
+        }
+        if (matches.size() > 1) {
+            throw new IOException(matches.size() + " matches found for label '" + label
+                    + "'; please use 'device=' instead! " + matches);
+        }
+        return matches.getFirst();
+    }
+
+    /** The links to a device that udev has made, followed by the device itself. */
+    public static List<Path> names(Paths paths, Path device) {
+        var folders = new ArrayList<>(List.of(paths.at("dev/block"), paths.at("dev/mapper")));
+        folders.addAll(list(paths.at("dev/disk")));
+        var links = folders.stream().flatMap(folder -> list(folder).stream())
+                .filter(link -> !link.equals(device) && isSameDevice(link, device)).sorted();
+        return Stream.concat(links, Stream.of(device)).toList();
+    }
+
+    /** Whether two paths lead to one device. */
+    public static boolean isSameDevice(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException dangling) {
+            return false;
+        }
+    }
+
+    /** The kernel's sector size of a device; 512 for a file. */
+    public static int sectorBytes(Paths paths, Path device) {
+        try {
+            var entry = paths.at(SYSFS).resolve(device.toRealPath().getFileName()).toRealPath();
+            var disk = Files.exists(entry.resolve("partition")) ? entry.getParent() : entry;
+            return Integer.parseInt(Files.readString(disk.resolve("queue/logical_block_size")).strip());
+        } catch (IOException noDevice) {
+            return DEFAULT_SECTOR_BYTES;
+        }
+    }
+
+    private static List<Path> list(Path folder) {
+        try (var entries = Files.list(folder)) {
+            return entries.toList();
+        } catch (IOException absent) {
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package org.quorate.qdisk.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.SortedMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.quorate.api.cman.NodeId;
+import org.quorate.config.QuorumDiskConfig;
+import org.quorate.time.Moment;
+
+/** Two cores on one disk. After every second, at most one of them has the votes. */
+class QuorumDiskTest {
+    private final SortedMap<NodeId, StatusBlock> disk = ScriptedNode.emptyDisk();
+    private ScriptedNode one;
+    private ScriptedNode two;
+    private Moment now = Moment.START;
+
+    @ParameterizedTest
+    @CsvSource({"'', 9", "tko=\"5\", 10", "upgrade_wait=\"4\", 11", "master_wait=\"6\", 12", "tko_up=\"4\", 11",
+        "interval=\"2\", 18"})
+    void theLowestNodeBecomesMasterAfterTheConfiguredCycles(String attributes, int second) {
+        start(attributes);
+        assertThat(one.history()).contains("\n" + second + " Log[line=Assuming master role]");
+        assertThat(two.status()).isEqualTo("""
+                Time Stamp: now
+                Node ID: 2
+                Score: 1/1 (Minimum required = 1)
+                Current state: Running
+                Initializing Set: { }
+                Visible Set: { 1 2 }
+                Master Node ID: 1
+                Quorate Set: { 1 2 }
+                """);
+    }
+
+    @ParameterizedTest(name = "{0} with {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # master's fault | options              | it logs                | it reboots | it is killed
+          DISK_FAILS     | ''                   | has evicted this node  | true       | true
+          DISK_FAILS     | reboot="0"           | initializing again     | false      | true
+          DISK_FAILS     | allow_kill="0"       | has evicted this node  | true       | false
+          DISK_FAILS     | io_timeout="1"       | (io_timeout)           | true       | true
+          DISK_FAILS     | max_error_cycles="2" | Exit[why=2 cycles      | false      | true
+          DISK_HANGS     | ''                   | No successful I/O      | false      | true
+          DISK_HANGS     | io_timeout="1"       | (io_timeout)           | true       | true
+          DISK_HANGS     | paranoid="1"         | (paranoid)             | true       | true
+          PAUSED         | paranoid="1"         | (paranoid)             | true       | true
+          PAUSED         | ''                   | lease was not renewed  | true       | true
+          WRITES_LOST    | ''                   | block just written     | true       | true
+          NO_SCORE       | ''                   | Score insufficient     | true       | true
+          NO_SCORE       | reboot="0"           | Score insufficient     | false      | false
+          CMAND_HANGS    | ''                   | cmand does not answer  | false      | false
+        """)
+    void theOtherNodeTakesOver(ScriptedNode.Fault fault, String options, String line, boolean reboots, boolean killed) {
+        start(options);
+        one.faults().add(fault);
+        pass(20);
+        one.faults().clear();
+        pass(20);
+
+        assertThat(two.hasVotes()).isTrue();
+        assertThat(one.history()).contains(line);
+        assertThat(one.history().contains("Reboot[")).as("reboots").isEqualTo(reboots);
+        assertThat(two.history().contains("Kill[node=n1")).as("is killed").isEqualTo(killed);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DISK_FAILS", "NO_SCORE", "PAUSED"})
+    void aFaultOfAllNodesCostsOnlyTheVotes(ScriptedNode.Fault fault) {
+        start("");
+        one.faults().add(fault);
+        two.faults().add(fault);
+        pass(30);
+        assertThat(one.hasVotes() || two.hasVotes()).isFalse();
+        one.faults().clear();
+        pass(2);
+        two.faults().clear();
+        pass(20);
+        assertThat(one.hasVotes()).isTrue();
+        assertThat(one.history() + two.history()).doesNotContain("Reboot", "evicted");
+    }
+
+    @Test
+    void aCleanStopHandsOverWithoutTimeoutOrEviction() {
+        start("");
+        one.on(new QdiskEvent.StopRequested());
+        pass(4);
+        assertThat(two.hasVotes()).isTrue();
+        pass(20);
+        assertThat(one.history()).endsWith("Stopped[]");
+        assertThat(two.history()).contains("Node 1 shutdown").doesNotContain("evicted");
+    }
+
+    @Test
+    void aNodeWithShorterTimingWaitsForTheMastersOwnTimeout() {
+        one = new ScriptedNode(1, "", disk);
+        two = new ScriptedNode(2, "tko='20'", disk);
+        one.faults().add(ScriptedNode.Fault.NO_SCORE);
+        pass(40);
+        assertThat(two.hasVotes()).isTrue();
+        one.faults().clear();
+        two.faults().add(ScriptedNode.Fault.PAUSED);
+        pass(30);
+        assertThat(one.hasVotes()).isTrue();
+        assertThat(one.history()).contains("interval x tko = 20 s, this node has 4 s");
+    }
+
+    @Test
+    void membersOnDifferentDisksGetNoVotes() {
+        one = new ScriptedNode(1, "", disk);
+        two = new ScriptedNode(2, "", ScriptedNode.emptyDisk());
+        pass(30);
+        assertThat(one.history()).contains("Node 2 uses another quorum disk").doesNotContain("master role");
+    }
+
+    @Test
+    void stopCmanLeavesWithoutAnInitialScore() {
+        one = new ScriptedNode(1, "stop_cman='1'", disk);
+        two = new ScriptedNode(2, "stop_cman='1'", disk);
+        one.faults().add(ScriptedNode.Fault.NO_SCORE);
+        pass(30);
+        assertThat(one.history()).endsWith("leaveCluster=true]");
+        assertThat(two.hasVotes()).isTrue();
+    }
+
+    @Test
+    void reactionsChangeLive() {
+        start("");
+        var next = ScriptedNode.cluster("io_timeout='1'");
+        one.on(new QdiskEvent.Reconfigured(QuorumDiskConfig.of(next).orElseThrow(), next.nodes()));
+        one.faults().add(ScriptedNode.Fault.DISK_HANGS);
+        pass(5);
+        assertThat(one.history()).contains("(io_timeout)");
+    }
+
+    private void start(String attributes) {
+        one = new ScriptedNode(1, attributes, disk);
+        two = new ScriptedNode(2, attributes, disk);
+        pass(30);
+        assertThat(one.hasVotes()).isTrue();
+    }
+
+    private void pass(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            one.advanceTo(now);
+            two.advanceTo(now);
+            assertThat(one.hasVotes() && two.hasVotes()).as("both have the votes").isFalse();
+            now = now.plus(Duration.ofSeconds(1));
+        }
+    }
+}

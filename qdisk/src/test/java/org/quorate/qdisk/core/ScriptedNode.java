@@ -1,0 +1,117 @@
+package org.quorate.qdisk.core;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
+import org.quorate.config.ClusterConfig;
+import org.quorate.time.Moment;
+
+/** One core of a two-node cluster, with a disk, a cmand and heuristics that answer at once unless they are broken. */
+final class ScriptedNode {
+    private static final List<NodeId> BOTH = List.of(new NodeId(1), new NodeId(2));
+
+    private final QuorumDisk core;
+    private final SortedMap<NodeId, StatusBlock> disk;
+    private final List<QdiskEffect.WakeAt> timers = new ArrayList<>();
+    private final Set<Fault> faults = EnumSet.noneOf(Fault.class);
+    /** Log lines and actions, each with its second. */
+    private final List<String> history = new ArrayList<>();
+    private Moment now = Moment.START;
+    private Moment votesEnd = Moment.START;
+
+    enum Fault { DISK_FAILS, DISK_HANGS, WRITES_LOST, NO_SCORE, CMAND_HANGS, PAUSED }
+
+    ScriptedNode(int id, String attributes, SortedMap<NodeId, StatusBlock> disk) {
+        this.disk = disk;
+        core = new QuorumDisk(new NodeId(id), cluster(attributes), "disk", new Random(id), now);
+        var members = BOTH.stream().map(node -> new Member(node, new NodeName("n" + node), 1, 1, 1,
+                new TreeMap<>(Map.of(CmanRequest.LeaseDevice.GROUP, 1L)), List.of(), 0)).toList();
+        on(new QdiskEvent.PartitionChanged(new CmanReply.Partition(
+                new Epoch(1, members, true, 2, 2, List.of(), List.of(), List.of()), BOTH)));
+        timers.add(new QdiskEffect.WakeAt(now, new QdiskEvent.IntervalPassed()));
+    }
+
+    static ClusterConfig cluster(String attributes) {
+        return ClusterConfig.read("""
+                <cluster name="c" config_version="1">
+                  <clusternodes><clusternode name="n1" nodeid="1"/><clusternode name="n2" nodeid="2"/></clusternodes>
+                  <quorumd label="q" %s><heuristic program="test"/></quorumd>
+                </cluster>""".formatted(attributes).getBytes(UTF_8)).config().orElseThrow();
+    }
+
+    static SortedMap<NodeId, StatusBlock> emptyDisk() {
+        var disk = new TreeMap<NodeId, StatusBlock>();
+        NodeSet.ALL.ids().forEach(node -> disk.put(node, StatusBlock.unused(node)));
+        return disk;
+    }
+
+    void advanceTo(Moment moment) {
+        now = moment;
+        var due = timers.stream().filter(timer -> !faults.contains(Fault.PAUSED) && !now.isBefore(timer.when()))
+                .toList();
+        timers.removeAll(due);
+        due.forEach(timer -> on(timer.event()));
+    }
+
+    void on(QdiskEvent event) {
+        var answers = new ArrayList<QdiskEvent>();
+        for (var effect : core.on(event, now)) {
+            switch (effect) {
+                case QdiskEffect.WakeAt timer -> timers.add(timer);
+                case QdiskEffect.RunCycle(var write) -> cycle(write).ifPresent(answers::add);
+                case QdiskEffect.RunHeuristic(var index, _) ->
+                    answers.add(new QdiskEvent.HeuristicEnded(index, !faults.contains(Fault.NO_SCORE), "failed"));
+                case QdiskEffect.Lease _ when faults.contains(Fault.CMAND_HANGS) -> { }
+                case QdiskEffect.Lease(var number, var lease) -> {
+                    votesEnd = lease.granted().isEmpty() ? now : new Moment(lease.untilNanos());
+                    answers.add(new QdiskEvent.LeaseAccepted(number));
+                }
+                case QdiskEffect.Log _, QdiskEffect.Warn _, QdiskEffect.AskCman _, QdiskEffect.Reboot _,
+                        QdiskEffect.Exit _, QdiskEffect.Stopped _ ->
+                    history.add(Moment.START.until(now).toSeconds() + " " + effect);
+            }
+        }
+        answers.forEach(this::on);
+    }
+
+    private Optional<QdiskEvent> cycle(Optional<StatusBlock> write) {
+        if (faults.contains(Fault.DISK_HANGS)) {
+            return Optional.empty();
+        }
+        if (faults.contains(Fault.DISK_FAILS)) {
+            return Optional.of(new QdiskEvent.DiskFailed("I/O error"));
+        }
+        write.filter(_ -> !faults.contains(Fault.WRITES_LOST)).ifPresent(block -> disk.put(block.node(), block));
+        return Optional.of(new QdiskEvent.DiskRead(new TreeMap<>(disk)));
+    }
+
+    Set<Fault> faults() {
+        return faults;
+    }
+
+    boolean hasVotes() {
+        return now.isBefore(votesEnd);
+    }
+
+    String history() {
+        return String.join("\n", history);
+    }
+
+    String status() {
+        return core.report(now).text("now");
+    }
+}
