@@ -37,6 +37,11 @@
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
+      <artifactId>quorate-qdisk</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
       <artifactId>quorate-dlm</artifactId>
       <version>${project.version}</version>
     </dependency>

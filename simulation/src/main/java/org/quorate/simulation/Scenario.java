@@ -51,7 +51,7 @@ public final class Scenario {
         return complete(Simulation.central(seed, fixture), fixture.startsWith("two"));
     }
 
-    private static String fixture(long seed) {
+    static String fixture(long seed) {
         return CONFIGURATIONS.get(Math.floorMod(seed, CONFIGURATIONS.size()));
     }
 
@@ -137,12 +137,14 @@ public final class Scenario {
         return always(simulation, twoNode).faults(Faults.all()).eventually(new EveryServiceRuns());
     }
 
-    private static Simulation always(Simulation simulation, boolean twoNode) {
+    static Simulation always(Simulation simulation, boolean twoNode) {
         var cuts = new CutOffByMore(twoNode);
+        var quorum = new OneQuorum(twoNode);
         var one = new OneResourceOneNode();
         return simulation.with(site -> cuts.watch(site.world())).with(site -> one.sharing(site::isShared))
+                .with(site -> quorum.watch(site.world()))
                 .always(cuts, one, new NoTwoOwners(), new NoTwoHolders(),
                         new FencedBeforeRecovered(ServiceLocks::resourceOf), new FencedByRight(),
-                        new OneQuorum(twoNode), new QuorumKept());
+                        quorum, new QuorumKept());
     }
 }

@@ -49,6 +49,11 @@ final class ScenarioOptions {
         select(given, Scenario::updated);
     }
 
+    @Option(names = "--qdisk", description = "A quorum disk that is slow, fails and hangs.")
+    void qdisk(boolean given) {
+        select(given, QuorumDiskScenario::of);
+    }
+
     private void select(boolean given, LongFunction<Simulation> scenario) {
         if (given) {
             selected = scenario;

@@ -244,7 +244,7 @@ public final class Simulation {
         return reader.rules();
     }
 
-    private static byte[] resource(String name) {
+    static byte[] resource(String name) {
         try (InputStream in = Simulation.class.getResourceAsStream(name)) {
             if (in == null) {
                 throw new IllegalArgumentException("the simulator has no " + name);

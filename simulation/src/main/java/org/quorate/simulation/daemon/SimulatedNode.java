@@ -2,6 +2,8 @@ package org.quorate.simulation.daemon;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.world.Machine;
@@ -26,6 +28,8 @@ public final class SimulatedNode {
     /** The cluster.conf of this node's ccsd; empty in runs without ccsd, where the site's counts. */
     private Optional<ClusterConfig> distributed = Optional.empty();
     private Runnable configurationSearch = () -> { };
+    private Optional<Qdiskd> qdiskd = Optional.empty();
+    private final SortedSet<Integer> failingHeuristics = new TreeSet<>();
     private boolean stopping;
     private Duration ahead = Duration.ZERO;
 
@@ -80,6 +84,11 @@ public final class SimulatedNode {
 
     private boolean running(String daemon) {
         return machine.process(daemon).isPresent();
+    }
+
+    /** The positions in cluster.conf of the heuristics that fail on this machine; a fault adds to them. */
+    public SortedSet<Integer> failingHeuristics() {
+        return failingHeuristics;
     }
 
     /** The living resource manager. */
@@ -145,6 +154,13 @@ public final class SimulatedNode {
             return;
         }
         cmand = Optional.of(new Cmand(this, machine.start("cmand")));
+        startQdiskd();
+    }
+
+    private void startQdiskd() {
+        if (site.disk().isPresent() && !stopping && !running("qdiskd") && cmand().isPresent()) {
+            qdiskd = Optional.of(new Qdiskd(this, begin("qdiskd", FENCED_RESTART, this::startQdiskd)));
+        }
     }
 
     private void startFenced() {
@@ -200,7 +216,8 @@ public final class SimulatedNode {
                 fenced().ifPresent(Fenced::leaveAndEnd);
                 waitFor(init, () -> machine.process("fenced").isEmpty(), () -> {
                     machine.process("dlmd").ifPresent(SimulatedProcess::end);
-                    cmand().ifPresent(Cmand::leave);
+                    qdiskd.filter(_ -> running("qdiskd")).ifPresent(Qdiskd::stop);
+                    waitFor(init, () -> !running("qdiskd"), () -> cmand().ifPresent(Cmand::leave));
                 });
             });
             init.at(now().plus(offAfter), machine::powerOff);

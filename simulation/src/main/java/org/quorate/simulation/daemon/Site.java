@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -13,11 +14,13 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.QuorumDiskConfig;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.part.PartNames;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.TreeNode;
+import org.quorate.simulation.disk.SimulatedDisk;
 import org.quorate.simulation.network.Group;
 import org.quorate.simulation.network.Links;
 import org.quorate.simulation.network.PeerConnections;
@@ -41,6 +44,7 @@ public final class Site {
     private final FenceDevices fences;
     private final ServiceAgents agents;
     private final Chance chance;
+    private final Optional<SimulatedDisk> disk;
     private final SortedMap<NodeId, SimulatedNode> nodes = new TreeMap<>();
     private final List<Object> payloads = new ArrayList<>();
     private final SortedMap<Integer, ClusterConfig> versions = new TreeMap<>();
@@ -62,6 +66,7 @@ public final class Site {
         fences = new FenceDevices(world);
         agents = new ServiceAgents(world, resources);
         chance = world.chance().branch();
+        disk = QuorumDiskConfig.of(config).map(_ -> new SimulatedDisk(world));
         config.nodes().forEach(node -> {
             var machine = world.add(new NodeId(node.id()), new NodeName(node.name()));
             nodes.put(machine.id(), new SimulatedNode(this, machine));
@@ -140,6 +145,11 @@ public final class Site {
     /** The locks that protect a resource; none for a virtual machine, which migrates ahead of its locks. */
     Set<Part> partsOf(String resource) {
         return resource.startsWith("vm:") ? Set.of() : parts.get(resource);
+    }
+
+    /** The quorum disk, if cluster.conf has one. */
+    public Optional<SimulatedDisk> disk() {
+        return disk;
     }
 
     /** Who hears whom. */

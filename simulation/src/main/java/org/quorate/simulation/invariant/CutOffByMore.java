@@ -39,7 +39,7 @@ public final class CutOffByMore implements Invariant {
         world = where;
         world.whenFencing((by, victim) -> {
             int its = votesWith(victim, false);
-            int ours = votesWith(by, true);
+            int ours = votesWith(by, true) + OneQuorum.diskVotes(present.getOrDefault(by, Epoch.NONE));
             if (ours < its && !isJoining(victim, by) && !overruled.has(present.getOrDefault(by, Epoch.NONE))) {
                 broken = Optional.of("node " + by + ", together with " + ours + " votes, cuts off node " + victim
                         + ", which is together with " + its);

@@ -4,9 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
+import org.quorate.simulation.world.SimulatedProcess;
+import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
 
 /**
@@ -19,10 +22,16 @@ public final class OneQuorum implements Invariant {
     private final SortedMap<NodeId, Epoch> present = new TreeMap<>();
     private final SortedMap<Long, SortedMap<NodeId, Epoch>> installed = new TreeMap<>();
     private final Overruled overruled = new Overruled();
+    private Predicate<NodeId> frozen = _ -> false;
 
     /** In two-node mode both halves may be quorate. */
     public OneQuorum(boolean twoNode) {
         this.twoNode = twoNode;
+    }
+
+    /** Learns from the world which cmands are frozen. */
+    public void watch(World world) {
+        frozen = node -> world.machine(node).process("cmand").filter(SimulatedProcess::isPaused).isPresent();
     }
 
     @Override
@@ -69,12 +78,22 @@ public final class OneQuorum implements Invariant {
             // A node that stands still may believe in an epoch whose other members have all started anew since.
             boolean apart = epoch.members().stream().noneMatch(one -> other.getValue().has(one.id()));
             if (!twoNode && apart && epoch.quorate() && other.getValue().quorate()
-                    && !overruled.has(epoch) && !overruled.has(other.getValue())) {
+                    && !overruled.has(epoch) && !overruled.has(other.getValue())
+                    && !sleptThroughItsLease(other.getKey(), other.getValue(), epoch)) {
                 return Optional.of("two quorate partitions: " + tell(epoch) + " at node " + node + ", "
                         + tell(other.getValue()) + " at node " + other.getKey());
             }
         }
         return Optional.empty();
+    }
+
+    /** A frozen cmand cannot notice that the quorum disk has moved on. Its successor must then fence it. */
+    private boolean sleptThroughItsLease(NodeId node, Epoch its, Epoch successor) {
+        return frozen.test(node) && its.votes() - diskVotes(its) < its.quorum() && successor.isVictim(node);
+    }
+
+    static int diskVotes(Epoch epoch) {
+        return epoch.votes() - epoch.members().stream().mapToInt(Member::votes).sum();
     }
 
     private static boolean shares(Epoch one, Epoch other) {

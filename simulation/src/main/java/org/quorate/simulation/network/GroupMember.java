@@ -2,6 +2,7 @@ package org.quorate.simulation.network;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,8 @@ public final class GroupMember {
         default void fellSilent(String member) {}
     }
 
+    /** Heartbeats also stand for discovery here, which does not slow down with a long token timeout. */
+    private static final Duration LONGEST_INTERVAL = Duration.ofMillis(500);
     /** After a third of the token timeout a silent member is worth a question. */
     private static final int QUIET_PART = 3;
     private static final Duration JOIN_TIMEOUT = Duration.ofMillis(800);
@@ -63,7 +66,7 @@ public final class GroupMember {
         this.process = process;
         this.address = address;
         this.listener = listener;
-        interval = group.token().dividedBy(4);
+        interval = Collections.min(List.of(group.token().dividedBy(4), LONGEST_INTERVAL));
         mayFound = now().plus(JOIN_TIMEOUT);
     }
 

@@ -6,6 +6,7 @@ import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.time.Moment;
 
 /** What really happened, as nobody inside the cluster can see it: what invariants are judged by. */
 public sealed interface WorldEvent {
@@ -69,4 +70,10 @@ public sealed interface WorldEvent {
 
     /** Another cluster.conf is in force. */
     record ConfigurationChanged(int version) implements Explaining {}
+
+    /** A qdiskd gave the disk's votes to its cmand, or withdrew them if {@code until} is not after {@code now}. */
+    record DiskVotesLeased(NodeId node, long incarnation, Moment now, Moment until) implements Explaining {}
+
+    /** A master's eviction of one incarnation of a qdiskd has reached the disk. */
+    record Evicted(NodeId node, long incarnation) implements Explaining {}
 }

@@ -1,0 +1,44 @@
+package org.quorate.simulation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import org.quorate.simulation.fault.Commands;
+import org.quorate.simulation.fault.Degradations;
+import org.quorate.simulation.fault.DiskFaults;
+import org.quorate.simulation.fault.Fault;
+import org.quorate.simulation.fault.Faults;
+import org.quorate.simulation.invariant.OneDiskMaster;
+import org.quorate.simulation.world.Chance;
+
+/** The simulator's clusters with a quorum disk added. */
+final class QuorumDiskScenario {
+    /** The position of the heuristic without which a node's score is too low. */
+    static final int VITAL_HEURISTIC = 0;
+    /** The position of the heuristic without which a node's score is only lower. */
+    static final int MINOR_HEURISTIC = 1;
+
+    private static final List<String> OPTIONS = List.of("", "reboot='0'", "reboot='0' allow_kill='0'",
+            "io_timeout='1'", "paranoid='1' max_error_cycles='6'");
+
+    private QuorumDiskScenario() {}
+
+    /** All faults of the other scenarios and those of the disk; the seed chooses nodes, votes and options. */
+    static Simulation of(long seed) {
+        var chance = Chance.of(~seed);
+        var fixture = Scenario.fixture(seed);
+        int votes = fixture.startsWith("two") ? 1 : chance.between(1, 4);
+        return withoutFaults(seed, fixture, "votes='" + votes + "' " + chance.oneOf(OPTIONS))
+                .faults(Faults.all()).faults(DiskFaults.all())
+                .faults(chance.oneOf(List.of(List.<Fault>of(), Commands.all(), Degradations.all())));
+    }
+
+    /** A cluster whose {@code quorumd} has these attributes, with all invariants. */
+    static Simulation withoutFaults(long seed, String fixture, String attributes) {
+        var text = new String(Simulation.resource(fixture), UTF_8).replaceFirst("<cman[^>]*/>", "<cman/>")
+                .replaceFirst("<totem[^>]*/>", "<quorumd label='sim' " + attributes
+                        + "><heuristic program='vital' score='2'/><heuristic program='minor'/></quorumd>");
+        return Scenario.always(Simulation.of(seed, seed + " --qdisk", text.getBytes(UTF_8)), false)
+                .always(new OneDiskMaster()).eventually(new EveryServiceRuns());
+    }
+}

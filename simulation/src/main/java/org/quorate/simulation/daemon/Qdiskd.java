@@ -1,0 +1,79 @@
+package org.quorate.simulation.daemon;
+
+import java.time.Duration;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.qdisk.core.QdiskEffect;
+import org.quorate.qdisk.core.QdiskEvent;
+import org.quorate.qdisk.core.QuorumDisk;
+import org.quorate.simulation.world.SimulatedProcess;
+import org.quorate.simulation.world.WorldEvent;
+import org.quorate.time.Moment;
+
+/** qdiskd: the quorum disk's core on the simulated disk. */
+final class Qdiskd {
+    private static final String DEVICE = "/dev/qdisk";
+    private static final Duration HEURISTIC_TIME = Duration.ofMillis(20);
+
+    private final SimulatedNode node;
+    private final SimulatedProcess process;
+    private final QuorumDisk core;
+    private final CmanLink cman;
+    /** The incarnation in the block written last. */
+    private long incarnation;
+
+    Qdiskd(SimulatedNode node, SimulatedProcess process) {
+        this.node = node;
+        this.process = process;
+        core = new QuorumDisk(node.machine().id(), node.site().config(), DEVICE, node.site().chance()::number,
+                node.now());
+        cman = node.cmand().orElseThrow().connect(process, _ -> { }, () -> on(new QdiskEvent.CmanLost()));
+        awaitChange(CmanReply.Partition.NONE);
+        process.at(node.now(), () -> on(new QdiskEvent.IntervalPassed()));
+    }
+
+    /** SIGTERM. */
+    void stop() {
+        process.at(node.now(), () -> on(new QdiskEvent.StopRequested()));
+    }
+
+    private void awaitChange(CmanReply.Partition known) {
+        cman.ask(known.awaitChange(), reply -> {
+            awaitChange((CmanReply.Partition) reply);
+            on(new QdiskEvent.PartitionChanged((CmanReply.Partition) reply));
+        });
+    }
+
+    private void on(QdiskEvent event) {
+        process.core(() -> process.each(core.on(event, node.now()), this::carryOut));
+    }
+
+    private void carryOut(QdiskEffect effect) {
+        switch (effect) {
+            case QdiskEffect.RunCycle(var write) -> {
+                write.ifPresent(block -> incarnation = block.incarnation());
+                node.site().disk().orElseThrow().cycle(process, write, this::on);
+            }
+            case QdiskEffect.RunHeuristic(var index, _) -> process.at(node.now().plus(HEURISTIC_TIME), () ->
+                    on(new QdiskEvent.HeuristicEnded(index, !node.failingHeuristics().contains(index), "fault")));
+            case QdiskEffect.Lease(var number, var lease) -> {
+                node.site().world().happened(new WorldEvent.DiskVotesLeased(node.machine().id(), incarnation,
+                        node.now(), lease.granted().isEmpty() ? node.now() : new Moment(lease.untilNanos())));
+                cman.ask(lease, _ -> on(new QdiskEvent.LeaseAccepted(number)));
+            }
+            case QdiskEffect.AskCman(var request) -> cman.tell(request);
+            case QdiskEffect.WakeAt(var when, var event) -> process.at(when, () -> on(event));
+            case QdiskEffect.Log(var line) -> node.say("qdiskd", line);
+            case QdiskEffect.Warn(var line) -> node.say("qdiskd", line);
+            case QdiskEffect.Reboot(var why) -> {
+                node.say("qdiskd", "rebooting: " + why);
+                node.reboot();
+            }
+            case QdiskEffect.Exit(var why, var leaveCluster) -> {
+                node.say("qdiskd", "exiting: " + why);
+                node.cmand().filter(_ -> leaveCluster).ifPresent(Cmand::leave);
+                process.end();
+            }
+            case QdiskEffect.Stopped() -> process.end();
+        }
+    }
+}
