@@ -47,6 +47,12 @@
             <configuration>
               <!-- JMH makes a class around each benchmark; javac runs no processor that it is not told of. -->
               <proc>full</proc>
+              <annotationProcessorPaths combine.children="append">
+                <path>
+                  <groupId>org.openjdk.jmh</groupId>
+                  <artifactId>jmh-generator-annprocess</artifactId>
+                </path>
+              </annotationProcessorPaths>
               <annotationProcessors>
                 <annotationProcessor>org.openjdk.jmh.generators.BenchmarkProcessor</annotationProcessor>
               </annotationProcessors>
