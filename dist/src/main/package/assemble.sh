@@ -22,6 +22,17 @@ JAVA=$(JAVA_HOME="${JAVA_HOME:-}" sh "$dist/src/main/package/java.sh" "$lib/laun
 "$JAVA" -cp "$dist/target/classes" org.quorate.dist.build.CurrentFormat "$dist/target/lib" "$lib"
 cp "$dist/target/quorate-dist.jar" "$lib"
 touch -d @1767225600 "$lib/quorate-dist.jar"
+# The same classes for commands, with a class path without Netty: Java opens every jar on it, which costs 5 to 10 ms.
+{
+    printf 'Class-Path:'
+    for jar in "$dist"/target/lib/*.jar; do
+        case ${jar##*/} in netty-*) ;; *) printf ' %s\n ' "${jar##*/}" ;; esac
+    done
+    echo
+} > "$dist/target/commands.mf"
+"${JAVA%/java}/jar" --create --date 2026-01-01T00:00:00Z --manifest "$dist/target/commands.mf" \
+    --file "$lib/quorate-commands.jar" -C "$dist/target/classes" .
+touch -d @1767225600 "$lib/quorate-commands.jar"
 for jar in "$source"/conga/target/lib/*.jar "$source/conga/target/quorate-conga.jar"; do
     [ -e "$lib/${jar##*/}" ] || cp "$jar" "$lib"
 done
