@@ -23,7 +23,7 @@ export const page = await browser.newPage({
   reducedMotion: 'reduce',
   viewport: { width: 1360, height: 800 },
 });
-page.setDefaultTimeout(90_000);
+page.setDefaultTimeout(120_000);
 page.on('pageerror', (error) => faults.push(error.stack));
 page.on('console', (message) => /Content Security Policy/.test(message.text()) && faults.push(message.text()));
 

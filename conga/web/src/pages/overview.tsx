@@ -135,6 +135,11 @@ function Alarm({ worst }: { worst: Problem }) {
   );
 }
 
+/** Older lines, such as the success of an earlier fencing, would mislead. */
+function sinceLastFailure(lines: string[][]) {
+  return lines.slice(0, lines.findIndex(([, , text]) => /^cmand .*epoch .* failed/.test(text)) + 1);
+}
+
 /** What fenced has logged about the lost nodes. Any member may be the one that fences. */
 function FencingProgress() {
   const { nodes } = live.value!.status;
@@ -143,7 +148,7 @@ function FencingProgress() {
   return lost.length ? (
     <Loaded from={() => loadLogs(members.map((node) => node.name))} version={Math.floor(now.value / 5000)}>
       {(lines) =>
-        lines
+        sinceLastFailure(lines)
           .filter(([, , text]) => text.startsWith('fenced ') && lost.some((node) => text.includes(node.name)))
           .slice(0, 4)
           .map(([time, , text]) => (
