@@ -15,6 +15,7 @@ import org.quorate.conga.editor.DraftApi;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Router;
+import org.quorate.conga.node.ManagedNode;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.conga.node.Operation;
 import org.quorate.conga.node.Task;
@@ -51,9 +52,20 @@ final class ClusterApi {
                 call -> start(call, "join|leave|reboot|boot-on|boot-off", Cluster::on));
         router.add("POST", CLUSTER + "/cluster-actions", Permission.NODE,
                 call -> start(call, "lock|unlock|maintenance-on|maintenance-off", (cluster, _) -> cluster.any()));
-        router.add("POST", CLUSTER + "/fence-actions", Permission.FENCE,
-                call -> start(call, "fence|confirm-off", Cluster::otherThan));
+        router.add("POST", CLUSTER + "/fence-actions", Permission.FENCE, this::fence);
         router.action("POST", CLUSTER + "/stop", Permission.NODE, this::stop);
+    }
+
+    private Object fence(Exchange call) throws IOException {
+        var operation = call.body(Operation.class);
+        call.describe(operation.line());
+        var agent = clusters.of(call).otherThan(operation.subject());
+        return switch (operation.action()) {
+            case "fence" -> agent.start(operation, call.user());
+            case "confirm-off" -> agent.send("POST", "confirm-off",
+                    new ManagedNode.Confirmation(operation.subject(), call.user()), JsonNode.class);
+            default -> throw ApiException.invalid("the action must be fence or confirm-off");
+        };
     }
 
     private void stop(Exchange call) throws IOException {

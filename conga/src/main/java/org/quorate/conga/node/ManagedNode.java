@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
+import org.quorate.api.fence.FenceClient;
+import org.quorate.conga.http.ApiException;
 import org.quorate.conga.security.FileTail;
 import org.quorate.conga.security.HostCertificate;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
+import org.quorate.wire.RefusedException;
 
 /** The parts through which ricci reaches its node. */
 public record ManagedNode(Paths paths, StatusWatch status, Tasks tasks, NodeConfiguration configuration,
@@ -20,6 +23,13 @@ public record ManagedNode(Paths paths, StatusWatch status, Tasks tasks, NodeConf
     /** The node's host name, the name in its cluster.conf if it has one, and the version of ricci. */
     public record Greeting(String host, String cluster, String version) {}
 
+    /** An administrator's statement that a failed node is off. */
+    public record Confirmation(String node, String by) {
+        public Confirmation {
+            ApiException.require(node + by, "\\P{Cntrl}{1,400}", "name the node that is off");
+        }
+    }
+
     public static ManagedNode open(Paths paths, Path taskFolder) throws IOException {
         var changes = new Changes();
         var tasks = new Tasks(paths, taskFolder, changes);
@@ -30,6 +40,15 @@ public record ManagedNode(Paths paths, StatusWatch status, Tasks tasks, NodeConf
     public Greeting greeting() throws IOException {
         return new Greeting(HostCertificate.hostName(),
                 configuration.root().map(root -> root.attribute("name", "")).orElse(""), Daemon.VERSION);
+    }
+
+    /** Asks fenced once. fence_ack_manual would wait unseen, and could then confirm a later failure. */
+    public void confirmOff(Confirmation confirmation) throws IOException {
+        try (var fenced = FenceClient.at(paths.socket("fenced"), "ricci")) {
+            fenced.acknowledge(confirmation.node(), confirmation.by());
+        } catch (RefusedException refused) {
+            throw ApiException.conflict(refused.refused().line());
+        }
     }
 
     /** The latest lines of the daemons' logs, oldest first, without the passwords of cluster.conf. */

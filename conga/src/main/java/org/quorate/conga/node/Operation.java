@@ -62,7 +62,6 @@ public record Operation(String action, String subject, String target) {
             case "maintenance-on" -> List.of("ccs_tool", "maintenance", named(), "on");
             case "maintenance-off" -> List.of("ccs_tool", "maintenance", named(), "off");
             case "fence" -> List.of("fence_node", named());
-            case "confirm-off" -> List.of("fence_ack_manual", "-O", "-n", named());
             case "join" -> scripts(paths, "start", SCRIPTS);
             case "leave" -> scripts(paths, "stop", SCRIPTS.reversed());
             case "daemon-start", "daemon-stop", "daemon-restart" -> scripts(paths, action.substring("daemon-".length()),

@@ -45,6 +45,11 @@ final class AgentApi implements Router.Endpoint {
         router.add("GET", V1 + "log", Access.FULL, _ -> node.log());
         router.add("POST", V1 + "tasks", Access.FULL, this::startTask);
         router.add("GET", V1 + "tasks/{id}", Access.READ, call -> node.tasks().poll(call.parameter("id")));
+        router.action("POST", V1 + "confirm-off", Access.FULL, call -> {
+            var confirmation = call.body(ManagedNode.Confirmation.class);
+            call.describe(confirmation.node() + " for " + confirmation.by());
+            node.confirmOff(confirmation);
+        });
         configurationRoutes(node.configuration());
         agentRoutes(node.agents());
     }

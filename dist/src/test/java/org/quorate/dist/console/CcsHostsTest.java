@@ -45,6 +45,8 @@ class CcsHostsTest {
             machines.await("the service in the metrics", () -> machines.sh(one,
                     "curl -sSk --cert ~/.ccs/identity.pem https://amcluster2:11111/metrics")
                     .contains("quorate_service_state{service=\"service:web\",state=\"started\""));
+            assertThat(machines.sh(one, "curl -sSk --cert ~/.ccs/identity.pem -d '{\"node\":\"amcluster1\"}'"
+                    + " https://amcluster2:11111/agent/v1/confirm-off")).as("a member is not off").contains("conflict");
             machines.sh(one, SEND_TO_CLUSTER);
             assertThat(machines.sh(two, "cat /etc/cluster/cluster.conf")).contains("config_version=\"40\"");
             assertThat(machines.sh(one, "ccs --checkconf --status --stopall"))
