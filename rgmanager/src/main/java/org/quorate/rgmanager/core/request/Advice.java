@@ -12,6 +12,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.ClusterState;
+import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 
 /** Whether a service may be started or stopped here, by what is written of it. */
@@ -80,8 +81,10 @@ public sealed interface Advice {
         return switch (record.state()) {
             case FAILED -> asked == DISABLE ? toStopRemains(record, cluster)
                     : new Refuse(ServiceResult.FAILURE, reasons.failed(record));
-            case RECOVERABLE -> asked == DISABLE ? new Go()
-                    : new Refuse(ServiceResult.FAILURE, reasons.underWay(record));
+            // Its owner is stopping it, and only the owner learns whether that succeeds.
+            case RECOVERABLE -> asked != DISABLE ? new Refuse(ServiceResult.FAILURE, reasons.underWay(record))
+                    : cluster.presence(record.owner()) == Presence.GONE ? new Go()
+                    : toStopRunning(record, asked, cluster);
             case STARTING, STARTED, STOPPING, RECOVERING, MIGRATING, CHECKING -> toStopRunning(record, asked, cluster);
             case STOPPED, DISABLED, UNINITIALIZED -> asked == DISABLE ? new Go() : new Nothing();
         };
