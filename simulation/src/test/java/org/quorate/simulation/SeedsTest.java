@@ -69,6 +69,16 @@ class SeedsTest {
         assertThat(failure(Scenario.updated(seed))).as(rule).isEmpty();
     }
 
+    @Test
+    void disablingARecoveringServiceElsewhereDoesNotHideItsFailedStop() {
+        assertThat(failure(Scenario.worn(7_000_180))).isEmpty();
+    }
+
+    @Test
+    void aNodeThatKeepsRebootingDoesNotHideAHungManager() {
+        assertThat(failure(Scenario.lasting(7_000_522))).isEmpty();
+    }
+
     private static List<String> failures(int many, LongFunction<Simulation> scenario) {
         long only = Long.getLong("quorate.seed", -1);
         long first = only >= 0 ? only : Long.getLong("quorate.first", 0);

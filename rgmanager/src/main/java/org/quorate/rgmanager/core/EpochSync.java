@@ -3,7 +3,9 @@ package org.quorate.rgmanager.core;
 import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
 import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -27,12 +29,16 @@ import org.quorate.rgmanager.core.worker.Assignments;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
+import org.quorate.time.Moment;
 
 /**
  * The synchronisation of the managers' service records in a new epoch: each reports what it knows, and when all reports
  * are there all conclude the same from them. Then each does its share of what has to be done.
  */
 public final class EpochSync {
+    /** The time that a manager gets in each epoch, however long it was silent before. */
+    private static final Duration SHORTEST_WAIT = Duration.ofSeconds(5);
+
     private final CoreContext context;
     private final PeerCalls peerCalls;
     private final Workers workers;
@@ -50,6 +56,8 @@ public final class EpochSync {
     private Optional<ReportExchange> exchange = Optional.empty();
     /** Whether this manager has reached no agreement since its start or its last emergency. */
     private boolean fresh = true;
+    /** Since when each manager owes a report. It outlasts epochs: a node that keeps rebooting makes many. */
+    private final SortedMap<Integer, Moment> awaitedSince = new TreeMap<>();
 
     EpochSync(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records,
             ManagerLifecycle lifecycle, DeferredPlacements deferred, EventMaster events, Maintenance maintenance) {
@@ -80,7 +88,11 @@ public final class EpochSync {
                     workers.busy(), context.picture().locked(), context.picture().lockings(), context.wallSeconds(),
                     events.unhandled(), context.history().numbers(), GroupMessage.Report.MAINTENANCE,
                     context.configuration().maintained().contains(context.self())));
-            context.wake(PeerCalls.SILENCE, new ServicesEvent.ReportsLate(context.members().epoch(), 0));
+            context.members().managers().keySet().forEach(node -> awaitedSince.putIfAbsent(node, context.now()));
+            var left = PeerCalls.SILENCE.minus(awaitedSince.values().stream().min(Comparator.naturalOrder())
+                    .orElse(context.now()).until(context.now()));
+            context.wake(left.compareTo(SHORTEST_WAIT) > 0 ? left : SHORTEST_WAIT,
+                    new ServicesEvent.ReportsLate(context.members().epoch(), 0));
         }
     }
 
@@ -96,8 +108,12 @@ public final class EpochSync {
         var missing = exchange.orElseThrow().missing();
         boolean mine = !spoken.isEmpty() && spoken.get(round % spoken.size()) == context.self();
         for (int node : missing) {
+            var silence = awaitedSince.getOrDefault(node, context.now()).until(context.now());
+            if (silence.compareTo(PeerCalls.SILENCE) < 0) {
+                continue;
+            }
             String line = "rgmanager on " + context.nameOf(node) + " has not reported its services for "
-                    + PeerCalls.SILENCE.multipliedBy(round + 1L).toSeconds() + " s";
+                    + silence.toSeconds() + " s";
             if (mine) {
                 context.put(new ServicesEffect.KillNode(context.nameOf(node), line));
             } else {
@@ -113,6 +129,7 @@ public final class EpochSync {
             context.report(Weight.EVENT, "Quorum Regained", "");
         }
         context.members().install(epoch);
+        awaitedSince.keySet().removeIf(node -> !epoch.quorate() || !context.members().managers().containsKey(node));
         context.agreed(false);
         exchange = Optional.empty();
     }
@@ -126,6 +143,7 @@ public final class EpochSync {
     void reported(int from, GroupMessage.Report report) {
         var running = exchange.orElseThrow();
         running.hear(from, report);
+        awaitedSince.remove(from);
         if (running.isComplete()) {
             agree(running);
         }
