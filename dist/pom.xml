@@ -179,6 +179,7 @@
               <excludes>
                 <exclude>org/quorate/dist/tree/**</exclude>
                 <exclude>org/quorate/dist/console/**</exclude>
+                <exclude>org/quorate/dist/qdisk/**</exclude>
                 <exclude>org/quorate/dist/amha/**</exclude>
                 <exclude>org/quorate/dist/trio/**</exclude>
                 <exclude>org/quorate/dist/systemd/**</exclude>
@@ -201,6 +202,7 @@
                 <include>org/quorate/dist/tree/**/*Test.java</include>
                 <include>org/quorate/dist/amha/**/*Test.java</include>
                 <include>org/quorate/dist/console/*Test.java</include>
+                <include>org/quorate/dist/qdisk/*Test.java</include>
                 <include>org/quorate/dist/trio/*Test.java</include>
                 <include>org/quorate/dist/systemd/*Test.java</include>
                 <include>org/quorate/dist/trouble/*Test.java</include>

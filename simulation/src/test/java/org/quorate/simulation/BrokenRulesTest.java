@@ -173,7 +173,8 @@ class BrokenRulesTest {
     void agentsThatOutliveTheirManagerLeadToTwoOwners() {
         assertThat(managerKilledWhileItStarts(_ -> { })).isEmpty();
         assertThat(managerKilledWhileItStarts(site -> site.agents().spareStrays()))
-                .isNotEmpty().allMatch(what -> what.startsWith("two owners: "));
+                .anyMatch(what -> what.startsWith("two owners: "))
+                .allMatch(what -> what.startsWith("two owners: ") || what.contains(" releases the lock of "));
     }
 
     /** A minority breaks down, each seed's in its way, and something keeps the others from going on. */

@@ -37,7 +37,7 @@ class AgentFilesTest {
     @Test
     void whatIsSourcedIsNotExecutableSoThatNobodyTakesItForAnAgent() {
         assertThat(shellFilesThat(Files::isExecutable)).filteredOn(name -> !name.endsWith(".sh"))
-                .containsExactly("ccsd", "cman", "fenced", "rgmanager");
+                .containsExactly("ccsd", "cman", "fenced", "luci", "qdiskd", "rgmanager", "ricci");
         assertThat(shellFilesThat(file -> !Files.isExecutable(file))).containsExactly("event-shellfuncs",
                 "follow-service", "mount-shellfuncs", "nfs-shellfuncs", "ocf-shellfuncs",
                 "server-shellfuncs", "quorate-functions");

@@ -188,11 +188,11 @@ class OcfAgentsTest {
         # agent    | two resources of it share  | and the second is
           IPaddr2    | ip='10.8.8.9'              | refused
           IPaddr2    | nic='eth0'                 | taken
-          apache     | configfile='/etc/a.conf'   | refused
+          apache     | configfile='/etc/a.conf'   | taken
           Filesystem | device='/dev/a'            | taken
-          Dummy      | state='/run/a'             | refused
+          Dummy      | state='/run/a'             | taken
         """)
-    void whatTheAgentDeclaresUniqueIsHadByOne(String type, String shared, String second) throws Exception {
+    void refusesASharedAddressAndTakesUniqueAsAHint(String type, String shared, String second) throws Exception {
         String one = "<ocf provider='heartbeat' type='" + type + "' " + shared + " name='";
         assertThat(service(one + "a'/>" + one + "b'/>").children()).extracting(TreeNode::resource)
                 .extracting(r -> r.name() + " " + (r.refusal().isPresent() ? "refused" : "taken"))

@@ -125,7 +125,8 @@ class SmallCommandsTest {
     @Test
     void aDeviceIsFlushedAndAnythingElseRefused() throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root may flush a device");
-        assertThat(run("clubufflush", "-h")).isEqualTo(new Outcome(0, "Usage: clubufflush [-h] [-f device]\n"));
+        assertThat(run("clubufflush", "-h")).isEqualTo(new Outcome(0,
+                "Usage: clubufflush [-h] [-f device]\n  -h, --help  print this help\n"));
         assertThat(run("clubufflush")).isEqualTo(new Outcome(1, "Usage: clubufflush [-h] [-f device]\n"));
         assertThat(run("clubufflush", "-f", "/dev/nowhere")).isEqualTo(new Outcome(1,
                 "Cannot open /dev/nowhere for flushing: No such file or directory\n"));

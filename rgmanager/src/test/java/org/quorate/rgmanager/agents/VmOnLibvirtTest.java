@@ -126,7 +126,8 @@ class VmOnLibvirtTest {
         first.startLibvirt();
         first.sh("kill -STOP $(cat /run/libvirtd.pid)");
         try {
-            assertThat(vm(first, "stop", "", "answer_wait", "1").output()).contains("how tiny is: no answer");
+            assertThat(vm(first, "stop", "", "answer_wait", "1").output())
+                    .contains("state of tiny from libvirt: no answer");
         } finally {
             first.sh("kill -CONT $(cat /run/libvirtd.pid)");
         }
