@@ -256,9 +256,9 @@ for word; do
 done
 [ "${KEEP:-}" = yes ] || rm -rf "$work"
 faults=("$@")
-for n in ${NODES:-2 3}; do
+for size in ${NODES:-2 3}; do
     for t in ${TOKENS:-1000 3000 10000}; do
-        begin "$n" "$t"
+        begin "$size" "$t"
         for ((round = 0; round < rounds; round++)); do
             for fault in "${faults[@]}"; do "$fault"; done
         done
