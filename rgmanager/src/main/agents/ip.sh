@@ -342,10 +342,21 @@ answered() {
 # -s is no address, so that it fails at once instead of waiting for answers that nobody gives.
 announce() {
     if [ "$family" = inet ] && command -v arping > /dev/null; then
-        { arping -q -U -c 3 -s "$address" -I "$device" "$address" || announce_by_kernel; } < /dev/null > /dev/null 2>&1 &
+        { announce_by_arping || announce_by_kernel; } < /dev/null > /dev/null 2>&1 &
     else
         announce_by_kernel
     fi
+}
+
+# announce_by_arping: once a second, and only while the address is here. A late announcement would draw clients back
+# from the next owner, or make its start find the address in use.
+announce_by_arping() {
+    for pause in 1 1 0; do
+        [ -n "$(ip -o address show dev "$device" to "$address")" ] || return 0
+        sleep $pause &
+        arping -q -U -c 1 -s "$address" -I "$device" "$address" || return 1
+        wait
+    done
 }
 
 # announce_by_kernel: when told to (arp_notify, ndisc_notify), it announces all addresses of an interface whose hardware

@@ -174,6 +174,17 @@ class IpAgentTest {
     }
 
     @Test
+    void aStoppedAddressIsNoLongerAnnounced() {
+        assertThat(agent("start", "10.7.0.50").status()).isZero();
+        assertThat(agent("stop", "10.7.0.50").status()).isZero();
+        // Resolving takes 3 s to fail, longer than the announcements last; any of them would complete it.
+        neighbour.sh("ip neigh flush dev there; ip neigh replace 10.7.0.50 dev there use");
+        var resolved = Awaitility.await().until(() -> neighbour.sh("ip neigh show to 10.7.0.50"),
+                entry -> !entry.contains("INCOMPLETE"));
+        assertThat(resolved).contains("FAILED");
+    }
+
+    @Test
     void anInterfaceThatVanishesIsAFailureAndNothingToStop() {
         node.sh("ip link add brief type veth peer name far; ip addr add 10.9.0.1/24 dev brief; ip link set far up;"
                 + "ip link set brief up; until ip link show brief | grep -q LOWER_UP; do sleep 0.01; done");
