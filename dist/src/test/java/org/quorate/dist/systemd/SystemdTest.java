@@ -179,7 +179,7 @@ class SystemdTest {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void qdiskdStartsAndStopsWithCmanOnceItIsConfigured() {
         Blade node = nodes.owner();
         assertThat(node.pidOf("qdiskd")).isEmpty();
