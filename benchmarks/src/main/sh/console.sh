@@ -9,7 +9,7 @@ java=$(sh "$home/dist/src/main/package/java.sh" "$tree/usr/lib/quorate/launch")
 
 coproc demo {
     exec "$java" -Xmx64m -Dquorate.source="$home" -Dquorate.claim="$work/claim" \
-        -cp "$tree/usr/lib/quorate/quorate-dist.jar" org.quorate.dist.site.Demo up --console
+        -cp "$tree/usr/lib/quorate/quorate-dist.jar" org.quorate.dist.demo.Demo up --console
 }
 trap 'kill "$demo_PID"; wait; rm -rf "$work"' EXIT
 until [[ ${line:-} = One-time* ]]; do

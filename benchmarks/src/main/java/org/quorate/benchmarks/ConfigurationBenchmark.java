@@ -14,9 +14,9 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.ClusterFile;
 import org.quorate.config.ClusterReading;
 import org.quorate.config.validation.ClusterValidation;
+import org.quorate.config.xml.ClusterFile;
 
 /**
  * Reading cluster.conf, as daemons do when it changes and ccs_config_validate does: 5000 services are 10 MB. The first

@@ -22,7 +22,7 @@ import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.cman.group.GroupSettings;
 import org.quorate.cman.group.Hosts;
 import org.quorate.cman.group.JGroupsGroup;
-import org.quorate.config.Transport;
+import org.quorate.config.network.Transport;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.time.Clock;
 

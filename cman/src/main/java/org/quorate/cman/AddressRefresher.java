@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.quorate.cman.group.Hosts;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.Transport;
+import org.quorate.config.network.Transport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -5,11 +5,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.config.Element;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.Live;
 import org.quorate.config.schema.ResourceType;
 import org.quorate.config.schema.ValueType;
+import org.quorate.config.xml.Element;
 
 /** The type of resources that an agent's meta-data describe, as the schema describes those that it knows. */
 final class CustomType {

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.ClusterFile;
-import org.quorate.config.Problem;
 import org.quorate.config.schema.ResourceType;
 import org.quorate.config.validation.ClusterValidation;
 import org.quorate.config.validation.SettingAdvice;
 import org.quorate.config.validation.UnusedSettings;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Problem;
 import org.quorate.system.Paths;
 
 /** All findings about a cluster.conf on this node. The commands and the log of ccsd show the same ones. */

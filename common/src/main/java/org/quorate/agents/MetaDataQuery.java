@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.quorate.config.ClusterFile;
+import org.quorate.config.xml.ClusterFile;
 import org.quorate.system.ChildProcess;
 
 /** Asks an agent for its meta-data. It is run with a search path and the folder of agents, and nothing else. */

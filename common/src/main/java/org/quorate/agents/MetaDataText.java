@@ -2,8 +2,8 @@ package org.quorate.agents;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.quorate.config.ClusterFile;
-import org.quorate.config.Element;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Element;
 
 /**
  * What an agent printed, as elements. Agents may begin with a DOCTYPE; it is passed over, and nothing that it names is

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.config.Element;
 import org.quorate.config.validation.ResourceNaming;
+import org.quorate.config.xml.Element;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
 

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.config.Element;
-import org.quorate.config.Problem;
-import org.quorate.config.Problem.Severity;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Problem.Severity;
 
 /**
  * Resources of one OCF agent that share values which the agent wants for one of them alone, or may want so; and those

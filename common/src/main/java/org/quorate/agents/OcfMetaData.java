@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 
 /**
  * What an OCF agent says that has to be known before it is used.

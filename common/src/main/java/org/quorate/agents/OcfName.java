@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 
 /**
  * Which OCF agent a resource is run by.

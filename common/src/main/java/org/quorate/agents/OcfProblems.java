@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.config.Element;
-import org.quorate.config.Problem;
-import org.quorate.config.Problem.Severity;
-import org.quorate.config.Spelling;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Problem.Severity;
+import org.quorate.config.xml.Spelling;
 
 /** What OCF agents that are installed here make of their parameters in a cluster.conf. Each agent is asked. */
 public final class OcfProblems {

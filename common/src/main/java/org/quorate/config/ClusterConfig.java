@@ -6,6 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.config.fence.FenceConfig;
+import org.quorate.config.fence.FenceDeviceConfig;
+import org.quorate.config.logging.LoggingConfig;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Element;
 
 /**
  * cluster.conf as the daemons see it: typed, every default applied, immutable.

@@ -5,6 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.config.fence.FenceConfig;
+import org.quorate.config.fence.FencingReader;
+import org.quorate.config.logging.LoggingConfig;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Problems;
+import org.quorate.config.xml.Range;
+import org.quorate.config.xml.Section;
 
 /** Reads all sections, each by its own type, and what must hold between them. Never stops at the first problem. */
 public final class ClusterReader {

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Problems;
 
 /**
  * What came of reading cluster.conf: everything that was found, and the configuration unless an error was among it.

@@ -1,7 +1,7 @@
 package org.quorate.config;
 
-import static org.quorate.config.Problem.Severity.ERROR;
-import static org.quorate.config.Problem.Severity.WARNING;
+import static org.quorate.config.xml.Problem.Severity.ERROR;
+import static org.quorate.config.xml.Problem.Severity.WARNING;
 
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -10,6 +10,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.config.network.AltName;
+import org.quorate.config.network.ClusterId;
+import org.quorate.config.network.MulticastConfig;
+import org.quorate.config.network.Transport;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Range;
+import org.quorate.config.xml.Section;
 
 /**
  * Membership: the section {@code cman}.

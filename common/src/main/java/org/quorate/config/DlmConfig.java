@@ -12,6 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Range;
+import org.quorate.config.xml.Section;
 
 /**
  * The lock manager: the section {@code dlm}. What concerns POSIX locks may stand in {@code gfs_controld} instead, where

@@ -2,6 +2,9 @@ package org.quorate.config;
 
 import java.util.List;
 import java.util.Set;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Range;
+import org.quorate.config.xml.Section;
 
 /**
  * A name space of locks with rules of its own: {@code dlm/lockspace}.

@@ -2,6 +2,10 @@ package org.quorate.config;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.fence.FenceMethod;
+import org.quorate.config.network.AltName;
+import org.quorate.config.network.NodeMulticast;
 
 /**
  * One machine of the cluster: {@code clusternode}.

@@ -7,6 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.quorate.config.fence.FencingReader;
+import org.quorate.config.network.AltName;
+import org.quorate.config.network.NodeMulticast;
+import org.quorate.config.xml.Addresses;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Range;
+import org.quorate.config.xml.Section;
 
 /** Reads the machines of the cluster. */
 final class NodesReader {

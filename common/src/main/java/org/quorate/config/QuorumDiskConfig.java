@@ -3,6 +3,8 @@ package org.quorate.config;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Range;
 
 /**
  * The section {@code quorumd} with the defaults of qdisk(5). A value that is no number counts as absent here;

@@ -4,6 +4,11 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.config.network.Transport;
+import org.quorate.config.xml.Addresses;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Section;
 
 /** What must hold between the addresses of the rings. */
 final class RingRules {

@@ -4,6 +4,9 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 
 import java.time.Duration;
 import java.util.Optional;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Range;
+import org.quorate.config.xml.Section;
 
 /**
  * The resource manager: the section {@code rm}. What it runs stays as it is written, since the agents installed on

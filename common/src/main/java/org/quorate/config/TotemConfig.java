@@ -1,12 +1,15 @@
 package org.quorate.config;
 
 import static java.time.temporal.ChronoUnit.MILLIS;
-import static org.quorate.config.Problem.Severity.ERROR;
+import static org.quorate.config.xml.Problem.Severity.ERROR;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.config.network.RrpMode;
+import org.quorate.config.xml.Range;
+import org.quorate.config.xml.Section;
 
 /**
  * Timing and protection of the messages between nodes: the section {@code totem}.

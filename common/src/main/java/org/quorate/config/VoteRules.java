@@ -2,6 +2,8 @@ package org.quorate.config;
 
 import java.util.List;
 import java.util.OptionalInt;
+import org.quorate.config.xml.Range;
+import org.quorate.config.xml.Section;
 
 /** What must hold between the votes, the two-node mode, the addresses and the nodes. */
 public final class VoteRules {

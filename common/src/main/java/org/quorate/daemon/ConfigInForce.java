@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.function.Consumer;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.ClusterFile;
+import org.quorate.config.xml.ClusterFile;
 import org.quorate.system.Paths;
 
 /**

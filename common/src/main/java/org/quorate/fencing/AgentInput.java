@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.quorate.config.FenceDevice;
-import org.quorate.config.Setting;
+import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.xml.Setting;
 
 /**
  * What an agent is told on its standard input: one {@code name=value} a line. First what the node says of the device,

@@ -5,8 +5,8 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.config.ClusterFile;
-import org.quorate.config.Element;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Element;
 
 /**
  * What an agent says of itself.

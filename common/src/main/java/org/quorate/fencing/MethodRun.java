@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.quorate.config.FenceDevice;
+import org.quorate.config.fence.FenceDevice;
 import org.quorate.fencing.DeviceResult.Result;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -8,10 +8,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.FenceDevice;
-import org.quorate.config.FenceMethod;
 import org.quorate.config.NodeConfig;
-import org.quorate.config.Setting;
+import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.fence.FenceMethod;
+import org.quorate.config.xml.Setting;
 
 /**
  * The SCSI reservation key of a node, for {@code fence_scsi} where cluster.conf gives none: the agent would ask

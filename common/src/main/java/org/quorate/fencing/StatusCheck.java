@@ -7,8 +7,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.config.FenceDevice;
-import org.quorate.config.FenceMethod;
+import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.fence.FenceMethod;
 
 /**
  * Asks fence devices for a node's state, which changes nothing: to know whether they would do their work, how long that

@@ -3,6 +3,8 @@ package org.quorate.wire;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import org.quorate.wire.codec.Codecs;
+import org.quorate.wire.codec.InvalidValueException;
 
 /**
  * Records to CBOR and back. A record travels as the map of its components by their names, unless it is {@link Bare} or
@@ -14,6 +16,7 @@ import java.io.IOException;
  */
 public final class Cbor {
     private static final CBORFactory FACTORY = new CBORFactory();
+    private static final Codecs CODECS = new Codecs(Bare.class, Positional.class);
 
     private Cbor() {}
 
@@ -21,7 +24,7 @@ public final class Cbor {
     public static byte[] write(Object message) {
         var bytes = new ByteArrayOutputStream();
         try (var out = FACTORY.createGenerator(bytes)) {
-            Codec.of(message.getClass()).put(message, out);
+            CODECS.write(message, out);
         } catch (IOException unwritable) {
             throw new IllegalArgumentException("not a message type: " + message.getClass().getName(), unwritable);
         }
@@ -34,21 +37,22 @@ public final class Cbor {
      * @throws MalformedFrameException when they are none
      */
     public static <T> T read(byte[] payload, Class<T> type) throws MalformedFrameException {
-        var codec = Codec.of(type);
         try (var in = FACTORY.createParser(payload)) {
             if (in.nextToken() == null) {
                 throw new MalformedFrameException("an empty " + type.getSimpleName());
             }
-            return type.cast(codec.read(in));
+            return CODECS.read(in, type);
         } catch (MalformedFrameException malformed) {
             throw malformed;
+        } catch (InvalidValueException invalid) {
+            throw new MalformedFrameException(firstLine(invalid), invalid);
         } catch (IOException | RuntimeException unreadable) {
             // The parser has exceptions of both kinds for what makes no sense.
             throw new MalformedFrameException("no " + type.getSimpleName() + ": " + firstLine(unreadable), unreadable);
         }
     }
 
-    static String firstLine(Throwable unreadable) {
+    private static String firstLine(Throwable unreadable) {
         return String.valueOf(unreadable.getMessage()).lines().findFirst().orElse("");
     }
 }

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.config.ClusterFile;
-import org.quorate.config.Problem;
 import org.quorate.config.validation.ClusterValidation;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Problem;
 import org.quorate.fencing.AgentCatalogue;
 
 /** What is said of programs that a cluster.conf names, by those that a machine has. */

@@ -10,6 +10,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.config.fence.FenceConfig;
+import org.quorate.config.logging.LogPriority;
+import org.quorate.config.logging.LogSettings;
+import org.quorate.config.network.ClusterId;
+import org.quorate.config.network.MulticastConfig;
+import org.quorate.config.network.RrpMode;
+import org.quorate.config.network.Transport;
 
 /** Every default of the configuration, so that none changes unnoticed. */
 class ClusterConfigDefaultsTest {

@@ -13,6 +13,20 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.config.fence.FenceConfig;
+import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.fence.FenceDeviceConfig;
+import org.quorate.config.fence.FenceMethod;
+import org.quorate.config.logging.LogPriority;
+import org.quorate.config.logging.LogSettings;
+import org.quorate.config.network.AltName;
+import org.quorate.config.network.ClusterId;
+import org.quorate.config.network.MulticastConfig;
+import org.quorate.config.network.NodeMulticast;
+import org.quorate.config.network.RrpMode;
+import org.quorate.config.network.Transport;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Setting;
 
 /** Every attribute with a value that is not its default, and a file of RHEL 5 as administrators wrote it. */
 class ClusterConfigTest {

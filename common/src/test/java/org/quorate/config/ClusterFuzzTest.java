@@ -19,6 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.config.edit.ClusterEdit;
 import org.quorate.config.edit.NewElement;
 import org.quorate.config.validation.ClusterValidation;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Location;
+import org.quorate.config.xml.Problem;
 
 /**
  * Files that are damaged by chance: reading, judging and changing them ends without an exception, whatever they are.

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.config.xml.Problem;
 
 class ClusterProblemsTest {
     private static final String NODES = "<clusternodes><clusternode name='a' nodeid='1'/><clusternode name='b' "

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.config.validation.ClusterValidation;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Problem;
 
 /** Files that nobody wrote to describe a cluster: refused soon, in little memory, by one finding. */
 @Timeout(20)

@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.config.FenceDevice;
-import org.quorate.config.Setting;
+import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.xml.Setting;
 
 class AgentInputTest {
     private final AgentMetadata blade = metadata();

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.config.FenceDevice;
-import org.quorate.config.Setting;
+import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.xml.Setting;
 
 /** Agents here are real programs: little shell scripts. */
 class MethodRunTest {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.api.ccs.CcsPeerRequest;
 import org.quorate.api.ccs.CcsProtocol;
 import org.quorate.api.ccs.Change;
-import org.quorate.config.ClusterFile;
+import org.quorate.config.xml.ClusterFile;
 import org.quorate.wire.Frame.Kind;
 
 class FrameTest {

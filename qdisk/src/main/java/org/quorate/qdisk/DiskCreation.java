@@ -9,7 +9,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.locks.LockSupport;
-import org.quorate.config.ClusterFile;
+import org.quorate.config.xml.ClusterFile;
 import org.quorate.qdisk.core.DiskState;
 import org.quorate.qdisk.core.StatusBlock;
 import org.quorate.qdisk.disk.BlockDevice;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.quorate.agents.OcfFolder;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 import org.quorate.daemon.ConfigInForce;
 import org.quorate.rgmanager.agent.AgentFolder;
 import org.quorate.rgmanager.agent.MetaDataCache;

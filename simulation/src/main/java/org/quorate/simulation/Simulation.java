@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.ClusterFile;
+import org.quorate.config.xml.ClusterFile;
 import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.cli.CommandLine;
 import org.quorate.cli.CommandLine.LongOption;
-import org.quorate.config.ClusterFile;
-import org.quorate.config.Element;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Element;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
 

@@ -7,10 +7,10 @@ import java.util.stream.Collectors;
 import org.quorate.api.ccs.Change;
 import org.quorate.ccsd.core.Candidate;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.ClusterFile;
 import org.quorate.config.ClusterReading;
-import org.quorate.config.Problem;
 import org.quorate.config.validation.ClusterValidation;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Problem;
 
 /**
  * A cluster.conf that was found usable.

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.crypto.SecretKey;
-import org.quorate.config.Transport;
+import org.quorate.config.network.Transport;
 
 /**
  * How heartbeats travel.

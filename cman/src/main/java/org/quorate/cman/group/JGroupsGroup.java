@@ -31,7 +31,7 @@ import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.message.ViewId;
 import org.quorate.cman.core.state.MembershipEvent;
-import org.quorate.config.Transport;
+import org.quorate.config.network.Transport;
 import org.quorate.wire.MalformedFrameException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

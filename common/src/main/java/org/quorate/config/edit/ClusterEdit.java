@@ -8,11 +8,11 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.config.ClusterFile;
-import org.quorate.config.Element;
-import org.quorate.config.Problem;
-import org.quorate.config.XmlFault;
-import org.quorate.config.XmlText;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.XmlFault;
+import org.quorate.config.xml.XmlText;
 
 /**
  * Changes a cluster.conf as a careful person would: what is not changed stays byte for byte, comments, order, line ends

@@ -2,7 +2,7 @@ package org.quorate.config.edit;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.config.Setting;
+import org.quorate.config.xml.Setting;
 
 /**
  * An element that is to be put into a file by {@link ClusterEdit}.

@@ -2,8 +2,8 @@ package org.quorate.config.edit;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.config.Element;
-import org.quorate.config.Location;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Location;
 
 /** Where the parts of elements stand in the text that they were read from, and how that text is laid out. */
 final class TextLayout {

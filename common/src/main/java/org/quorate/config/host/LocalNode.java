@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.config.Addresses;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.xml.Addresses;
 
 /**
  * Which node of cluster.conf this machine is. Hosts are often called otherwise than their cluster interface (am1 and

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.ClusterFile;
 import org.quorate.config.ClusterReader;
-import org.quorate.config.Problem;
-import org.quorate.config.Problems;
-import org.quorate.config.Section;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Problems;
+import org.quorate.config.xml.Section;
 
 /**
  * Everything that can be said of a cluster.conf from the file alone: what {@code ClusterReading} finds, which is what

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.Problem;
-import org.quorate.config.Range;
-import org.quorate.config.Section;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Range;
+import org.quorate.config.xml.Section;
 
 /** Failover domains: their names, their nodes and the nodes' priorities. */
 final class DomainRules {

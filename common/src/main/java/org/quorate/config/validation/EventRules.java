@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.Problem;
-import org.quorate.config.Range;
-import org.quorate.config.Section;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Range;
+import org.quorate.config.xml.Section;
 
 /** The scripts of central processing, and what of {@code rm} is old. */
 final class EventRules {

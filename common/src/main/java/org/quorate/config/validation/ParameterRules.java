@@ -9,17 +9,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.config.Addresses;
-import org.quorate.config.Element;
-import org.quorate.config.Problem;
-import org.quorate.config.Problems;
-import org.quorate.config.Range;
-import org.quorate.config.Section;
-import org.quorate.config.Spelling;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.ResourceType;
 import org.quorate.config.schema.Schema;
 import org.quorate.config.schema.ValueType;
+import org.quorate.config.xml.Addresses;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Problems;
+import org.quorate.config.xml.Range;
+import org.quorate.config.xml.Section;
+import org.quorate.config.xml.Spelling;
 
 /** The parameters of one resource: which there must be, which there may be, and what they may say. */
 final class ParameterRules {

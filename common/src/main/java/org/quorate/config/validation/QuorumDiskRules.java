@@ -7,12 +7,12 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
-import org.quorate.config.Problem;
-import org.quorate.config.Problems;
 import org.quorate.config.QuorumDiskConfig;
-import org.quorate.config.Range;
-import org.quorate.config.Section;
 import org.quorate.config.VoteRules;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Problems;
+import org.quorate.config.xml.Range;
+import org.quorate.config.xml.Section;
 
 /** What must hold for the quorum disk: its place, its timing beside the token's, its votes and heuristics. */
 public final class QuorumDiskRules {

@@ -6,13 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.config.Element;
-import org.quorate.config.Problem;
-import org.quorate.config.Problems;
-import org.quorate.config.Section;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.ResourceType;
 import org.quorate.config.schema.Schema;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Problems;
+import org.quorate.config.xml.Section;
 
 /** All resources that are defined in a file, shared or in place, by type and name: what references can mean. */
 final class ResourceNames {

@@ -1,8 +1,8 @@
 package org.quorate.config.validation;
 
-import org.quorate.config.Element;
 import org.quorate.config.schema.ResourceType;
 import org.quorate.config.schema.Schema;
+import org.quorate.config.xml.Element;
 
 /** Which elements of a service are resources, and what they are called, whether or not their agent is known. */
 public final class ResourceNaming {

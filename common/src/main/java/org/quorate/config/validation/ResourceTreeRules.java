@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.Element;
-import org.quorate.config.Problem;
-import org.quorate.config.Problems;
-import org.quorate.config.Section;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.ResourceType;
 import org.quorate.config.schema.Schema;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Problems;
+import org.quorate.config.xml.Section;
 
 /**
  * Services and their resources, judged by the resource types of the schema, and by what agents say that it does not

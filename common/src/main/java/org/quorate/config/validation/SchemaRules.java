@@ -5,17 +5,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.quorate.config.Element;
-import org.quorate.config.Problem;
-import org.quorate.config.Problems;
-import org.quorate.config.Range;
-import org.quorate.config.Section;
-import org.quorate.config.Spelling;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.ElementRule;
 import org.quorate.config.schema.Occurs;
 import org.quorate.config.schema.Schema;
 import org.quorate.config.schema.ValueType;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Problems;
+import org.quorate.config.xml.Range;
+import org.quorate.config.xml.Section;
+import org.quorate.config.xml.Spelling;
 
 /** Whether each element and attribute is known where it stands. Resources have rules of their own. */
 final class SchemaRules {

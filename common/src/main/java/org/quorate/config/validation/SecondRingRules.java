@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.quorate.config.AltName;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.Problem;
-import org.quorate.config.Problems;
-import org.quorate.config.Section;
-import org.quorate.config.Transport;
+import org.quorate.config.network.AltName;
+import org.quorate.config.network.Transport;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Problems;
+import org.quorate.config.xml.Section;
 
 /** Whether the second ring is complete, and apart from the first. */
 final class SecondRingRules {

@@ -7,10 +7,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.Element;
-import org.quorate.config.Problem;
-import org.quorate.config.Problems;
-import org.quorate.config.Section;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Problems;
+import org.quorate.config.xml.Section;
 
 /** What a service or guest says of others: its failover domain, what it depends on, through which nodes it moves. */
 final class ServiceRules {

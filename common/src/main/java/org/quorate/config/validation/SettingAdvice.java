@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
-import org.quorate.config.Problem;
-import org.quorate.config.Problems;
 import org.quorate.config.QuorumDiskConfig;
-import org.quorate.config.Section;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Problems;
+import org.quorate.config.xml.Section;
 
 /** Warnings about valid settings that may not do what is expected: unreliable fencing, an idle quorum disk. */
 public final class SettingAdvice {

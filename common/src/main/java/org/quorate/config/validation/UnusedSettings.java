@@ -3,11 +3,11 @@ package org.quorate.config.validation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.config.Element;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.ElementRule;
 import org.quorate.config.schema.Live;
 import org.quorate.config.schema.Schema;
+import org.quorate.config.xml.Element;
 
 /**
  * Settings of a cluster.conf that are accepted and change nothing: those that cluster.conf(5) calls old and that no

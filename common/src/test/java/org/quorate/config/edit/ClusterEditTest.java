@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.config.ClusterFile;
-import org.quorate.config.Element;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Element;
 
 class ClusterEditTest {
     private static final String FILE = """

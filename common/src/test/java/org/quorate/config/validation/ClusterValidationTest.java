@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.config.ClusterFile;
 import org.quorate.config.ClusterReading;
-import org.quorate.config.Problem;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Problem;
 
 /** What is told of a file besides what stops the daemons. */
 class ClusterValidationTest {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.Problem;
+import org.quorate.config.xml.Problem;
 
 /** Right settings that do not do here what somebody expects of them. */
 class SettingAdviceTest {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.config.ClusterFile;
 import org.quorate.config.schema.SchemaManual;
+import org.quorate.config.xml.ClusterFile;
 
 /** Settings that change nothing are called so in the manual page, by the validator and by the daemon concerned. */
 class UnusedSettingsTest {

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.quorate.config.Element;
-import org.quorate.config.Setting;
 import org.quorate.config.edit.ClusterEdit;
 import org.quorate.config.edit.NewElement;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Setting;
 import org.quorate.conga.cli.Command;
 import org.quorate.conga.http.ApiException;
 

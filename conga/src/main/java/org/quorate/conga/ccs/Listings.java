@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 import org.quorate.conga.config.Form;
 
 /** The options that print a part of cluster.conf. */

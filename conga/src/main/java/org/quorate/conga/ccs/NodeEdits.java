@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 
 /** The options that change nodes and their fencing. */
 final class NodeEdits {

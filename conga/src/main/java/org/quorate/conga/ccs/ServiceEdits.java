@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 import org.quorate.conga.cli.Command;
 
 /** The options that change failover domains, resources, services and virtual machines. */

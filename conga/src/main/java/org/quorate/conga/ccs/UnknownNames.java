@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.quorate.agents.InstalledAgents;
-import org.quorate.config.Element;
 import org.quorate.config.schema.ElementRule;
 import org.quorate.config.schema.Schema;
+import org.quorate.config.xml.Element;
 import org.quorate.conga.config.ConfigText;
 
 /**

@@ -10,11 +10,11 @@ import java.nio.charset.Charset;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import org.quorate.config.ClusterFile;
-import org.quorate.config.Element;
-import org.quorate.config.XmlFault;
-import org.quorate.config.XmlText;
 import org.quorate.config.edit.ClusterEdit;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.XmlFault;
+import org.quorate.config.xml.XmlText;
 import org.quorate.conga.http.ApiException;
 
 /** The text of a cluster.conf, which need not be well-formed. */

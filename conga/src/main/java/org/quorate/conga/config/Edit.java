@@ -2,9 +2,9 @@ package org.quorate.conga.config;
 
 import java.util.List;
 import java.util.Map;
-import org.quorate.config.Element;
-import org.quorate.config.Setting;
 import org.quorate.config.edit.NewElement;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Setting;
 import org.quorate.conga.http.ApiException;
 
 /**

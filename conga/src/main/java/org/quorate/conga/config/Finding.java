@@ -3,8 +3,8 @@ package org.quorate.conga.config;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import org.quorate.config.Problem;
 import org.quorate.config.validation.ClusterValidation;
+import org.quorate.config.xml.Problem;
 import org.quorate.conga.http.ApiException;
 
 /** A problem of a cluster.conf. The severity is {@code error}, {@code warning} or {@code notice}. */

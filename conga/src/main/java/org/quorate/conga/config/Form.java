@@ -3,7 +3,6 @@ package org.quorate.conga.config;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.quorate.config.Element;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.ElementRule;
 import org.quorate.config.schema.Live;
@@ -11,6 +10,7 @@ import org.quorate.config.schema.Occurs;
 import org.quorate.config.schema.ResourceType;
 import org.quorate.config.schema.Schema;
 import org.quorate.config.schema.ValueType;
+import org.quorate.config.xml.Element;
 import org.quorate.fencing.OldSpellings;
 
 /**

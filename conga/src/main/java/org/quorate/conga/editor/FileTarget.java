@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.quorate.config.ClusterFile;
+import org.quorate.config.xml.ClusterFile;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.Finding;
 import org.quorate.conga.config.Form;

@@ -3,7 +3,7 @@ package org.quorate.conga.legacy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 import org.quorate.conga.http.ApiException;
 
 /** Module calls that run in order. The first failure removes the rest. */

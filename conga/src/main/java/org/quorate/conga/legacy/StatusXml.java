@@ -3,7 +3,7 @@ package org.quorate.conga.legacy;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.node.NodeStatus;
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.FenceMethod;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.fence.FenceMethod;
 import org.quorate.fencing.ReservationKey;
 
 /**

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.quorate.agents.AgentFiles;
 import org.quorate.agents.MetaDataQuery;
 import org.quorate.agents.MetaDataText;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.rule.ResourceRules;
 
 /**

@@ -9,7 +9,7 @@ import org.quorate.agents.MetaDataQuery;
 import org.quorate.agents.MetaDataText;
 import org.quorate.agents.OcfFolder;
 import org.quorate.agents.OcfName;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.rule.ResourceRules;
 
 /** The OCF agents that a cluster.conf names: only those are asked, since there may be hundreds. */

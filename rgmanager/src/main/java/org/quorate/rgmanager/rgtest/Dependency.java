@@ -3,7 +3,7 @@ package org.quorate.rgmanager.rgtest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 
 /**
  * What a service needs of another one.

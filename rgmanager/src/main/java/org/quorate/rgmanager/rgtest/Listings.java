@@ -1,7 +1,7 @@
 package org.quorate.rgmanager.rgtest;
 
 import java.io.PrintStream;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.domain.FailoverDomains;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.TreeListing;

@@ -3,7 +3,7 @@ package org.quorate.simulation.policy;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 
 /**
  * A service's failover domain as cluster.conf has it.

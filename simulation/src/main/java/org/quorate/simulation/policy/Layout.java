@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 
 /** The services of a cluster.conf and what they are made of. */
 final class Layout {

@@ -5,12 +5,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.config.Element;
-import org.quorate.config.Setting;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.ElementRule;
 import org.quorate.config.schema.Live;
 import org.quorate.config.schema.Schema;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Setting;
 
 /** What differs between two configurations, and when it takes effect according to the schema. */
 final class ChangedSettings {

@@ -6,7 +6,7 @@ import java.util.List;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.api.ccs.CcsReply;
 import org.quorate.api.ccs.change.ClusterChange;
-import org.quorate.config.ClusterFile;
+import org.quorate.config.xml.ClusterFile;
 import org.quorate.system.Paths;
 import org.quorate.tools.service.EffectText;
 import org.quorate.wire.RefusedException;

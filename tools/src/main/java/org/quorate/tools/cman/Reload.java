@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import org.quorate.agents.FileFindings;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.api.cman.CmanRequest;
-import org.quorate.config.ClusterFile;
+import org.quorate.config.xml.ClusterFile;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 

@@ -3,7 +3,7 @@ package org.quorate.rgmanager.core.domain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.rule.ConfigPath;
 import org.quorate.rgmanager.core.rule.LeadingNumber;
 

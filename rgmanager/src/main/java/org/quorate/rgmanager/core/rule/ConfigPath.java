@@ -3,7 +3,7 @@ package org.quorate.rgmanager.core.rule;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 
 /**
  * A place in cluster.conf named by an XPath with positions, and the elements found there.

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.agents.OcfMetaData;
 import org.quorate.agents.OcfName;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 
 /**
  * The types of resources that OCF agents run. All are {@code ocf} to cluster.conf, so that any can be referred to by

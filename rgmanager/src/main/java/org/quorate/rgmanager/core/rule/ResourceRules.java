@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.agents.OcfName;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 
 /** All resource types of an installation, sorted by name ignoring case. */
 public final class ResourceRules {

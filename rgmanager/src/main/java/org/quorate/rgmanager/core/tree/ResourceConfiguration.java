@@ -2,7 +2,7 @@ package org.quorate.rgmanager.core.tree;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.rule.ConfigPath;
 import org.quorate.rgmanager.core.rule.Diagnostic;
 import org.quorate.rgmanager.core.rule.ResourceRules;

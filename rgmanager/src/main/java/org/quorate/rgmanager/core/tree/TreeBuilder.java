@@ -2,8 +2,8 @@ package org.quorate.rgmanager.core.tree;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.config.Element;
 import org.quorate.config.validation.ResourceNaming;
+import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.rule.ChildRule;
 import org.quorate.rgmanager.core.rule.ConfigPath;
 import org.quorate.rgmanager.core.rule.Diagnostic;

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.rule.ConfigPath;
 import org.quorate.rgmanager.core.rule.LeadingNumber;
 import org.quorate.rgmanager.core.trigger.EventTrigger.Script;

@@ -3,7 +3,7 @@ package org.quorate.rgmanager.core.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.tree.Xml;
 
 class FailoverDomainsTest {

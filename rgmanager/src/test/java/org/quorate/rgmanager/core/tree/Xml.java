@@ -1,8 +1,8 @@
 package org.quorate.rgmanager.core.tree;
 
 import java.nio.charset.StandardCharsets;
-import org.quorate.config.ClusterFile;
-import org.quorate.config.Element;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Element;
 
 /** Raw elements of a text, for tests. */
 public final class Xml {

@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.quorate.config.Element;
 import org.quorate.config.edit.NewElement;
 import org.quorate.config.schema.ElementRule;
 import org.quorate.config.schema.Occurs;
 import org.quorate.config.schema.Schema;
+import org.quorate.config.xml.Element;
 
 /** The commands that change one attribute of what is there. */
 final class AttributeEdits {

@@ -7,8 +7,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.quorate.config.Element;
 import org.quorate.config.edit.NewElement;
+import org.quorate.config.xml.Element;
 import org.quorate.tools.ccs.query.ConfQuery;
 
 /**

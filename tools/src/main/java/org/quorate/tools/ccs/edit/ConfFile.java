@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.config.ClusterFile;
-import org.quorate.config.Element;
 import org.quorate.config.edit.ClusterEdit;
 import org.quorate.config.edit.NewElement;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Element;
 import org.quorate.system.AtomicFile;
 import org.quorate.tools.cli.Errno;
 

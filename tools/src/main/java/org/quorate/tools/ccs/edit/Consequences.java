@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.agents.FileFindings;
-import org.quorate.config.ClusterFile;
-import org.quorate.config.Problem;
 import org.quorate.config.validation.ClusterValidation;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Problem;
 import org.quorate.system.Paths;
 
 /** What a change makes wrong in a file. */

@@ -6,8 +6,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.quorate.config.ClusterFile;
 import org.quorate.config.validation.ClusterValidation;
+import org.quorate.config.xml.ClusterFile;
 import org.quorate.system.Paths;
 
 /** {@code ccs_tool create}: a new cluster.conf to go on from. */

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.quorate.config.Problem;
 import org.quorate.config.edit.NewElement;
+import org.quorate.config.xml.Problem;
 import org.quorate.system.Paths;
 
 /** The commands of {@code ccs_tool} that show and change a cluster.conf. */

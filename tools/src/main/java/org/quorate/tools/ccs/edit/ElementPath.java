@@ -3,7 +3,7 @@ package org.quorate.tools.ccs.edit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.config.Element;
+import org.quorate.config.xml.Element;
 
 /** The XPath by which a person would name an element. */
 final class ElementPath {

@@ -3,8 +3,8 @@ package org.quorate.tools.ccs.edit;
 import java.io.PrintStream;
 import java.util.Map;
 import java.util.Set;
-import org.quorate.config.Element;
 import org.quorate.config.edit.NewElement;
+import org.quorate.config.xml.Element;
 
 /** The commands for fence devices. */
 final class FenceEdits {

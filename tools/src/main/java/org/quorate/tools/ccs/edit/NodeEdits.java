@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.quorate.config.Element;
 import org.quorate.config.edit.NewElement;
+import org.quorate.config.xml.Element;
 
 /** The commands for nodes. */
 final class NodeEdits {

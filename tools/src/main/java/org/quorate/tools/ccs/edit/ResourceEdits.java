@@ -3,8 +3,8 @@ package org.quorate.tools.ccs.edit;
 import java.io.PrintStream;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.quorate.config.Element;
 import org.quorate.config.edit.NewElement;
+import org.quorate.config.xml.Element;
 
 /** The commands for shared scripts, addresses and file systems. */
 final class ResourceEdits {

@@ -4,8 +4,8 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.quorate.config.Element;
 import org.quorate.config.edit.NewElement;
+import org.quorate.config.xml.Element;
 
 /** The commands for services and failover domains. */
 final class ServiceEdits {

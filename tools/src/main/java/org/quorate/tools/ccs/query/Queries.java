@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.ccs.CcsClient;
-import org.quorate.config.ClusterFile;
-import org.quorate.config.Element;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Element;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
 

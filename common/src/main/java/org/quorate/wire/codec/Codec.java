@@ -1,0 +1,50 @@
+package org.quorate.wire.codec;
+
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
+import com.fasterxml.jackson.dataformat.cbor.CBORParser;
+import java.io.IOException;
+
+/**
+ * How values of one type are written and read. Made once for a type; any thread may use it.
+ *
+ * @param <T> the type
+ */
+abstract class Codec<T> {
+    /** What a value is that is missing, or was nothing. */
+    private final T missing;
+
+    Codec(T missing) {
+        this.missing = missing;
+    }
+
+    /** Writes a value that is something. */
+    abstract void write(T value, CBORGenerator out) throws IOException;
+
+    /** Reads the value that the parser stands at; it stands at the value's end then. It is not null. */
+    abstract T read(CBORParser in) throws IOException;
+
+    final T missing() {
+        return missing;
+    }
+
+    /** Writes a value or nothing. */
+    @SuppressWarnings("unchecked")  // by their making, codecs meet values of their types alone
+    final void put(Object value, CBORGenerator out) throws IOException {
+        if (value == null) {
+            out.writeNull();
+        } else {
+            write((T) value, out);
+        }
+    }
+
+    /** Reads a value or nothing. */
+    final T take(CBORParser in) throws IOException {
+        return in.currentToken() == JsonToken.VALUE_NULL ? missing : read(in);
+    }
+
+    /** The failure for a token of the wrong kind. */
+    static InvalidValueException unexpected(CBORParser in, String wanted) {
+        return new InvalidValueException("found " + in.currentToken() + " but expected " + wanted);
+    }
+}
