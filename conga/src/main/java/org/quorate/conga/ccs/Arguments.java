@@ -4,14 +4,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import org.quorate.conga.cli.Command;
+import org.quorate.conga.cli.Program;
 import org.quorate.conga.http.ApiException;
 
 /** The words after an option of ccs: first those with a fixed place, then {@code name=value} pairs. */
 record Arguments(String option, List<String> words) {
     String word(int index) {
         if (index >= words.size()) {
-            throw Command.usage("ccs: too few arguments for --" + option + "; try 'ccs --help'");
+            throw Program.usage("ccs: too few arguments for --" + option + "; try 'ccs --help'");
         }
         return words.get(index);
     }

@@ -14,10 +14,9 @@ import java.util.SequencedMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.quorate.agents.InstalledAgents;
-import org.quorate.cli.CommandLine;
 import org.quorate.config.schema.SchemaGrammar;
 import org.quorate.config.xml.ClusterFile;
-import org.quorate.conga.cli.Command;
+import org.quorate.conga.cli.Program;
 import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.Form;
@@ -30,12 +29,6 @@ import org.quorate.system.Paths;
 
 /** ccs(8). Like the original, it prints its errors on standard output. */
 public final class Ccs {
-    /** Options that modify a command; a name that ends in = takes an argument. The first six have a short form. */
-    private static final List<String> MODIFIERS = List.of("host=", "file=", "password=", "ignore", "debug", "backup",
-            "activate", "nodeid=", "votes=", "nounfence", "noenable", "nodisable", "usealt", "fingerprint=", "help");
-    private static final String SHORT_FORMS = "hfpidb";
-    private static final char FIRST_LONG_ONLY = 0x100;
-
     private final Paths paths;
     private final Path home;
     private final PrintStream out;
@@ -102,14 +95,20 @@ public final class Ccs {
     }
 
     public static void main(String[] arguments) {
-        Command.logWarningsOnly();
+        Program.logWarningsOnly();
         var home = Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")), ".ccs");
         System.exit(new Ccs(Paths.ofSystem(), home, System.out).run(List.of(arguments)));
     }
 
     int run(List<String> arguments) {
         try (hosts) {
-            var words = parse(arguments.equals(List.of("-h")) ? List.of("--help") : arguments);
+            var syntax = new Syntax(commands.keySet());
+            options.put("fingerprint", System.getenv().getOrDefault("CCS_FINGERPRINT", ""));
+            var words = syntax.parse(arguments.equals(List.of("-h")) ? List.of("--help") : arguments, options);
+            if (has("completion")) {
+                out.print(syntax.completion());
+                return 0;
+            }
             var chosen = commands.keySet().stream().filter(command -> has(command.replace("=", ""))).toList();
             if (has("help") || chosen.isEmpty()) {
                 try (var help = Ccs.class.getResourceAsStream("help.txt")) {
@@ -127,27 +126,9 @@ public final class Ccs {
             }
             return 0;
         } catch (ApiException | IOException failed) {
-            out.println(Command.describe(failed));
-            return Command.isUsage(failed) ? 2 : 1;
+            out.println(Program.describe(failed));
+            return Program.isUsage(failed) ? 2 : 1;
         }
-    }
-
-    /** Fills in the options, and returns the other words. */
-    private List<String> parse(List<String> arguments) {
-        var byLetter = new LinkedHashMap<Character, CommandLine.LongOption>();
-        for (String name : Stream.concat(MODIFIERS.stream(), commands.keySet().stream()).toList()) {
-            int index = byLetter.size();
-            char letter = index < SHORT_FORMS.length() ? SHORT_FORMS.charAt(index) : (char) (FIRST_LONG_ONLY + index);
-            byLetter.put(letter, new CommandLine.LongOption(name.replace("=", ""), letter, name.endsWith("=")));
-        }
-        var line = CommandLine.read("h:f:p:idb", List.copyOf(byLetter.values()), arguments);
-        line.mistake().ifPresent(wrong -> {
-            throw Command.usage("ccs: " + (wrong.lacksArgument() ? "missing argument for " : "unknown option ")
-                    + wrong.option() + "; try 'ccs --help'");
-        });
-        options.put("fingerprint", System.getenv().getOrDefault("CCS_FINGERPRINT", ""));
-        line.options().forEach(one -> options.put(byLetter.get(one.letter()).name(), one.argument().orElse("")));
-        return line.words();
     }
 
     private boolean has(String option) {
@@ -156,7 +137,7 @@ public final class Ccs {
 
     private String hostName() {
         if (has("file") && !has("host")) {
-            throw Command.usage("Error: this needs a host; add -h");
+            throw Program.usage("Error: this needs a host; add -h");
         }
         return options.getOrDefault("host", "localhost");
     }
@@ -234,7 +215,7 @@ public final class Ccs {
 
     private void sendFile() throws IOException {
         if (!has("file") || !has("host")) {
-            throw Command.usage("Error: must specify a filename and host when using --setconf");
+            throw Program.usage("Error: must specify a filename and host when using --setconf");
         }
         var config = read();
         options.remove("file");

@@ -10,7 +10,7 @@ import org.quorate.config.edit.ClusterEdit;
 import org.quorate.config.edit.NewElement;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Setting;
-import org.quorate.conga.cli.Command;
+import org.quorate.conga.cli.Program;
 import org.quorate.conga.http.ApiException;
 
 /** A cluster.conf during one edit. The changes refer to the tree as it was read. */
@@ -107,7 +107,7 @@ final class Document {
 
     void remove(Element element) {
         if (element == root()) {
-            throw Command.usage("ccs: <cluster> cannot be removed; name an element below it");
+            throw Program.usage("ccs: <cluster> cannot be removed; name an element below it");
         }
         edit.remove(element);
     }

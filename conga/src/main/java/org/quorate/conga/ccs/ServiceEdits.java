@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.quorate.config.xml.Element;
-import org.quorate.conga.cli.Command;
+import org.quorate.conga.cli.Program;
 
 /** The options that change failover domains, resources, services and virtual machines. */
 final class ServiceEdits {
@@ -73,7 +73,7 @@ final class ServiceEdits {
         var attributes = new TreeMap<>(node);
         args.optional(2).ifPresent(priority -> {
             if (!priority.matches("[1-9]\\d?|100")) {
-                throw Command.usage(priority.matches("\\d+") ? "Priority must be between 1 and 100"
+                throw Program.usage(priority.matches("\\d+") ? "Priority must be between 1 and 100"
                         : "Priority must be an integer between 1 and 100");
             }
             attributes.put("priority", priority);

@@ -8,10 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.quorate.cli.CommandLine;
-import org.quorate.conga.cli.Command;
+import org.quorate.conga.cli.PortNumber;
+import org.quorate.conga.cli.Program;
 import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
@@ -23,6 +24,9 @@ import org.quorate.conga.node.NodeConfiguration;
 import org.quorate.conga.security.Permission;
 import org.quorate.conga.security.Tokens;
 import org.quorate.system.Paths;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
  * system-config-cluster(8): the console's configuration pages for one file, on loopback.
@@ -30,15 +34,6 @@ import org.quorate.system.Paths;
  * <p>The page trades the one-time address for a bearer token. A cookie would also go to other ports of this machine.
  */
 public final class SystemConfigCluster implements Closeable {
-    private static final String HELP = """
-            Usage: system-config-cluster [options] [FILE]
-            Edits FILE (/etc/cluster/cluster.conf) in your browser.
-              -n           only print the address; do not start a browser
-              -p port      listen on this port of 127.0.0.1, not on a free one
-              -V           print the version
-              -h, --help   print this text
-            """;
-
     private final Router<Permission> router = new Router<>();
     private final Pages pages = new Pages();
     private final String ticket = Tokens.secret();
@@ -74,22 +69,32 @@ public final class SystemConfigCluster implements Closeable {
     }
 
     public static void main(String[] arguments) {
-        Command.main("system-config-cluster", HELP, "np:", arguments, SystemConfigCluster::run);
+        Program.main(new Invocation(), arguments);
     }
 
-    private static void run(CommandLine line) throws IOException, InterruptedException {
-        String port = line.value('p').orElse("0");
-        if (line.words().size() > 1 || !port.matches("\\d{1,5}") || Integer.parseInt(port) > 65_535) {
-            throw Command.usage("give at most one file, and a port from 1 to 65535");
-        }
-        var paths = Paths.ofSystem();
-        var file = line.words().stream().findFirst().map(Path::of).orElse(paths.clusterConf()).toAbsolutePath();
-        try (var editor = new SystemConfigCluster(paths, file, Integer.parseInt(port))) {
-            System.out.println("Editing " + file + ". This address works once; Ctrl-C quits.\n" + editor.address());
-            if (!line.has('n')) {
-                openBrowser(editor.address());
+    @Command(name = "system-config-cluster", separator = " ", description = "Edits a cluster.conf in your browser.")
+    private static final class Invocation implements Callable<Integer> {
+        @Option(names = "-n", description = "Only print the address; do not start a browser.")
+        boolean printOnly;
+
+        @Option(names = "-p", paramLabel = "port", converter = PortNumber.class,
+                description = "Listen on this port of 127.0.0.1, not on a free one.")
+        int port;
+
+        @Parameters(arity = "0..1", paramLabel = "FILE", description = "The file (/etc/cluster/cluster.conf).")
+        Path file = Paths.ofSystem().clusterConf();
+
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            try (var editor = new SystemConfigCluster(Paths.ofSystem(), file.toAbsolutePath(), port)) {
+                System.out.println("Editing " + file + ". This address works once; Ctrl-C quits.");
+                System.out.println(editor.address());
+                if (!printOnly) {
+                    openBrowser(editor.address());
+                }
+                editor.quit.await();
             }
-            editor.quit.await();
+            return 0;
         }
     }
 

@@ -1,84 +1,55 @@
 package org.quorate.conga.legacy;
 
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import org.quorate.config.xml.Element;
-import org.quorate.conga.http.ApiException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Module calls that run in order. The first failure removes the rest. */
-final class Batch {
-    private final int id;
-    private final List<Element> modules;
-    private final List<String> reports = new ArrayList<>();
-    private Status status = Status.RUNNING;
-
+/** Calls that run in order, with the results so far. The first failure removes the rest. */
+record Batch(String id, Caller caller, long atMs, List<Call> calls, List<Result> results) {
     /** The ordinals are the protocol's numbers. */
-    private enum Status { DONE, SCHEDULED, RUNNING, MODULE_FAILED, REQUEST_FAILED, REMOVED }
+    enum Status { DONE, SCHEDULED, RUNNING, MODULE_FAILED, REQUEST_FAILED, REMOVED }
 
-    /** Runs a function call and returns the variables of its response. */
-    @FunctionalInterface
-    interface Runner {
-        String run(String module, Element call) throws IOException, InterruptedException;
-    }
-
-    Batch(int id, Element batch) {
-        this.id = id;
-        modules = batch.children("module").toList();
-    }
-
-    void run(Runner runner) {
-        var outcome = Status.MODULE_FAILED;
-        try {
-            outcome = modules.stream().map(module -> run(module, runner)).filter(one -> one != Status.DONE)
-                    .findFirst().orElse(Status.DONE);
-        } finally {
-            synchronized (this) {
-                status = outcome;
-            }
+    /** The outcome of a call, with the variables of its response as XML. */
+    record Result(Status status, String variables) {
+        static Result failure(String why) {
+            return new Result(Status.REQUEST_FAILED,
+                    Xml.value("error_code", "int", -1) + Xml.value("error_description", "string", why));
         }
     }
 
-    private Status run(Element module, Runner runner) {
-        var request = module.child("request").orElse(module);
-        var call = request.child("function_call");
-        if (call.isEmpty()) {
-            return record(module, Status.MODULE_FAILED, "");
+    Call next() {
+        return calls.get(results.size());
+    }
+
+    Batch with(Result result) {
+        return new Batch(id, caller, atMs, calls, Stream.concat(results.stream(), Stream.of(result)).toList());
+    }
+
+    boolean finished() {
+        return status() != Status.RUNNING;
+    }
+
+    private Status status() {
+        return results.stream().map(Result::status).filter(one -> one != Status.DONE).findFirst()
+                .orElse(results.size() == calls.size() ? Status.DONE : Status.RUNNING);
+    }
+
+    String report() {
+        return Xml.element("batch", IntStream.range(0, calls.size()).mapToObj(this::report)
+                .collect(Collectors.joining()), "batch_id", id, "status", status().ordinal());
+    }
+
+    private String report(int index) {
+        var call = calls.get(index);
+        if (index >= results.size()) {
+            var pending = finished() ? Status.REMOVED : index == results.size() ? Status.RUNNING : Status.SCHEDULED;
+            return Xml.element("module", "", "name", call.module(), "status", pending.ordinal());
         }
-        var outcome = Status.DONE;
-        String variables;
-        try {
-            variables = runner.run(module.attribute("name", ""), call.get());
-        } catch (ApiException | IOException | InterruptedException failed) {
-            outcome = Status.REQUEST_FAILED;
-            variables = Xml.value("error_code", "int", -1)
-                    + Xml.value("error_description", "string", failed.getMessage());
-        }
-        variables += Xml.value("success", "boolean", outcome == Status.DONE);
-        return record(module, outcome, Xml.element("response",
-                Xml.element("function_response", variables, "function_name", call.get().attribute("name", "")),
-                "API_version", "1.0", "sequence", request.attribute("sequence", "")));
-    }
-
-    private synchronized Status record(Element module, Status outcome, String response) {
-        reports.add(describe(module, outcome, response));
-        return outcome;
-    }
-
-    synchronized boolean finished() {
-        return status != Status.RUNNING;
-    }
-
-    synchronized String report() {
-        var all = new ArrayList<>(reports);
-        for (var module : modules.subList(reports.size(), modules.size())) {
-            var pending = all.size() == reports.size() ? Status.RUNNING : Status.SCHEDULED;
-            all.add(describe(module, finished() ? Status.REMOVED : pending, ""));
-        }
-        return Xml.element("batch", String.join("", all), "batch_id", id, "status", status.ordinal());
-    }
-
-    private static String describe(Element module, Status state, String response) {
-        return Xml.element("module", response, "name", module.attribute("name", ""), "status", state.ordinal());
+        var result = results.get(index);
+        String variables = result.variables() + Xml.value("success", "boolean", result.status() == Status.DONE);
+        String response = Xml.element("response", Xml.element("function_response", variables, "function_name",
+                call.function()), "API_version", "1.0", "sequence", call.sequence());
+        return Xml.element("module", response, "name", call.module(), "status", result.status().ordinal());
     }
 }

@@ -1,15 +1,10 @@
 package org.quorate.conga.legacy;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.util.List;
-import java.util.Optional;
-import org.quorate.config.edit.ClusterEdit;
 import org.quorate.config.schema.SchemaGrammar;
-import org.quorate.config.xml.Element;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.node.ManagedNode;
@@ -17,16 +12,21 @@ import org.quorate.conga.node.NodeConfiguration;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.conga.node.Operation;
 import org.quorate.conga.node.Task;
-import org.quorate.conga.security.FileTail;
+import org.quorate.conga.node.XvmKey;
 import org.quorate.conga.security.Tokens;
 
-/** One call of a function of the modules cluster, service, log and reboot. */
-record Functions(ManagedNode node, ClusterEdit message, Element call, String user) {
+/**
+ * One call of a function of ricci 1.0.
+ *
+ * @param step names its tasks, so that a call that is resumed after a restart finds them instead of repeating them
+ */
+record Functions(ManagedNode node, Call call, String user, String step) {
     static final List<String> MODULES = List.of("cluster", "service", "log", "reboot");
 
     /** Runs it, and returns the variables of its response. */
-    String run(String module) throws IOException, InterruptedException {
-        String function = call.attribute("name", "");
+    String run() throws IOException, InterruptedException {
+        String module = call.module();
+        String function = call.function();
         if (function.equals("APIs")) {
             return Xml.nested("APIs", "list_str", Xml.element("listentry", "", "value", "1.0"));
         }
@@ -46,31 +46,47 @@ record Functions(ManagedNode node, ClusterEdit message, Element call, String use
             case "cluster start_node" -> onNode("join", "enable_services", "boot-on");
             case "cluster stop_node" -> onNode("leave", "disable_services", "boot-off");
             case "cluster fence_node" -> perform(new Operation("fence", text("nodename"), ""));
-            case "service list" -> daemons("services", Operation.SCRIPTS);
-            case "service query" -> daemons("result", names("search"));
-            case "service start", "service stop", "service restart" -> onDaemons("daemon-" + function);
+            case "cluster get_xvm_key" -> Xml.value("key_base64", "string", new XvmKey(node.paths()).read());
+            case "cluster set_xvm_key", "cluster generate_xvm_key", "cluster delete_xvm_key" -> changeXvmKey();
+            case "cluster virt_guest" -> Xml.value("virt_guest", "boolean", node.isVirtual());
+            case "service list" -> new ServiceModule(node.paths(), call).list();
+            case "service query" -> new ServiceModule(node.paths(), call).query();
+            case "service start", "service stop", "service restart", "service enable", "service disable" ->
+                performAll(new ServiceModule(node.paths(), call).operations());
+            case "rpm install" -> requireInstalled();
+            case "reboot force_reboot", "reboot self_fence" -> perform(Operation.of("force-reboot"));
             case "log get" -> log();
             case "reboot reboot_now" -> perform(Operation.of("reboot"));
             default -> throw ApiException.invalid("function " + function + " of " + module + " is not supported");
         };
     }
 
-    private Optional<Element> variable(String name) {
-        return call.children("var").filter(one -> one.attribute("name", "").equals(name)).findFirst();
+    private String text(String variable) {
+        return call.text(variable);
     }
 
-    private String text(String name) {
-        return variable(name).flatMap(one -> one.attribute("value")).orElse("");
+    /** The old luci begins with this call even when it is told to use the installed packages. */
+    private String requireInstalled() {
+        if (text("upgrade").equals("true") || !call.list("rpms").isEmpty()
+                || !ServiceModule.SETS.keySet().containsAll(call.list("sets"))) {
+            throw ApiException.invalid("ricci installs no packages; use the installed ones, without shared storage");
+        }
+        return "";
     }
 
-    private List<String> names(String list) {
-        return variable(list).stream().flatMap(one -> one.children().stream())
-                .map(entry -> entry.attribute("name", entry.attribute("value", ""))).toList();
+    private String changeXvmKey() throws IOException {
+        var key = new XvmKey(node.paths());
+        switch (call.function()) {
+            case "set_xvm_key" -> key.write(text("key_base64"));
+            case "generate_xvm_key" -> key.generate(text("size"));
+            default -> key.delete();
+        }
+        return "";
     }
 
     private String store() throws IOException {
-        var config = new ConfigText(message.textOf(variable("cluster.conf").flatMap(one -> one.child("cluster"))
-                .orElseThrow(() -> ApiException.invalid("the variable cluster.conf is missing"))) + "\n");
+        var config = new ConfigText(
+                ApiException.require(text(Call.CLUSTER_CONF), "(?s).+", "the variable cluster.conf is missing") + "\n");
         if (text("propagate").equals("true") && node.status().read().member()) {
             return activate(config);
         }
@@ -106,6 +122,15 @@ record Functions(ManagedNode node, ClusterEdit message, Element call, String use
     }
 
     private String onNode(String action, String bootFlag, String bootAction) throws IOException, InterruptedException {
+        if (text("cluster_shutdown").equals("true")) {
+            // Otherwise a node with a slow service would lose quorum while it is still stopping it.
+            for (var service : node.status().read().services()) {
+                if (!service.owner().isEmpty()) {
+                    // All nodes do this at once, so it may fail. Leaving reports a service that does not stop.
+                    finish(new Operation("stop", service.name(), ""));
+                }
+            }
+        }
         perform(Operation.of(action));
         if (action.equals("leave") && text("purge_conf").equals("true")) {
             node.configuration().purge();
@@ -113,27 +138,16 @@ record Functions(ManagedNode node, ClusterEdit message, Element call, String use
         return text(bootFlag).equals("false") ? "" : perform(Operation.of(bootAction));
     }
 
-    private String onDaemons(String action) throws IOException, InterruptedException {
-        for (String script : names("services")) {
-            perform(new Operation(action, script, ""));
+    private String performAll(List<Operation> operations) throws IOException, InterruptedException {
+        for (var operation : operations) {
+            perform(operation);
         }
         return "";
     }
 
-    private String daemons(String variable, List<String> scripts) throws IOException {
-        boolean enabled = Files.exists(node.paths().at("etc/systemd/system/multi-user.target.wants/quorate.target"));
-        var entries = new StringBuilder();
-        for (String script : scripts.stream().filter(Operation.SCRIPTS::contains).toList()) {
-            boolean running = FileTail.lines(node.paths().pidFile(script.equals("cman") ? "cmand" : script), 32)
-                    .stream().anyMatch(pid -> pid.matches("\\d+") && Files.exists(Path.of("/proc", pid)));
-            entries.append(Xml.element("service", "", "name", script, "enabled", enabled, "running", running));
-        }
-        return Xml.nested(variable, "list_xml", entries.toString());
-    }
-
     private String log() throws IOException {
         long oldest = Long.parseLong(ApiException.require(text("age"), "\\d{1,12}", "age must be a number of seconds"));
-        var tags = names("tags");
+        var tags = call.list("tags");
         var entries = new StringBuilder();
         for (String line : node.log()) {
             var words = line.split(" ", 4);
@@ -151,11 +165,16 @@ record Functions(ManagedNode node, ClusterEdit message, Element call, String use
     }
 
     private String perform(Operation operation) throws IOException, InterruptedException {
-        var task = node.tasks().start(new Task.Order(Tokens.random(16), operation, user));
+        finish(operation).requireSuccess();
+        return "";
+    }
+
+    private Task finish(Operation operation) throws IOException, InterruptedException {
+        String id = step + "-" + Tokens.digest(operation.line()).substring(0, 8);
+        var task = node.tasks().start(new Task.Order(id, operation, user));
         while (task.running()) {
             task = node.tasks().poll(task.id());
         }
-        task.requireSuccess();
-        return "";
+        return task;
     }
 }

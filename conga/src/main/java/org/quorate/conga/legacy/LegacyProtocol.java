@@ -1,17 +1,17 @@
 package org.quorate.conga.legacy;
 
 import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
-import org.quorate.config.edit.ClusterEdit;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.RawConnection;
 import org.quorate.conga.node.ManagedNode;
@@ -20,7 +20,7 @@ import org.quorate.conga.security.Clients;
 import org.quorate.conga.security.Identity;
 
 /** The dialogue of ricci 1.0: a greeting, then one response for each request. */
-public final class LegacyProtocol implements RawConnection.Dialogue {
+public final class LegacyProtocol implements RawConnection.Dialogue, Closeable {
     private static final int OK = 0;
     private static final int MISSING_VERSION = 1;
     private static final int UNSUPPORTED_VERSION = 2;
@@ -33,14 +33,14 @@ public final class LegacyProtocol implements RawConnection.Dialogue {
     private static final int NO_SUCH_BATCH = 12;
 
     private static final int MOST_UNTRUSTED_REQUESTS = 4;
-    private static final int MOST_BATCHES = 32;
+    private static final int MOST_CALLS = 100;
     private static final Duration MESSAGE_LIMIT = Duration.ofSeconds(30);
 
     private final ManagedNode node;
     private final Clients clients;
     private final AuditLog audit;
     private final Semaphore connections = new Semaphore(24);
-    private final Map<String, Batch> batches = new ConcurrentHashMap<>();
+    private final BatchQueue batches;
 
     private record Answer(int code, String content) {
         Answer(int code) {
@@ -48,16 +48,16 @@ public final class LegacyProtocol implements RawConnection.Dialogue {
         }
     }
 
-    private record Caller(String fingerprint, String address) {
-        String name() {
-            return "ricci-1.0@" + address;
-        }
-    }
-
-    public LegacyProtocol(ManagedNode node, Clients clients, AuditLog audit) {
+    public LegacyProtocol(Path queue, ManagedNode node, Clients clients, AuditLog audit) {
         this.node = node;
         this.clients = clients;
         this.audit = audit;
+        batches = new BatchQueue(queue, node, clients, audit);
+    }
+
+    /** Continues the batches that an earlier ricci left. */
+    public void resume() throws IOException {
+        batches.resume();
     }
 
     @Override
@@ -75,7 +75,7 @@ public final class LegacyProtocol implements RawConnection.Dialogue {
         connection.write(envelope(caller, ""));
         for (int untrusted = 0; untrusted < MOST_UNTRUSTED_REQUESTS; untrusted += trusted(caller) ? 0 : 1) {
             var message = read(connection, trusted(caller));
-            if (message.isEmpty() || !message.get().root().name().equals("ricci")) {
+            if (message.isEmpty() || !message.get().isRicci()) {
                 connection.write(message.isEmpty() ? "<Timeout_reached_without_valid_XML_request/>"
                         : "<not_ricci_message/>");
                 return;
@@ -86,7 +86,7 @@ public final class LegacyProtocol implements RawConnection.Dialogue {
         connection.write("<bye/>");
     }
 
-    private static Optional<ClusterEdit> read(RawConnection connection, boolean trusted) throws IOException {
+    private static Optional<Message> read(RawConnection connection, boolean trusted) throws IOException {
         long deadline = System.nanoTime() + MESSAGE_LIMIT.toNanos();
         var bytes = new ByteArrayOutputStream();
         var end = new MessageEnd();
@@ -96,14 +96,14 @@ public final class LegacyProtocol implements RawConnection.Dialogue {
                 bytes.write(next);
             }
             if (end.accept(next)) {
-                return ClusterEdit.of(bytes.toByteArray());
+                return Message.read(bytes.toByteArray());
             }
         }
         return Optional.empty();
     }
 
     private boolean trusted(Caller caller) throws IOException {
-        return clients.find(caller.fingerprint()).filter(client -> !client.readOnly()).isPresent();
+        return caller.trustedBy(clients);
     }
 
     private String envelope(Caller caller, String content, Object... more) throws IOException {
@@ -118,11 +118,10 @@ public final class LegacyProtocol implements RawConnection.Dialogue {
         return "<?xml version=\"1.0\"?>\n" + Xml.element("ricci", content, attributes.toArray()) + "\n";
     }
 
-    private Answer answer(Caller caller, ClusterEdit message) throws IOException, InterruptedException {
-        var request = message.root();
-        String function = request.attribute("function", "");
-        if (!request.attribute("version", "").equals("1.0")) {
-            return new Answer(request.attribute("version").isEmpty() ? MISSING_VERSION : UNSUPPORTED_VERSION);
+    private Answer answer(Caller caller, Message message) throws IOException, InterruptedException {
+        String function = message.function;
+        if (!message.version.equals("1.0")) {
+            return new Answer(message.version.isEmpty() ? MISSING_VERSION : UNSUPPORTED_VERSION);
         }
         if (!List.of("", "authenticate").contains(function) && !trusted(caller)) {
             audit.add("", caller.address(), function, caller.fingerprint(), "denied: not-enrolled");
@@ -130,16 +129,21 @@ public final class LegacyProtocol implements RawConnection.Dialogue {
         }
         return switch (function) {
             case "" -> new Answer(MISSING_FUNCTION);
-            case "authenticate" -> authenticate(caller, request.attribute("password", ""));
+            case "authenticate" -> authenticate(caller, message.password);
             case "unauthenticate" -> {
                 clients.revoke(caller.fingerprint());
-                audit.add(caller.name(), caller.address(), function, caller.fingerprint(), "allowed");
+                caller.record(audit, function, caller.fingerprint());
                 yield new Answer(OK);
             }
             case "list_modules" -> new Answer(OK, Functions.MODULES.stream()
                     .map(name -> Xml.element("module", "", "name", name)).collect(Collectors.joining()));
-            case "process_batch" -> process(caller, message);
-            case "batch_report" -> report(request.attribute("batch_id", ""));
+            case "process_batch" -> process(caller, message.calls(), message.async.equals("true"));
+            case "batch_report" ->
+                batches.report(message.batchId).map(text -> new Answer(OK, text)).orElse(new Answer(NO_SUCH_BATCH));
+            case "force_reboot", "self_fence" -> {
+                var done = batches.run(newBatch(caller, List.of(new Call("reboot", "", function, Map.of()))), false);
+                yield new Answer(done.results().getFirst().status() == Batch.Status.DONE ? OK : INTERNAL_ERROR);
+            }
             default -> new Answer(UNKNOWN_FUNCTION);
         };
     }
@@ -158,40 +162,25 @@ public final class LegacyProtocol implements RawConnection.Dialogue {
         return new Answer(accepted ? OK : AUTHENTICATION_FAILED);
     }
 
-    private Answer process(Caller caller, ClusterEdit message) {
-        var content = message.root().child("batch");
-        if (content.isEmpty()) {
+    private Answer process(Caller caller, Optional<List<Call>> calls, boolean async)
+            throws IOException, InterruptedException {
+        if (calls.isEmpty()) {
             return new Answer(MISSING_BATCH);
         }
-        if (batches.size() >= MOST_BATCHES && !batches.values().removeIf(Batch::finished)) {
+        var batch = newBatch(caller, calls.get());
+        if (batch.calls().size() > MOST_CALLS || async && !batches.submit(batch)) {
             return new Answer(INTERNAL_ERROR);
         }
-        int id = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
-        var batch = new Batch(id, content.get());
-        Runnable work = () -> batch.run((module, call) -> {
-            String arguments = call.children("var").map(one -> one.attribute("value", "")).toList().toString();
-            audit.add(caller.name(), caller.address(), module + " " + call.attribute("name", ""), arguments, "allowed");
-            return new Functions(node, message, call, caller.name()).run(module);
-        });
-        if (message.root().attribute("async", "").equals("true")) {
-            batches.put(String.valueOf(id), batch);
-            Thread.ofVirtual().name("batch-" + id).start(work);
-        } else {
-            work.run();
-        }
-        return new Answer(OK, batch.report());
+        return new Answer(OK, (async ? batch : batches.run(batch, false)).report());
     }
 
-    private Answer report(String id) {
-        var batch = batches.get(id);
-        if (batch == null) {
-            return new Answer(NO_SUCH_BATCH);
-        }
-        synchronized (batch) {
-            if (batch.finished()) {
-                batches.remove(id);
-            }
-            return new Answer(OK, batch.report());
-        }
+    private static Batch newBatch(Caller caller, List<Call> calls) {
+        return new Batch(String.valueOf(ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE)), caller,
+                System.currentTimeMillis(), calls, List.of());
+    }
+
+    @Override
+    public void close() {
+        batches.close();
     }
 }

@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
@@ -14,26 +13,20 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.quorate.cli.CommandLine;
 import org.quorate.conga.access.Accounts;
 import org.quorate.conga.access.Guard;
 import org.quorate.conga.access.SessionLimits;
-import org.quorate.conga.cli.Command;
+import org.quorate.conga.cli.Program;
 import org.quorate.conga.editor.Pages;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
-import org.quorate.conga.http.ListenAddress;
 import org.quorate.conga.http.Router;
 import org.quorate.conga.http.WebServer;
 import org.quorate.conga.security.AuditLog;
 import org.quorate.conga.security.HostCertificate;
 import org.quorate.conga.security.Identity;
 import org.quorate.conga.security.Permission;
-import org.quorate.daemon.Daemon;
-import org.quorate.daemon.DaemonOptions;
-import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.Signals;
-import org.quorate.daemon.StartFailure;
 import org.quorate.system.Paths;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,14 +34,6 @@ import org.slf4j.LoggerFactory;
 /** The web console, luci(8). */
 public final class Luci implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Luci.class);
-    private static final int PORT = 8084;
-    private static final String OPTIONS = """
-              -b address   listen on this address only
-              -p port      listen on this port (8084)
-              -n name      another host name under which browsers reach it; may be repeated
-              -i minutes   end a session after this time without input (15)
-              -t minutes   end a session after this time in all (480)
-            """;
 
     private final Router<Permission> router = new Router<>();
     private final Pages pages = new Pages();
@@ -86,29 +71,14 @@ public final class Luci implements Closeable {
     }
 
     public static void main(String[] arguments) {
-        Daemon.main("luci", arguments, OPTIONS, context -> {
-            var line = DaemonOptions.parse("luci", "b:p:n:i:t:", context.arguments());
-            var names = line.options().stream().filter(one -> one.letter() == 'n').map(CommandLine.Option::text);
-            var limits = new SessionLimits(minutes(line, 'i', SessionLimits.DEFAULT.idle()),
-                    minutes(line, 't', SessionLimits.DEFAULT.total()));
-            AuditLog.copyToSyslog("luci");
-            try {
-                var luci = new Luci(folder(context.paths()), ListenAddress.of("luci", line, PORT), names.toList(),
-                        InstantSource.system(), limits);
-                Signals.on("HUP", luci::reloadCertificate);
-                return luci;
-            } catch (IOException failed) {
-                throw new StartFailure(ExitStatus.FAILED, Command.describe(failed));
-            }
+        var options = new LuciOptions();
+        Program.parse(options, arguments);
+        options.server.serve("luci", (paths, address) -> {
+            var luci = new Luci(folder(paths), address, options.names, InstantSource.system(),
+                    new SessionLimits(options.idle, options.total));
+            Signals.on("HUP", luci::reloadCertificate);
+            return luci;
         });
-    }
-
-    private static Duration minutes(CommandLine line, char option, Duration usual) throws StartFailure {
-        String value = line.value(option).orElse(String.valueOf(usual.toMinutes()));
-        if (!value.matches("[1-9]\\d{0,5}")) {
-            throw DaemonOptions.usage("luci", "-" + option + " needs a number of minutes");
-        }
-        return Duration.ofMinutes(Integer.parseInt(value));
     }
 
     static Path folder(Paths paths) {

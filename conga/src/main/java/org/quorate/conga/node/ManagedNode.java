@@ -1,6 +1,7 @@
 package org.quorate.conga.node;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
@@ -40,6 +41,13 @@ public record ManagedNode(Paths paths, StatusWatch status, Tasks tasks, NodeConf
     public Greeting greeting() throws IOException {
         return new Greeting(HostCertificate.hostName(),
                 configuration.root().map(root -> root.attribute("name", "")).orElse(""), Daemon.VERSION);
+    }
+
+    /** Whether the processor reports a hypervisor. */
+    public boolean isVirtual() throws IOException {
+        try (var lines = Files.lines(Path.of("/proc/cpuinfo"))) {
+            return lines.anyMatch(line -> line.startsWith("flags") && line.contains(" hypervisor"));
+        }
     }
 
     /** Asks fenced once. fence_ack_manual would wait unseen, and could then confirm a later failure. */

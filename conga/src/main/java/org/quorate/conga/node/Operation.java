@@ -22,9 +22,10 @@ public record Operation(String action, String subject, String target) {
 
     /** Runs action $2 of the init scripts $3... in folder $1, up to the first failure. */
     private static final String EACH_SCRIPT = "d=$1 a=$2; shift 2; for s; do \"$d/$s\" \"$a\" || exit; done";
+    /** Enables or disables ($1, or $2 for chkconfig) unit $3, or else the init scripts $4. */
     private static final String AT_BOOT = """
-            if command -v systemctl >/dev/null; then exec systemctl "$1" quorate.target; fi
-            for s in cman fenced rgmanager; do
+            if command -v systemctl >/dev/null; then exec systemctl "$1" "$3"; fi
+            for s in $4; do
                 if command -v chkconfig >/dev/null; then chkconfig $s "$2"
                 else update-rc.d $s defaults && update-rc.d $s "$1"; fi || exit
             done""";
@@ -66,8 +67,9 @@ public record Operation(String action, String subject, String target) {
             case "leave" -> scripts(paths, "stop", SCRIPTS.reversed());
             case "daemon-start", "daemon-stop", "daemon-restart" -> scripts(paths, action.substring("daemon-".length()),
                     List.of(ApiException.require(subject, String.join("|", SCRIPTS), "choose one of " + SCRIPTS)));
-            case "boot-on" -> onMachine(paths, "sh", "-c", AT_BOOT, "sh", "enable", "on");
-            case "boot-off" -> onMachine(paths, "sh", "-c", AT_BOOT, "sh", "disable", "off");
+            case "boot-on", "boot-off" -> atBoot(paths, "quorate.target", "cman fenced rgmanager");
+            case "agent-boot-on", "agent-boot-off" -> atBoot(paths, "ricci.service", "ricci");
+            case "force-reboot" -> onMachine(paths, "reboot", "-fn");
             // The delay lets the answer reach the caller.
             case "reboot" -> onMachine(paths, "sh", "-c", "command -v reboot >/dev/null && { (sleep 2; reboot) & }");
             default -> throw ApiException.invalid("unknown action " + action + "; ricci(8) lists them");
@@ -76,6 +78,11 @@ public record Operation(String action, String subject, String target) {
 
     private String named() {
         return ApiException.require(subject, ".+", action + " needs a subject");
+    }
+
+    private List<String> atBoot(Paths paths, String unit, String scripts) {
+        boolean on = action.endsWith("-on");
+        return onMachine(paths, "sh", "-c", AT_BOOT, "sh", on ? "enable" : "disable", on ? "on" : "off", unit, scripts);
     }
 
     private List<String> onMachine(Paths paths, String... command) {

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.conga.cli.Command;
+import org.quorate.conga.cli.Program;
+import org.quorate.conga.cli.ServerOptions;
 import org.quorate.conga.client.RicciClient;
-import org.quorate.conga.http.ListenAddress;
 import org.quorate.conga.http.WebServer;
 import org.quorate.conga.legacy.LegacyProtocol;
 import org.quorate.conga.node.ManagedNode;
@@ -17,25 +17,29 @@ import org.quorate.conga.security.AuditLog;
 import org.quorate.conga.security.Clients;
 import org.quorate.conga.security.Identity;
 import org.quorate.conga.security.Pam;
-import org.quorate.daemon.Daemon;
-import org.quorate.daemon.DaemonOptions;
-import org.quorate.daemon.ExitStatus;
-import org.quorate.daemon.StartFailure;
 import org.quorate.system.Paths;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** The node agent, ricci(8). */
 public final class Ricci implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Ricci.class);
-    private static final String OPTIONS = """
-              -b address   listen on this address only
-              -p port      listen on this port (11111)
-              -L           also serve the protocol of ricci 1.0, for clients of RHEL 6
-            """;
 
     private final ManagedNode node;
+    private final LegacyProtocol versionOne;
     private final WebServer server;
+
+    @Command(name = "ricci", separator = " ", description = "Lets luci and ccs manage this node.")
+    private static final class Options {
+        @Mixin
+        final ServerOptions server = new ServerOptions(RicciClient.PORT);
+
+        @Option(names = "-J", description = "Serve only the JSON API, not the protocol of ricci 1.0.")
+        boolean jsonOnly;
+    }
 
     /** Starts to listen. */
     public Ricci(Paths paths, InetSocketAddress address, boolean legacy) throws IOException {
@@ -43,22 +47,20 @@ public final class Ricci implements Closeable {
         var clients = clients(paths);
         var audit = new AuditLog(folder(paths).resolve("audit"));
         node = ManagedNode.open(paths, folder(paths).resolve("tasks"));
+        versionOne = new LegacyProtocol(folder(paths).resolve("queue"), node, clients, audit);
+        if (legacy) {
+            versionOne.resume();
+        }
         // Any certificate passes the handshake, so that it can enrol. Each request checks whether it is trusted.
         server = new WebServer(address, new AgentApi(node, clients, audit)).secure(identity.context(_ -> true), true,
-                legacy ? Optional.of(new LegacyProtocol(node, clients, audit)) : Optional.empty()).start();
+                legacy ? Optional.of(versionOne) : Optional.empty()).start();
         LOG.info("listening on port {}, fingerprint {}", port(), identity.fingerprint());
     }
 
     public static void main(String[] arguments) {
-        Daemon.main("ricci", arguments, OPTIONS, context -> {
-            var line = DaemonOptions.parse("ricci", "b:p:L", context.arguments());
-            AuditLog.copyToSyslog("ricci");
-            try {
-                return new Ricci(context.paths(), ListenAddress.of("ricci", line, RicciClient.PORT), line.has('L'));
-            } catch (IOException failed) {
-                throw new StartFailure(ExitStatus.FAILED, Command.describe(failed));
-            }
-        });
+        var options = new Options();
+        Program.parse(options, arguments);
+        options.server.serve("ricci", (paths, address) -> new Ricci(paths, address, !options.jsonOnly));
     }
 
     public static Path folder(Paths paths) {
@@ -81,6 +83,7 @@ public final class Ricci implements Closeable {
     @Override
     public void close() throws IOException {
         server.close();
+        versionOne.close();
         node.status().close();
     }
 }

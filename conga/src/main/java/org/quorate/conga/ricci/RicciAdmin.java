@@ -3,54 +3,51 @@ package org.quorate.conga.ricci;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import org.quorate.cli.CommandLine;
-import org.quorate.conga.cli.Command;
+import org.quorate.conga.cli.Program;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.security.Clients;
 import org.quorate.conga.security.Identity;
 import org.quorate.system.Paths;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
 
-/** ricci_admin(8): decides which consoles may manage this node. */
+/** ricci_admin(8). */
+@Command(name = "ricci_admin", description = "Decides which consoles may manage this node.")
 public final class RicciAdmin {
-    private static final String HELP = """
-            Usage: ricci_admin [-r] enrol         print the fingerprint and a one-time code, valid for 10 minutes
-                   ricci_admin [-r] trust FILE    trust the certificate in a PEM file
-                   ricci_admin list               list the trusted clients
-                   ricci_admin revoke CLIENT      withdraw a client, by name or fingerprint
-                   ricci_admin fingerprint        print this node's fingerprint
-              -r           read-only access
-              -V           print the version
-              -h, --help   print this text
-            """;
+    private final Paths paths = Paths.ofSystem();
+
+    @Option(names = "-r", scope = ScopeType.INHERIT, description = "With enrol and trust: give read-only access.")
+    private boolean readOnly;
 
     private RicciAdmin() {}
 
     public static void main(String[] arguments) {
-        Command.main("ricci_admin", HELP, "r", arguments, RicciAdmin::run);
+        Program.main(new RicciAdmin(), arguments);
     }
 
-    private static void run(CommandLine line) throws IOException {
-        var paths = Paths.ofSystem();
-        var clients = Ricci.clients(paths);
-        String verb = Command.verb(line, Map.of("enrol", 0, "trust", 1, "list", 0, "revoke", 1, "fingerprint", 0));
-        String fingerprint = Ricci.identity(paths).fingerprint();
-        switch (verb) {
-            case "enrol" ->
-                System.out.println("Fingerprint: " + fingerprint + "\nCode: " + clients.newCode(line.has('r')));
-            case "trust" -> {
-                var file = Path.of(line.words().get(1));
-                clients.trust(Identity.fingerprint(Identity.certificates(file).getFirst()),
-                        file.getFileName().toString(), line.has('r'));
-            }
-            case "list" -> clients.all().forEach(one -> System.out.println(String.join(" ", one.fingerprint(),
-                    one.readOnly() ? "read-only" : "full", one.since(), one.name())));
-            case "revoke" -> revoke(clients, line.words().get(1));
-            default -> System.out.println(fingerprint);
-        }
+    @Command(name = "enrol", description = "Print the fingerprint and a one-time code, valid for 10 minutes.")
+    void enrol() throws IOException {
+        System.out.println("Fingerprint: " + Ricci.identity(paths).fingerprint());
+        System.out.println("Code: " + clients().newCode(readOnly));
     }
 
-    private static void revoke(Clients clients, String which) throws IOException {
+    @Command(name = "trust", description = "Trust the certificate in a PEM file.")
+    void trust(@Parameters(paramLabel = "FILE") Path file) throws IOException {
+        clients().trust(Identity.fingerprint(Identity.certificates(file).getFirst()), file.getFileName().toString(),
+                readOnly);
+    }
+
+    @Command(name = "list", description = "List the trusted clients.")
+    void list() throws IOException {
+        clients().all().forEach(one -> System.out.println(
+                String.join(" ", one.fingerprint(), one.readOnly() ? "read-only" : "full", one.since(), one.name())));
+    }
+
+    @Command(name = "revoke", description = "Withdraw a client, by name or fingerprint.")
+    void revoke(@Parameters(paramLabel = "CLIENT") String which) throws IOException {
+        var clients = clients();
         var found = clients.all().stream().filter(one -> List.of(one.name(), one.fingerprint()).contains(which))
                 .toList();
         if (found.isEmpty()) {
@@ -59,5 +56,16 @@ public final class RicciAdmin {
         for (var client : found) {
             clients.revoke(client.fingerprint());
         }
+    }
+
+    @Command(name = "fingerprint", description = "Print this node's fingerprint.")
+    void fingerprint() throws IOException {
+        System.out.println(Ricci.identity(paths).fingerprint());
+    }
+
+    private Clients clients() throws IOException {
+        // Creates the private folder, or fails for a user who cannot read it.
+        Ricci.identity(paths);
+        return Ricci.clients(paths);
     }
 }

@@ -12,13 +12,10 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.quorate.config.logging.LogPriority;
-import org.quorate.config.logging.LogSettings;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Json;
 import org.quorate.conga.http.Router;
-import org.quorate.daemon.Logs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,12 +42,6 @@ public final class AuditLog {
         this.folder = Files.createDirectories(folder);
         var lines = tail();
         previous = lines.isEmpty() ? "" : Tokens.digest(lines.getLast());
-    }
-
-    /** Sends a daemon's log, and so the audit entries, to syslog as well as to its file. */
-    public static void copyToSyslog(String daemon) {
-        Logs.use(new LogSettings(true, true, "daemon", LogPriority.INFO, LogPriority.INFO,
-                "/var/log/cluster/" + daemon + ".log", false));
     }
 
     /** Runs an endpoint, and records the result if the request writes or is forbidden. */

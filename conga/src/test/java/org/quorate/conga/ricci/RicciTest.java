@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.http.ApiException;
@@ -72,7 +74,7 @@ class RicciTest {
 
     @Test
     void everyRouteNeedsEnrolmentAndOnlyReadsAreOpenToReadOnlyClients() throws IOException {
-        var routes = new AgentApi(ManagedNode.open(paths, folder), Ricci.clients(paths), new AuditLog(folder)).routes()
+        var routes = new AgentApi(ManagedNode.open(paths, folder), Ricci.clients(paths), auditLog()).routes()
                 .stream().map(one -> one.method() + " " + one.path().replace("/agent/v1/", "").replaceAll("\\{.*", "x"))
                 .filter(route -> !route.endsWith("enrolment")).toList();
         assertThat(routes).allMatch(route -> codeOf(route).equals("not-enrolled"));
@@ -152,6 +154,69 @@ class RicciTest {
             }
             assertThat(old.read()).isEqualTo("<bye/>");
         }
+    }
+
+    @Test
+    void batchContinuesAfterARestartWithoutRepeatingACall() throws IOException {
+        var script = Files.createDirectories(paths.at("etc/init.d")).resolve("rgmanager");
+        AtomicFile.write(script, """
+                #!/bin/sh
+                echo "$1" >> "$0.runs"
+                while [ -e "$0" ]; do sleep 0.05; done
+                """.getBytes(UTF_8), 0755);
+        String set = "<set name='Cluster Service Manager'/>";
+        String id;
+        try (var old = trustedClient()) {
+            id = old.ask("process_batch", "async='true'", "<batch>"
+                    + call("rpm", "install", "<var name='sets'>" + set + "</var>")
+                    + call("service", "start", "<var name='services'>" + set + "<service name='ricci'/></var>")
+                    + call("cluster", "set_cluster.conf", "<var name='cluster.conf'>" + CONF + "</var>") + "</batch>")
+                    .replaceAll(".*(batch_id=\"\\d+\").*", "$1");
+        }
+        await().until(() -> Files.exists(Path.of(script + ".runs")));
+        stop();
+        Files.delete(script);
+        assertThat(paths.clusterConf()).doesNotExist();
+        start();
+        try (var old = trustedClient()) {
+            await().until(() -> old.ask("batch_report", id, "").contains(id + " status=\"0\""));
+        }
+        assertThat(Path.of(script + ".runs")).hasContent("start");
+        assertThat(paths.clusterConf()).hasContent(CONF);
+    }
+
+    @Test
+    void keepsAnXvmKeyOutOfTheAuditLog() throws IOException {
+        String key = "c2VjcmV0".repeat(4);
+        String get = call("cluster", "get_xvm_key", "");
+        try (var old = trustedClient()) {
+            assertThat(old.ask("process_batch", "", "<batch>"
+                    + call("cluster", "generate_xvm_key", "<var name='size' value='30'/>") + get
+                    + call("cluster", "set_xvm_key", "<var name='key_base64' value='" + key + "'/>") + get
+                    + call("cluster", "delete_xvm_key", "") + get + "</batch>"))
+                    .containsPattern("value=\"[\\w+/]{40}\"").containsSubsequence(key, "there is no");
+        }
+        assertThat(auditLog().recent().toString()).contains("set_xvm_key").doesNotContain(key);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"<ricci><a></b></ricci>", "<!DOCTYPE ricci><ricci/>", "<ricci batch='text'/>",
+        "<ricci>&unknown;</ricci>"})
+    void refusesAMalformedMessage(String message) throws IOException {
+        try (var old = trustedClient()) {
+            assertThat(old.send(message)).isEqualTo("<Timeout_reached_without_valid_XML_request/>");
+        }
+    }
+
+    private AuditLog auditLog() throws IOException {
+        return new AuditLog(Ricci.folder(paths).resolve("audit"));
+    }
+
+    private OldClient trustedClient() throws IOException {
+        Ricci.clients(paths).trust(identity.fingerprint(), "old", false);
+        var old = new OldClient();
+        old.read();
+        return old;
     }
 
     private static String call(String module, String function, String variables) {

@@ -1,0 +1,21 @@
+package org.quorate.conga.legacy;
+
+import java.io.IOException;
+import org.quorate.conga.security.AuditLog;
+import org.quorate.conga.security.Clients;
+
+/** A client of ricci 1.0. */
+record Caller(String fingerprint, String address) {
+    String name() {
+        return "ricci-1.0@" + address;
+    }
+
+    /** The protocol has no read-only access. */
+    boolean trustedBy(Clients clients) throws IOException {
+        return clients.find(fingerprint).filter(client -> !client.readOnly()).isPresent();
+    }
+
+    void record(AuditLog audit, String action, String detail) {
+        audit.add(name(), address, action, detail, "allowed");
+    }
+}
