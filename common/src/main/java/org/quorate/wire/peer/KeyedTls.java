@@ -1,20 +1,17 @@
 package org.quorate.wire.peer;
 
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.KeyStore;
 import java.security.PublicKey;
 import java.security.SecureRandom;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
-import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -27,8 +24,6 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * handshake.
  */
 public final class KeyedTls {
-    private static final char[] NO_PASSWORD = {};
-
     private final SSLContext context;
 
     private KeyedTls(SSLContext context) {
@@ -41,15 +36,11 @@ public final class KeyedTls {
             var pair = derivePair(key);
             var certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(SelfSigned.certificate(pair)));
-            var store = KeyStore.getInstance("PKCS12");
-            store.load(null, NO_PASSWORD);
-            store.setKeyEntry("cluster", pair.getPrivate(), NO_PASSWORD, new Certificate[] {certificate});
-            var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(store, NO_PASSWORD);
             var context = SSLContext.getInstance("TLSv1.3");
-            context.init(keys.getKeyManagers(), new TrustManager[] {new OnlyThisKey(pair.getPublic())}, null);
+            context.init(new KeyManager[] {new SingleKey(pair.getPrivate(), certificate)},
+                    new TrustManager[] {new OnlyThisKey(pair.getPublic())}, null);
             return new KeyedTls(context);
-        } catch (GeneralSecurityException | IOException missing) {
+        } catch (GeneralSecurityException missing) {
             throw new IllegalStateException("this Java has no TLS 1.3 with Ed25519", missing);
         }
     }
