@@ -5,23 +5,31 @@ export QUORATE_REHEARSAL
 mkdir -p $QUORATE_REHEARSAL
 quietly() { timeout 60 "$@" </dev/null || echo "rehearse: $*: status $?"; }
 
+play() {
+    for s in ccsd cman fenced rgmanager; do quietly /etc/init.d/$s start; done
+    quietly ccs_tool status
+    quietly cman_tool status
+    quietly cman_tool nodes
+    quietly cman_tool services
+    quietly fence_tool ls
+    quietly dlm_tool ls
+    quietly group_tool ls
+    quietly clustat
+    quietly clustat -x
+    quietly clusvcadm -d rehearsal
+    quietly clusvcadm -e rehearsal
+    quietly ccs_tool update /etc/cluster/cluster.conf
+}
+
+stop() {
+    for s in rgmanager fenced cman ccsd; do quietly /etc/init.d/$s stop; done
+}
+
 ccs_tool help
 # mkqdisk is rarely run, so its classes stay out of the cache; below another root it searches no devices.
 truncate -s 1M /var/training/qdisk
 echo y | QUORATE_REHEARSAL= QUORATE_ROOT=/var/training mkqdisk -c /var/training/qdisk -l rehearsal
-for s in ccsd cman fenced rgmanager; do quietly /etc/init.d/$s start; done
-quietly ccs_tool status
-quietly cman_tool status
-quietly cman_tool nodes
-quietly cman_tool services
-quietly fence_tool ls
-quietly dlm_tool ls
-quietly group_tool ls
-quietly clustat
-quietly clustat -x
-quietly clusvcadm -d rehearsal
-quietly clusvcadm -e rehearsal
-quietly ccs_tool update /etc/cluster/cluster.conf
+play
 timeout 2 /usr/lib/quorate/web 80
 quietly /usr/share/quorate/fence/fence_bladecenter -o metadata
 
@@ -34,13 +42,21 @@ cd /var/training
 quietly env QUORATE_REHEARSAL= QUORATE_JAVA_OPTS=-XX:AOTCacheOutput=tools.aot \
     /usr/lib/quorate/rehearsal tools.list org.quorate.tools.TrainingCommands
 
-for s in rgmanager fenced cman ccsd; do quietly /etc/init.d/$s stop; done
+stop
 
-unset QUORATE_REHEARSAL
+# The classes that most daemons load go into one archive, whose read-only pages they share. The rest goes into a layer
+# for each daemon: Java writes to every class that it loads, so classes of others on the same page would be copied too.
+# A daemon's own command line makes the archive, which must be used with the options it was made with.
+for list in *.seen; do
+    grep -v -e '^#' -e 'source:' "$list" | sed 's/ id: [0-9]*$//' | awk '!seen[$0]++'
+done | awk '++seen[$0] == (/^@lambda-form-invoker/ ? 1 : 4)' > daemons.list
+quietly env QUORATE_REHEARSAL= \
+    QUORATE_JAVA_OPTS="-Xshare:dump -XX:SharedClassListFile=daemons.list -XX:SharedArchiveFile=daemons.jsa" cmand -f
 
-# One cache for all daemons, so that they share its pages; of classes and not of a run, because these can be put
-# together. Each name once, and not those that no file has. It is made by a program's own command line: it must be used
-# with the options it was made with.
-cat *.seen | grep -v -e '^#' -e 'source:' | sed 's/ id: [0-9]*$//' | awk '!seen[$0]++' > daemons.list
-quietly env QUORATE_JAVA_OPTS="-Xshare:dump -XX:SharedClassListFile=daemons.list -XX:SharedArchiveFile=daemons.jsa" \
-    cmand -f
+# Now that this archive exists, each daemon writes its layer when it exits, after it has removed its pid file.
+quietly /etc/init.d/ricci start
+play
+daemons=$(cat /run/cluster/*.pid)
+quietly /etc/init.d/ricci stop
+stop
+for pid in $daemons; do quietly tail --pid "$pid" -s 0.1 -f /dev/null; done

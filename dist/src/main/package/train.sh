@@ -1,7 +1,7 @@
 #!/bin/sh
 # Makes the start-up caches of an installed tree: runs its programs for real, on one blade of a site with a cluster of
 # its own, and lets the JVM write down what they needed. Commands get an ahead-of-time cache (JEP 514), which is the
-# fastest; daemons share a class data archive, which is the smallest. What cannot be learnt is left out, and a program
+# fastest; daemons have class data archives, which are the smallest. What cannot be learnt is left out, and a program
 # without a cache only starts slower: nothing here fails the build.
 #
 #   train.sh SOURCE-TREE INSTALLED-TREE
@@ -44,7 +44,7 @@ site slot am1 1
 site on am1
 site enter am1 sh -s < "$source/dist/src/main/package/rehearse.sh" >>"$work/log" 2>&1 || :
 mkdir -p "$aot"
-site enter am1 sh -c 'cd /var/training && tar -cf - tools.aot daemons.jsa' | tar -xf - --no-same-owner -C "$aot" ||
+site enter am1 sh -c 'cd /var/training && tar -cf - tools.aot *.jsa' | tar -xf - --no-same-owner -C "$aot" ||
     give_up "nothing was learnt (see $work/log)"
 site enter am1 sh -c 'cd /var && tar -cf - log/cluster training/*.classes' > "$work/learnt.tar" 2>/dev/null || :
 for cache in "$aot"/*; do

@@ -30,7 +30,7 @@ class StartUpCacheTest {
     }
 
     @Test
-    void theDaemonsShareOneCache() throws Exception {
+    void eachDaemonUsesTheSharedArchiveAndItsOwnLayer() throws Exception {
         assertThatClassesComeFromTheCache(TREE, "daemons.jsa", "org.quorate.fenced.Fenced", "fenced", "-V");
         assertThatClassesComeFromTheCache(TREE, "daemons.jsa", "org.quorate.dlm.Dlmd", "dlmd", "-V");
     }
