@@ -1,10 +1,8 @@
 package org.quorate.daemon;
 
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
-import java.time.ZoneId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,8 +12,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClassicLines {
     private static final String NAME = "org.quorate.classic";
-    /** The date as date(1) prints it in the locale C, with which scripts compare it. */
-    private static final String PATTERN = "%d{MMM dd HH:mm:ss, ZONE, en} NAME %msg%n";
 
     private ClassicLines() {}
 
@@ -24,7 +20,7 @@ public final class ClassicLines {
         return LoggerFactory.getLogger(NAME);
     }
 
-    private static boolean isOne(ILoggingEvent event) {
+    static boolean isOne(ILoggingEvent event) {
         return NAME.equals(event.getLoggerName());
     }
 
@@ -33,29 +29,6 @@ public final class ClassicLines {
         @Override
         public FilterReply decide(ILoggingEvent event) {
             return isOne(event) ? FilterReply.DENY : FilterReply.NEUTRAL;
-        }
-    }
-
-    /** Writes them in their form, and everything else as its pattern says. */
-    static final class InFile extends PatternLayoutEncoder {
-        private final PatternLayoutEncoder classic = new PatternLayoutEncoder();
-        private final String daemon;
-
-        InFile(String daemon) {
-            this.daemon = daemon;
-        }
-
-        @Override
-        public void start() {
-            classic.setContext(getContext());
-            classic.setPattern(PATTERN.replace("NAME", daemon).replace("ZONE", ZoneId.systemDefault().getId()));
-            classic.start();
-            super.start();
-        }
-
-        @Override
-        public byte[] encode(ILoggingEvent event) {
-            return isOne(event) ? classic.encode(event) : super.encode(event);
         }
     }
 }

@@ -1,7 +1,6 @@
 package org.quorate.daemon;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.encoder.Encoder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -11,13 +10,13 @@ import java.nio.file.StandardOpenOption;
 /** A file that lines are appended to; opened with the first of them, and again after a failure. */
 final class LogFile implements LogSink {
     private final Path file;
-    private final Encoder<ILoggingEvent> encoder;
+    private final LogFormat format;
     /** Null until it is open, and after a failure. */
     private OutputStream out;
 
-    LogFile(Path file, Encoder<ILoggingEvent> encoder) {
+    LogFile(Path file, LogFormat format) {
         this.file = file;
-        this.encoder = encoder;
+        this.format = format;
     }
 
     @Override
@@ -27,7 +26,7 @@ final class LogFile implements LogSink {
             out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
         try {
-            out.write(encoder.encode(event));
+            out.write(format.encode(event));
         } catch (IOException failed) {
             close();
             throw failed;

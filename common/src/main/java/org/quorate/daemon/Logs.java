@@ -2,10 +2,8 @@ package org.quorate.daemon;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.filter.ThresholdFilter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.encoder.Encoder;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,8 +19,6 @@ import org.slf4j.LoggerFactory;
  * for any of these: each has a {@link QueuedAppender}.
  */
 public final class Logs {
-    private static final String PATTERN = "%d{yyyy-MM-dd HH:mm:ss.SSS} NAME %-5level %msg%n%ex";
-
     /** How long the end of a process waits for its last lines. */
     private static final Duration LAST_LINES = Duration.ofSeconds(1);
 
@@ -81,8 +77,8 @@ public final class Logs {
         context.getLogger("org.quorate").setLevel(
                 fileLevel.isGreaterOrEqual(Level.INFO) ? Level.INFO : Level.DEBUG);
         var fresh = Stream.of(
-                        foreground ? onStandardError(context) : null,
-                        settings.toLogfile() ? inFile(settings, fileLevel, context) : null,
+                        foreground ? toStandardError() : null,
+                        settings.toLogfile() ? inFile(settings, fileLevel) : null,
                         settings.toSyslog() ? inSyslog(settings) : null)
                 .filter(each -> each != null)
                 .toList();
@@ -100,16 +96,15 @@ public final class Logs {
         appenders.forEach(each -> each.flush(Duration.ofNanos(end - System.nanoTime())));
     }
 
-    private static QueuedAppender onStandardError(LoggerContext context) {
-        var encoder = started(new PatternLayoutEncoder(), context);
-        var appender = new QueuedAppender("stderr", event -> System.err.write(encoder.encode(event)));
+    private static QueuedAppender toStandardError() {
+        var format = new LogFormat(name);
+        var appender = new QueuedAppender("stderr", event -> System.err.write(format.encode(event)));
         appender.addFilter(new ClassicLines.Without());
         return appender;
     }
 
-    private static QueuedAppender inFile(LogSettings settings, Level least, LoggerContext context) {
-        var appender = new QueuedAppender("file", new LogFile(files.at(settings.logfile()),
-                started(new ClassicLines.InFile(name), context)));
+    private static QueuedAppender inFile(LogSettings settings, Level least) {
+        var appender = new QueuedAppender("file", new LogFile(files.at(settings.logfile()), new LogFormat(name)));
         appender.addFilter(from(least));
         return appender;
     }
@@ -119,13 +114,6 @@ public final class Logs {
         appender.addFilter(new ClassicLines.Without());
         appender.addFilter(from(level(settings.syslogPriority())));
         return appender;
-    }
-
-    private static Encoder<ILoggingEvent> started(PatternLayoutEncoder encoder, LoggerContext context) {
-        encoder.setContext(context);
-        encoder.setPattern(PATTERN.replace("NAME", name));
-        encoder.start();
-        return encoder;
     }
 
     /** syslog has more priorities than daemons use: what asks for a graver one than error gets errors. */

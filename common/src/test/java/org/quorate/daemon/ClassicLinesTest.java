@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.spi.FilterReply;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -23,11 +24,7 @@ class ClassicLinesTest {
     }
 
     private String written(String logger) {
-        var encoder = new ClassicLines.InFile("rgmanager");
-        encoder.setContext(context);
-        encoder.setPattern("%d{yyyy-MM-dd} rgmanager %-5level %msg%n");
-        encoder.start();
-        return new String(encoder.encode(event(logger)), StandardCharsets.UTF_8);
+        return new String(new LogFormat("rgmanager").encode(event(logger)), StandardCharsets.UTF_8);
     }
 
     @Test
@@ -35,7 +32,15 @@ class ClassicLinesTest {
         assertThat(written(ClassicLines.logger().getName())).isEqualTo(
                 "Dec 05 00:01:08 rgmanager State change: node2 UP\n");
         assertThat(written("org.quorate.other")).isEqualTo(
-                "2026-12-05 rgmanager INFO  State change: node2 UP\n");
+                "2026-12-05 00:01:08.000 rgmanager INFO  State change: node2 UP\n");
+    }
+
+    @Test
+    void aStackTraceFollowsItsLine() {
+        var event = event("org.quorate.other");
+        event.setThrowableProxy(new ThrowableProxy(new IllegalStateException("wrong")));
+        assertThat(new LogFormat("dlmd").encode(event)).asString(StandardCharsets.UTF_8)
+                .contains(" UP\njava.lang.IllegalStateException: wrong\n\tat ").endsWith(")\n");
     }
 
     @Test
