@@ -3,6 +3,7 @@ package org.quorate.system;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +17,9 @@ public record Rebooter(boolean mayReboot) {
     private static final Logger LOG = LoggerFactory.getLogger(Rebooter.class);
     /** The kernel reboots at once, without any service's say. */
     private static final Path TRIGGER = Path.of("/proc/sysrq-trigger");
+    /** For kernels without SysRq, and containers. It does not sync, because a disk may hang. */
+    private static final List<String> COMMAND = List.of("/sbin/reboot", "-fn");
+    private static final Duration COMMAND_LIMIT = Duration.ofSeconds(5);
 
     /** One that reboots only if that is wanted, and only an installed system: never from below another root. */
     public static Rebooter of(Paths paths, boolean wanted) {
@@ -29,12 +33,24 @@ public record Rebooter(boolean mayReboot) {
             LOG.error("rebooting is disabled, so reboot this node manually: {}", why);
             return;
         }
-        for (var order : List.of("s", "b")) {
-            try {
-                Files.writeString(TRIGGER, order);
-            } catch (IOException refused) {
-                LOG.error("cannot reboot: {}: {}", TRIGGER, refused.getMessage());
-            }
+        try {
+            Files.writeString(TRIGGER, "s");
+            Files.writeString(TRIGGER, "b");
+        } catch (IOException refused) {
+            LOG.warn("cannot write to {}; running {}", TRIGGER, String.join(" ", COMMAND));
+            runCommand();
+        }
+    }
+
+    private static void runCommand() {
+        try {
+            var status = ChildProcess.start(new ProcessBuilder(COMMAND).inheritIO()).await(COMMAND_LIMIT);
+            LOG.error("cannot reboot: {}; reboot this node manually",
+                    status.isPresent() ? "exit status " + status.getAsInt() : "the command hangs");
+        } catch (IOException failed) {
+            LOG.error("cannot reboot: {}; reboot this node manually", failed.getMessage());
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
         }
     }
 }
