@@ -3,7 +3,7 @@
 QUORATE_REHEARSAL=/var/training
 export QUORATE_REHEARSAL
 mkdir -p $QUORATE_REHEARSAL
-quietly() { timeout 60 "$@" </dev/null || echo "rehearse: $*: status $?"; }
+quietly() { timeout 180 "$@" </dev/null || echo "rehearse: $*: status $?"; }
 
 play() {
     for s in ccsd cman fenced rgmanager; do quietly /etc/init.d/$s start; done
