@@ -9,6 +9,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.config.Secrets;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.security.Tokens;
 
@@ -21,16 +22,12 @@ import org.quorate.conga.security.Tokens;
 public final class SecretMask {
     private static final Pattern ATTRIBUTE =
             Pattern.compile("(?<![\\w.:-])([\\w.:-]++)(\\s*+=\\s*+)(\"[^\"<]*+\"|'[^'<]*+')");
-    private static final Pattern SECRET_NAME =
-            Pattern.compile("(?i)(?!.*(script|file|path)$).*(pass|pwd|community|secret|key|.token$).*");
-    /** Mount options and URLs can carry a password. */
-    private static final Pattern SECRET_INSIDE = Pattern.compile("(?i)pass\\w{0,6}=|://[^/:@]++:[^/@]++@");
     private static final Pattern PLACEHOLDER = Pattern.compile("hidden:[0-9a-f]{12}");
 
     private final String key = Tokens.secret();
 
     public static boolean isSecret(String attribute) {
-        return SECRET_NAME.matcher(attribute).matches();
+        return Secrets.isSecret(attribute);
     }
 
     public ConfigText hide(ConfigText config) {
@@ -72,10 +69,7 @@ public final class SecretMask {
 
     private static boolean holdsSecret(MatchResult found) {
         String value = value(found);
-        // <totem token> is a time; a fence device's token is a credential.
-        boolean credential = found.group(1).equals("token") && value.length() > 10;
-        return !value.isEmpty() && !PLACEHOLDER.matcher(value).matches()
-                && (isSecret(found.group(1)) || credential || SECRET_INSIDE.matcher(value).find());
+        return !PLACEHOLDER.matcher(value).matches() && Secrets.holdsSecret(found.group(1), value);
     }
 
     private static String value(MatchResult found) {
