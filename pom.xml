@@ -90,6 +90,11 @@
         <version>4.12</version>
       </dependency>
       <dependency>
+        <groupId>org.eclipse.packager</groupId>
+        <artifactId>packager-rpm</artifactId>
+        <version>0.21.0</version>
+      </dependency>
+      <dependency>
         <groupId>org.commonmark</groupId>
         <artifactId>commonmark</artifactId>
         <version>0.27.0</version>

@@ -65,6 +65,18 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <!-- While building only. Its Commons Compress also writes the .deb and the .tar.gz. -->
+      <groupId>org.eclipse.packager</groupId>
+      <artifactId>packager-rpm</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <!-- Installed, but kept off the common class path, where it would slow every command. -->
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
@@ -83,6 +95,8 @@
   <properties>
     <!-- no: skips making start-up caches, which takes some seconds -->
     <quorate.caches>yes</quorate.caches>
+    <quorate.release>1</quorate.release>
+    <quorate.maintainer>Quorate maintainers &lt;root@localhost&gt;</quorate.maintainer>
   </properties>
   <build>
     <finalName>quorate-dist</finalName>
@@ -136,7 +150,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>commonmark</includeArtifactIds>
+              <includeArtifactIds>commonmark,picocli</includeArtifactIds>
               <stripVersion>true</stripVersion>
               <outputDirectory>${project.build.directory}/build-lib</outputDirectory>
             </configuration>
@@ -214,4 +228,59 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <id>packages</id>
+      <activation>
+        <property>
+          <name>!quorate.quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>packager-classpath</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <includeScope>compile</includeScope>
+                  <excludeGroupIds>org.quorate,ch.qos.logback</excludeGroupIds>
+                  <outputFile>${project.build.directory}/packager.classpath</outputFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>packages</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>sh</executable>
+                  <arguments>
+                    <argument>${project.basedir}/src/main/packages/build.sh</argument>
+                    <argument>${quorate.root}</argument>
+                    <argument>${project.version}-${quorate.release}</argument>
+                    <argument>${project.build.outputTimestamp}</argument>
+                    <argument>${quorate.maintainer}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

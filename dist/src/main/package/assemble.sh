@@ -4,6 +4,8 @@
 #
 #   assemble.sh SOURCE-TREE yes|no        no: without start-up caches
 set -eu
+# The order of files and the times inside jars must not depend on the builder.
+export LC_ALL=C.UTF-8 TZ=UTC
 
 source=$1
 caches=$2
@@ -33,7 +35,8 @@ touch -d @1767225600 "$lib/quorate-dist.jar"
 "${JAVA%/java}/jar" --create --date 2026-01-01T00:00:00Z --manifest "$dist/target/commands.mf" \
     --file "$lib/quorate-commands.jar" -C "$dist/target/classes" .
 touch -d @1767225600 "$lib/quorate-commands.jar"
-for jar in "$source"/conga/target/lib/*.jar "$source/conga/target/quorate-conga.jar"; do
+for jar in "$source"/conga/target/lib/*.jar "$source/conga/target/quorate-conga.jar" \
+    "$dist"/target/build-lib/picocli.jar; do
     [ -e "$lib/${jar##*/}" ] || cp "$jar" "$lib"
 done
 
@@ -53,6 +56,8 @@ put "$source/etc/sysconfig" "$tree/etc/sysconfig" 644
 put "$source/etc/logrotate.d" "$tree/etc/logrotate.d" 644
 put "$source/etc/apparmor.d" "$tree/etc/apparmor.d/abstractions/base.d" 644
 put "$source/etc/needrestart" "$tree/etc/needrestart/conf.d" 644
+put "$source/etc/firewalld" "$tree/usr/lib/firewalld/services" 644
+put "$source/etc/sysusers.d" "$tree/usr/lib/sysusers.d" 644
 # For cluster.conf and the key, which the administrator makes.
 mkdir -p "$tree/etc/cluster"
 put "$source/etc/systemd" "$tree/usr/lib/systemd/system" 644
@@ -60,13 +65,14 @@ put "$source/etc/systemd" "$tree/usr/lib/systemd/system" 644
 ln -s cmand.service "$tree/usr/lib/systemd/system/cman.service"
 put "$source/etc/cluster" "$tree/usr/share/doc/quorate/examples" 644
 put "$source/rgmanager/src/main/agents" "$tree/usr/share/cluster" 755
-mkdir -p "$tree/usr/share/doc/quorate"
 "$JAVA" -cp "$dist/target/classes:$dist/target/build-lib/commonmark.jar" org.quorate.dist.build.ManualPages \
     "$source/docs/man" "$tree/usr/share/man"
-for file in "$source"/README.md "$source"/LICENSE "$source"/CHANGELOG.md "$source"/docs/*.md "$source"/docs/cluster.rng \
-    "$source"/docs/grafana.json; do
-    [ ! -f "$file" ] || cp "$file" "$tree/usr/share/doc/quorate"
-done
+# The pages of docs/ are installed beside the README, so the links between them change.
+doc=$tree/usr/share/doc/quorate
+cp -R "$source/docs/." "$source"/*.md "$source/LICENSE" "$doc"
+sed -i 's,](docs/,](,g; s,](\.\./etc/cluster/,](examples/,g; s,](\.\./,](,g' "$doc"/*.md
+sed -i 's,](\.\./\.\./,](../,g' "$doc"/man/*.md
+sed -n '/^```nft/,/^```/{/^```/!p}' "$doc/network.md" > "$doc/examples/nftables.conf"
 # What is only read by others is not run: rgmanager takes every executable file there for an agent.
 for file in "$tree"/usr/share/cluster/* "$tree"/etc/init.d/*-functions; do
     case $file in *.sh) ;; *) [ ! -f "$file" ] || chmod 644 "$file" ;; esac
@@ -77,7 +83,7 @@ mkdir -p "$tree/usr/share/quorate/fence"
 put "$source/rgmanager/src/main/sbin" "$tree/usr/sbin" 755
 while read -r name kind _ main; do
     case $name in '' | \#*) continue ;; esac
-    if ! "$JAVA" --dry-run -cp "$lib/quorate-dist.jar:$lib/quorate-conga.jar" "$main" 2>/dev/null; then
+    if ! "$JAVA" --dry-run -cp "$lib/quorate-dist.jar:$lib/quorate-conga.jar:$lib/picocli.jar" "$main" 2>/dev/null; then
         echo "assemble: $name is left out: there is no class $main" >&2
         continue
     fi
@@ -93,12 +99,17 @@ ln -s ../../lib/quorate/launch "$tree/usr/local/sbin/fence_ack_manual"
 
 sh "$dist/src/main/package/libdlm.sh" "$source" "$tree"
 
+# For "quorate demo" and renew-caches.
+cp -R "$dist/src/main/site" "$tree/usr/share/quorate"
+(cd "$dist/src/main/package" && cp -R java.sh rehearse.sh training/disk "$lib/training")
+
+completions=$tree/usr/share/bash-completion/completions
+mkdir -p "$completions"
+"$tree/usr/sbin/quorate" generate-completion > "$completions/quorate"
+"$JAVA" -cp "$dist/target/classes" org.quorate.dist.build.Completions "$source/docs/man" "$tree"
+
 if [ "$caches" = yes ]; then
     sh "$dist/src/main/package/train.sh" "$source" "$tree"
 fi
 
-# Which version this is, and by what it is known to be whole (see launch).
-cd "$lib"
-LC_ALL=C
-{ cat *.jar aot/* 2>/dev/null | sha256sum | cut -c 1-16; cksum *.jar aot/* 2>/dev/null; } > "$dist/target/contents" || :
-mv "$dist/target/contents" contents
+sh "$lib/training/contents.sh" "$lib"

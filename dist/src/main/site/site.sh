@@ -27,7 +27,7 @@ prefix_of() { case $1 in business) echo 192.168.100 ;; cluster) echo 192.168.110
 prepare_blades() {
     mkdir -p $here/image/usr/lib/quorate $here/shared
     # The image of the installed system that blades share: all but the big files, which are mounted (see init).
-    (cd "$1" && tar -cf - --exclude=./usr/lib/quorate .) | tar -xf - --no-same-owner -C $here/image
+    [ "$1" = / ] || (cd "$1" && tar -cf - --exclude=./usr/lib/quorate .) | tar -xf - --no-same-owner -C $here/image
     printf '%s\n' "$1" > $here/tree
     printf '%s\n' "$2" > $here/conf
     printf '%s\n' "$3" > $here/userns
@@ -178,8 +178,8 @@ cable() {
 # because a user namespace may not overlay a directory below which others are mounted; such a one is the machine's own.
 overlay() {
     mkdir -p "$here/image$2" "$1/disk$2" "$1/work$2" "$1/root$2"
-    mount -t overlay -o "lowerdir=$here/image$2:$2,upperdir=$1/disk$2,workdir=$1/work$2$overlay_options" \
-        "$name" "$1/root$2" 2>/dev/null || mount --rbind "$2" "$1/root$2"
+    mount -t overlay -o "lowerdir=$here/image$2:$base$2,upperdir=$1/disk$2,workdir=$1/work$2$overlay_options" \
+        "$name" "$1/root$2" 2>/dev/null || mount --rbind "$base$2" "$1/root$2"
 }
 
 # pid 1 of a blade: its disk over the machine's files, then the start script, then nothing but to collect the dead. A
@@ -192,14 +192,18 @@ init() {
     dir=$here/$name root=$here/$name/root tree=$(cat $here/tree) overlay_options=
     [ "$(cat $here/userns)" = no ] || overlay_options=,userxattr
     mount -t tmpfs -o mode=755 "$name" $root
-    for d in /*; do
+    # A site may bring a root file system to use instead of this machine's.
+    base=$(readlink -e "$(cat $here/conf)/base") || base=
+    for source in "$base"/*; do
+        d=${source#"$base"}
         case $d in
             /proc | /sys | /dev | /run | /tmp) mkdir $root$d ;;
-            *) if [ -L $d ]; then ln -s "$(readlink $d)" $root$d; elif [ -d $d ]; then overlay "$dir" "$d"; fi ;;
+            *) if [ -L "$source" ]; then cp -P "$source" $root$d; elif [ -d "$source" ]; then overlay "$dir" "$d"; fi ;;
         esac
     done
     # What this machine has of a cluster itself is no business of the blade's.
     for d in etc/cluster var/log/cluster var/lib/cluster; do
+        [ -z "$base" ] || break
         mkdir -p $dir/disk/$d $root/$d
         mount --bind $dir/disk/$d $root/$d
     done

@@ -31,14 +31,21 @@ public final class Site implements AutoCloseable {
      * @param userNamespace whether to become root by a user namespace instead of being it
      */
     public record Plan(Path home, Path tree, Path disks, int blades, Path claim, boolean userNamespace) {
+        /** The home of an installed system, which has the script and the disks in {@code site}. */
+        public static final Path INSTALLED = Path.of("/usr/share/quorate");
+
         /** A plan for the site as its administrator left it. */
         public static Plan amha(Path home) {
             boolean root = System.getProperty("user.name").equals("root");
             Path claim = root ? Path.of("/run/quorate-site")
                     : Path.of(System.getProperty("java.io.tmpdir"), "quorate-site-" + System.getProperty("user.name"));
             claim = Path.of(System.getProperty("quorate.claim", claim.toString()));
-            return new Plan(home, home.resolve("dist/target/root"), home.resolve("dist/src/main/site/amha"), 2, claim,
-                    !root);
+            Path tree = home.equals(INSTALLED) ? Path.of("/") : home.resolve("dist/target/root");
+            return new Plan(home, tree, sites(home).resolve("amha"), 2, claim, !root);
+        }
+
+        private static Path sites(Path home) {
+            return home.resolve(home.equals(INSTALLED) ? "site" : "dist/src/main/site");
         }
     }
 
@@ -68,7 +75,7 @@ public final class Site implements AutoCloseable {
         SiteLock claim = SiteLock.take(plan.claim());
         SiteNamespaces ground = null;
         try {
-            ground = SiteNamespaces.lay(plan.home().resolve("dist/src/main/site/site.sh"), plan.tree(), plan.disks(),
+            ground = SiteNamespaces.lay(Plan.sites(plan.home()).resolve("site.sh"), plan.tree(), plan.disks(),
                     plan.userNamespace());
             claim.write(ground.holder(), ground.pid(), plan.userNamespace());
             return new Site(ground, claim, plan.blades());

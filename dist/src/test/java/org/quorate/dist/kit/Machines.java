@@ -26,6 +26,8 @@ import org.quorate.dist.site.Site;
  */
 public final class Machines implements AutoCloseable {
     private static final Duration SETTLING = Duration.ofSeconds(120);
+    /** Enough for an installation with start-up caches on a loaded machine. */
+    private static final Duration COMMAND = Duration.ofMinutes(8);
     private static final Duration LOOK = Duration.ofMillis(200);
 
     private final Site site;
@@ -48,7 +50,17 @@ public final class Machines implements AutoCloseable {
     public static Machines boot(Path folder, int count) throws IOException {
         Needs.tree();
         Needs.root();
+        return boot(Sites.barePlan(folder, count, false));
+    }
+
+    /** Like {@link #boot(Path, int)}, but from a {@link DebianRoot}. */
+    public static Machines bootDebian(Path folder, int count) throws IOException {
         var plan = Sites.barePlan(folder, count, false);
+        DebianRoot.addTo(plan.disks());
+        return boot(plan);
+    }
+
+    private static Machines boot(Site.Plan plan) throws IOException {
         Path worker = Files.copy(Build.HOME.resolve("dist/src/test/site/trio/disk/etc/init.d/worker"),
                 Files.createDirectories(plan.disks().resolve("disk/etc/init.d")).resolve("worker-web"));
         assumeTrue(worker.toFile().setExecutable(true), "needs a folder for programs");
@@ -63,13 +75,20 @@ public final class Machines implements AutoCloseable {
         return new Machines(Sites.installed(folder, Build.HOME.resolve("dist/src/test/site/systemd"), 2), true);
     }
 
-    /** Boots two machines without Quorate from {@code disks/disk}, whose {@code /etc/boot} starts systemd. */
-    public static Machines bootBareWithSystemd(Path folder, Path disks) throws IOException {
-        Needs.tree();
-        Needs.programs("/usr/lib/systemd/systemd");
+    /** Boots machines from a {@link DebianRoot} and {@code disks/disk}, whose {@code /etc/boot} starts systemd. */
+    public static Machines bootDebianWithSystemd(Path folder, Path disks, int count) throws IOException {
         ControlGroups.require();
+        Path site = Files.createDirectories(folder.resolve("disks"));
+        Files.createSymbolicLink(site.resolve("disk"), disks.resolve("disk"));
+        DebianRoot.addTo(site);
         return new Machines(Sites.build(new Site.Plan(Build.HOME, Files.createDirectories(folder.resolve("none")),
-                disks, 2, folder.resolve("claim"), false)), true);
+                site, count, folder.resolve("claim"), false)), true);
+    }
+
+    /** Puts the packages of a folder into the machine's {@code /usr/src/quorate}, in place of earlier ones. */
+    public void deliver(Path packages, Blade machine) throws IOException, InterruptedException {
+        sh(machine, "rm -rf /usr/src/quorate && mkdir -p /usr/src/quorate");
+        install(packages, machine, "/usr/src/quorate");
     }
 
     /** The first machine that is not this one. */
@@ -139,7 +158,7 @@ public final class Machines implements AutoCloseable {
 
     /** Runs a line of shell on a machine; it must succeed. */
     public String sh(Blade machine, String line) {
-        Output output = machine.run(SETTLING, "sh", "-c", line);
+        Output output = machine.run(COMMAND, "sh", "-c", line);
         if (!output.success()) {
             throw new IllegalStateException(machine + ": " + line + ": " + output);
         }

@@ -38,12 +38,12 @@ public record Page(List<Command> commands) {
                 Command last = commands.removeLast();
                 commands.add(new Command(heading, last.where(), last.line() + "\n" + line.substring(4),
                         last.printed()));
-                document = !line.strip().equals("END");
+                document = last.line().contains("<<'END'") ? !line.strip().equals("END") : line.endsWith("\\");
             } else if (line.startsWith("#")) {
                 heading = line.replaceFirst("#+ ", "");
             } else if (prompt.matches()) {
                 commands.add(new Command(heading, prompt.group(1), prompt.group(2), new ArrayList<>()));
-                document = line.endsWith("<<'END'");
+                document = line.endsWith("<<'END'") || line.endsWith("\\");
             } else if (line.startsWith("    ") && !commands.isEmpty() && commands.getLast().heading().equals(heading)) {
                 commands.getLast().printed().add(line.strip());
             }

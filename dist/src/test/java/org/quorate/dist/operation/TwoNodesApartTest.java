@@ -75,7 +75,7 @@ class TwoNodesApartTest {
         machines.sh(machine, "mkdir /run/dbus && dbus-daemon --system --fork && firewalld");
         machines.await("firewalld runs", () -> machine.run("firewall-cmd", "--state").success());
         var page = Files.readString(Build.HOME.resolve("docs/network.md"));
-        int begin = page.indexOf("firewall-cmd --permanent --new-service");
+        int begin = page.indexOf("firewall-cmd --reload");
         machines.sh(machine, "set -e; " + page.substring(begin, page.indexOf("```", begin)));
         assertThat(machines.sh(machine, "nft list table inet firewalld")).contains("dport 5405", "reject");
     }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.dist.kit.Build;
 import org.quorate.dist.kit.Machines;
+import org.quorate.dist.kit.Packages;
 import org.quorate.dist.kit.Page;
 import org.quorate.dist.site.Blade;
 
@@ -38,14 +39,19 @@ class UpgradeTest {
     @Test
     void nodesAreUpgradedOneByOneAndTheServiceMovesOnce() throws Exception {
         Path before = former();
-        machines = Machines.boot(folder, 3);
+        machines = Machines.bootDebian(folder, 3);
         for (Blade machine : machines.all()) {
             machines.install(before, machine);
+            machines.deliver(Packages.BUILT, machine);
+            machines.sh(machine, Packages.UNPACK_JAVA + " && echo STARTUP_CACHES=no >> /etc/sysconfig/cluster");
         }
         machines.configure();
         machines.everywhere("for s in ccsd cman fenced rgmanager; do /etc/init.d/$s start || exit; done");
         Blade owner = machines.owner();
         machines.await("all manage services", () -> managers(owner) == 3);
+
+        assertThat(machines.sh(owner, "! dpkg --unpack /usr/src/quorate/quorate_*.deb 2>&1"))
+                .contains("daemons of 0.1.0 are running");
 
         List<Blade> order = new ArrayList<>(machines.all());
         order.remove(owner);
@@ -74,14 +80,19 @@ class UpgradeTest {
         assertThat(machines.switched()).as("nobody was fenced").isEmpty();
     }
 
-    private void upgrade(Blade machine) throws IOException, InterruptedException {
-        machines.sh(machine, "mkdir -p /usr/src/quorate");
-        machines.install(Build.TREE, machine, "/usr/src/quorate");
-        List<Page.Command> commands = Page.of("upgrade.md").section("Node by node");
+    private void upgrade(Blade machine) throws IOException {
+        String data = "cksum /etc/cluster/* /etc/sysconfig/cluster /var/lib/cluster/history/cluster.conf-1-*";
+        String before = machines.sh(machine, data);
+        List<Page.Command> commands = Page.of("upgrade.md").section("From 0.1.0");
         assertThat(commands).isNotEmpty();
         for (Page.Command command : commands) {
             machines.sh(machine, command.line());
         }
+        assertThat(machines.sh(machine, data)).isEqualTo(before);
+        assertThat(machines.sh(machine, "dpkg --verify quorate").lines()).singleElement().asString()
+                .endsWith("/etc/sysconfig/cluster");
+        // Fails for a file of the tree that no package owns.
+        machines.sh(machine, "dpkg --search /usr/lib/quorate/*.jar /usr/share/man/man8/clu* /usr/share/doc/quorate/*");
     }
 
     private static long managers(Blade asked) {

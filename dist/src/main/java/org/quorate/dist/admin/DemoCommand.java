@@ -1,0 +1,35 @@
+package org.quorate.dist.admin;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.quorate.dist.demo.Demo;
+import org.quorate.dist.site.Site;
+import org.quorate.system.Paths;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code quorate demo}: the source tree's demo, run from the installed files. */
+@Command(name = "demo", description = "Show a failover between two nodes in namespaces.")
+final class DemoCommand implements Callable<Integer> {
+    @Option(names = "--console", description = "Then serve the web console until Ctrl-C.")
+    private boolean console;
+
+    @Override
+    public Integer call() throws IOException {
+        if (!Files.isDirectory(Site.Plan.INSTALLED)) {
+            throw new IOException("Quorate is not installed at /; in the source tree, run ./quorate demo");
+        }
+        // The demo's namespaces would keep a service's file systems mounted after the service has moved.
+        if (Files.exists(Paths.ofSystem().pidFile("cmand"))) {
+            throw new IOException("this machine is a running cluster node; run the demo on another one");
+        }
+        if (console && !Files.exists(Path.of("/usr/sbin/luci"))) {
+            throw new IOException("--console needs the package quorate-console; install it");
+        }
+        System.setProperty("quorate.source", Site.Plan.INSTALLED.toString());
+        Demo.main(console ? new String[] {"demo", "--console"} : new String[] {"demo"});
+        return 0;
+    }
+}

@@ -1,0 +1,44 @@
+package org.quorate.dist.admin;
+
+import java.io.IOException;
+import org.quorate.daemon.Daemon;
+import org.quorate.dist.admin.report.ReportCommand;
+import org.quorate.dist.admin.setup.FenceProbe;
+import org.quorate.dist.admin.setup.PortProbe;
+import org.quorate.dist.admin.setup.SetupCommand;
+import org.quorate.tools.cli.Errno;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ScopeType;
+
+/** {@code quorate}: tasks that span all nodes. quorate(8). */
+@Command(name = "quorate", version = "quorate " + Daemon.VERSION, mixinStandardHelpOptions = true,
+        scope = ScopeType.INHERIT, description = "Sets up a cluster, reports on it, or shows a failover.",
+        subcommands = {SetupCommand.class, ReportCommand.class, DemoCommand.class,
+            AutoComplete.GenerateCompletion.class, PortProbe.class, FenceProbe.class})
+public final class Quorate {
+    private Quorate() {}
+
+    /** Runs it. */
+    public static void main(String[] args) {
+        System.exit(commandLine().execute(args));
+    }
+
+    static CommandLine commandLine() {
+        return new CommandLine(new Quorate()).setExpandAtFiles(false).setPosixClusteredShortOptionsAllowed(false)
+                .setParameterExceptionHandler((wrong, _) -> {
+                    var command = wrong.getCommandLine();
+                    String name = command.getCommandSpec().qualifiedName();
+                    command.getErr().println(name + ": " + wrong.getMessage() + "; see '" + name + " --help'");
+                    return CommandLine.ExitCode.USAGE;
+                })
+                .setExecutionExceptionHandler((failure, command, _) -> {
+                    if (!(failure instanceof IOException cause)) {
+                        throw failure;
+                    }
+                    command.getErr().println(command.getCommandSpec().qualifiedName() + ": " + Errno.inWords(cause));
+                    return CommandLine.ExitCode.SOFTWARE;
+                });
+    }
+}

@@ -1,0 +1,36 @@
+# Each installation script is made of this file, the package's own hooks.sh, and deb.sh or rpm.sh, which calls the hooks.
+# $format is deb or rpm. A failing before_* hook cancels the operation.
+
+before_install() { :; }
+after_install() { :; }
+after_upgrade() { :; }
+after_trigger() { :; }
+before_remove() { :; }
+after_remove() { :; }
+purge() { :; }
+
+has() { command -v "$1" >/dev/null; }
+
+reload_units() {
+    [ ! -d /run/systemd/system ] || systemctl daemon-reload || :
+}
+
+# running DAEMON...: whether any of them runs.
+running() {
+    for daemon; do
+        pid=$(cat "/run/cluster/$daemon.pid" 2>/dev/null) || continue
+        if grep -qs org.quorate "/proc/$pid/cmdline"; then return 0; fi
+    done
+    return 1
+}
+
+disable_scripts() {
+    for script; do rm -f /etc/rc?.d/[SK][0-9][0-9]"$script"; done
+}
+
+remove_logs() {
+    for daemon; do
+        rm -f "/var/log/cluster/$daemon.log"* "/var/log/cluster/$daemon-crash.log"*
+    done
+    rmdir /var/log/cluster 2>/dev/null || :
+}
