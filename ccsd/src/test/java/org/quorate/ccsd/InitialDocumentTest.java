@@ -16,6 +16,7 @@ import org.quorate.ccsd.core.Basis;
 import org.quorate.ccsd.file.AgreementFile;
 import org.quorate.ccsd.file.ConfigStore;
 import org.quorate.ccsd.file.Document;
+import org.quorate.ccsd.file.EditNote;
 import org.quorate.ccsd.file.InForceFiles;
 import org.quorate.ccsd.file.VersionHistory;
 import org.quorate.daemon.StartFailure;
@@ -58,6 +59,17 @@ class InitialDocumentTest {
 
     private InitialDocument found() throws StartFailure {
         return InitialDocument.find(store, history, paths);
+    }
+
+    @Test
+    void servesAPastedFileWellFormedAndDoesNotTakeItForAnEdit() throws Exception {
+        Files.createDirectories(paths.configFolder());
+        Files.writeString(paths.clusterConf(), "\n<?xml version='1.0'?>" + text(1));
+        var pasted = found().document();
+        new InForceFiles(paths, store, pasted).close();
+        assertThat(pasted.bytes()).asString().startsWith("<?xml");
+        assertThat(new EditNote(paths).isOf(pasted.bytes())).isFalse();
+        assertThat(store.keepEdited(pasted, document(2))).isEmpty();
     }
 
     @Test

@@ -37,7 +37,7 @@ class HostileFilesTest {
         <?xml version="1.0"?>                                                       | 1:1  | xml-empty
         <!-- nothing -->                                                            | 1:1  | xml-empty
         <!-- <cluster/>                                                             | 1:16 | xml-syntax
-        ` <?xml version="1.0"?><cluster/>`                                          | 1:2  | xml-syntax
+        `<?a?><?xml version="1.0"?><cluster/>`                                      | 1:6  | xml-syntax
         <!-- c --><?xml version="1.0"?><cluster/>                                   | 1:12 | xml-syntax
         <!DOCTYPE cluster SYSTEM "http://192.0.2.1/cluster.dtd"><cluster/>          | 1:1  | xml-doctype
         <!-- c --><?pi?>\\n<!DOCTYPE cluster [<!ENTITY a "a">]><cluster/>           | 2:1  | xml-doctype

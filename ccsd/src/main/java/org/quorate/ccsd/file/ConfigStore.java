@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.quorate.ccsd.file.Document.UnusableException;
 import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.XmlDeclaration;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
 
@@ -161,7 +162,7 @@ public final class ConfigStore {
      * Keeps the live file if somebody has edited it and has not brought it into force, finished or not; gives where.
      */
     public Optional<Path> keepEdited(Document inForce, Document next) throws IOException {
-        var bytes = Files.exists(live) ? Files.readAllBytes(live) : inForce.bytes();
+        var bytes = Files.exists(live) ? XmlDeclaration.movedToStart(Files.readAllBytes(live)) : inForce.bytes();
         if (bytes.length == 0 || Arrays.equals(bytes, inForce.bytes()) || Arrays.equals(bytes, next.bytes())) {
             return Optional.empty();
         }

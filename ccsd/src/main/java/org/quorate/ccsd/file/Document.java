@@ -11,11 +11,12 @@ import org.quorate.config.ClusterReading;
 import org.quorate.config.validation.ClusterValidation;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.XmlDeclaration;
 
 /**
  * A cluster.conf that was found usable.
  *
- * @param bytes     as they came
+ * @param bytes     as they came, but with the XML declaration first
  * @param config    what they say
  * @param candidate what must be known to decide about it
  */
@@ -43,7 +44,8 @@ public record Document(byte[] bytes, ClusterConfig config, Candidate candidate) 
                     .collect(Collectors.joining("\n")));
         }
         var config = reading.config().get();
-        return new Document(bytes, config, new Candidate(config.name(), config.version(), digest(bytes)));
+        return new Document(XmlDeclaration.movedToStart(bytes), config,
+                new Candidate(config.name(), config.version(), digest(bytes)));
     }
 
     /**
@@ -67,10 +69,11 @@ public record Document(byte[] bytes, ClusterConfig config, Candidate candidate) 
         return new Change(candidate.version(), candidate.digest(), bytes.length, atMillis, node, by, how);
     }
 
-    /** SHA-256 in hexadecimal digits. */
+    /** SHA-256, in hexadecimal, of the document that these bytes become. */
     static String digest(byte[] bytes) {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+            return HexFormat.of().formatHex(
+                    MessageDigest.getInstance("SHA-256").digest(XmlDeclaration.movedToStart(bytes)));
         } catch (NoSuchAlgorithmException missing) {
             throw new IllegalStateException("this Java has no SHA-256", missing);
         }

@@ -76,13 +76,13 @@ public record ClusterFile(Optional<Element> root, List<Problem> problems) {
     }
 
     /**
-     * The bytes of a file, never more of it than the limit and one.
+     * The bytes of a file as ccsd distributes them (see {@link XmlDeclaration}), at most one more than the limit.
      *
      * @throws IOException where there is none, or what is there is no file; in one line: what, where, what to do
      */
     public static byte[] bytes(Path file) throws IOException {
         try {
-            return content(file);
+            return XmlDeclaration.movedToStart(content(file));
         } catch (NoSuchFileException none) {
             throw new IOException(file + ": no such file; write one, or copy it from another node of the cluster",
                     none);

@@ -36,7 +36,8 @@ public record XmlText(String text, Charset charset, int mark) {
     private static final int FAMILY = "UTF-8".length();
 
     /** All of the text, without a byte order mark. */
-    public static XmlText decode(byte[] bytes) throws XmlFault {
+    public static XmlText decode(byte[] file) throws XmlFault {
+        byte[] bytes = XmlDeclaration.movedToStart(file);
         if (startsWith(bytes, 0xEF, 0xBB, 0xBF)) {
             return marked(decode(bytes, 3, UTF_8));
         }

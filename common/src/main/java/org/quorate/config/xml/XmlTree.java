@@ -193,7 +193,7 @@ final class XmlTree {
             } else if (at > 0 && text.startsWith("<?xml ", at)) {
                 throw new XmlFault(new LineIndex(text).at(at), "xml-syntax",
                         "not well-formed XML: <?xml is not at the start of the file",
-                        "remove everything before it, including empty lines");
+                        "move it to the first line");
             } else if (text.startsWith("<?", at)) {
                 at = after("?>", at + 2);
             } else if (" \t\r\n".indexOf(text.charAt(at)) >= 0) {

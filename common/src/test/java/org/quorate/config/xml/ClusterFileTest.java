@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -19,6 +20,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterFileTest {
+    @ParameterizedTest
+    @CsvSource({"UTF-8, false", "UTF-8, true", "ISO-8859-1, false", "UTF-16LE, true", "UTF-16BE, true"})
+    void acceptsWhiteSpaceBeforeTheDeclaration(Charset charset, boolean marked) {
+        String text = "\r\n\n  <?xml version='1.0' encoding='" + charset + "'?>\n<cluster name='\u00e9'/>";
+        var file = ClusterFile.parse(((marked ? "\uFEFF" : "") + text).getBytes(charset));
+        assertThat(file.problems()).isEmpty();
+        assertThat(outline(file.root().orElseThrow())).isEqualTo("cluster 4:1 name=\u00e9@4:10\n");
+    }
+
     @Test
     void everyElementAndAttributeHasItsPlaceInTheFile() {
         ClusterFile file = parse("""

@@ -71,10 +71,11 @@ class UpgradeTest {
                     assertThat(machines.owner()).isEqualTo(target);
                 }
             }
-            // Old and new nodes go on working together.
+            // Old and new nodes accept an update, even with an empty line before <?xml, which old ones cannot parse.
             machines.sh(machine, "cd /etc/cluster && version=$(sed -n 's/.*config_version=\"\\([0-9]*\\)\".*/\\1/p'"
                     + " cluster.conf) && sed s/config_version=.$version./config_version=\\\"$((version + 1))\\\"/"
-                    + " cluster.conf > /tmp/next && ccs_tool update /tmp/next");
+                    + " cluster.conf | sed '1{/^<?xml/!s/^/\\n<?xml version=\"1.0\"?>/}' > /tmp/next"
+                    + " && ccs_tool update /tmp/next");
         }
         assertThat(machines.twice()).as("never on two nodes").isEmpty();
         assertThat(machines.switched()).as("nobody was fenced").isEmpty();

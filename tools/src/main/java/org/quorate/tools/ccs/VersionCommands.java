@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.api.ccs.Change;
+import org.quorate.config.xml.XmlDeclaration;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
 import org.quorate.wire.Refused;
@@ -94,7 +95,7 @@ public final class VersionCommands {
             bytes = client.version(which).document();
         } else {
             try {
-                bytes = Files.readAllBytes(Path.of(which));
+                bytes = XmlDeclaration.movedToStart(Files.readAllBytes(Path.of(which)));
             } catch (IOException unreadable) {
                 throw new RefusedException(new Refused("ENOENT", which + ": " + Errno.inWords(unreadable)));
             }

@@ -97,8 +97,15 @@ class AttributeEditsTest {
     }
 
     @Test
-    void namesAnEmptyLineBeforeTheDeclaration() throws Exception {
+    void repairsAnEmptyLineBeforeTheDeclaration() throws Exception {
         Files.writeString(file, "\n" + FILE);
+        assertThat(run("set", "//@port", "5999")).isZero();
+        assertThat(file).content().startsWith("<?xml").contains("5999");
+    }
+
+    @Test
+    void namesACommentBeforeTheDeclaration() throws Exception {
+        Files.writeString(file, "<!-- ours -->\n" + FILE);
         assertThat(run("set", "//@port", "5999")).isEqualTo(1);
         assertThat(err.text()).contains(file + ":2:1: error", "<?xml is not at the start of the file");
     }
