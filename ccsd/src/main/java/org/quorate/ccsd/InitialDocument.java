@@ -97,6 +97,10 @@ record InitialDocument(Document document, Basis basis, boolean onDisk) {
                         live.candidate().version());
                 return ofAgreement(agreed, false);
             }
+            // A file in the history was activated by 0.1.0, which checked less.
+            if (!history.has(live)) {
+                live.requireNoErrorsBeyond(agreed.document(), store.live().toString());
+            }
         } catch (UnusableException faults) {
             LOG.warn("{}; keeping the file and using the last active version, {}",
                     faults.getMessage().lines().findFirst().orElse(""), last.version());

@@ -12,6 +12,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.ccsd.core.Basis;
 import org.quorate.ccsd.file.AgreementFile;
 import org.quorate.ccsd.file.ConfigStore;
@@ -59,6 +61,20 @@ class InitialDocumentTest {
 
     private InitialDocument found() throws StartFailure {
         return InitialDocument.find(store, history, paths);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 2", "true, 9"})
+    void usesACopiedFileWithAResourceErrorOnlyIfTheErrorIsOld(boolean oldError, int used) throws Exception {
+        String broken = "<rm><service name='web'><ip ref='10.0.0.1'/></service></rm></cluster>";
+        inForce(2);
+        if (oldError) {
+            byte[] active = text(3).replace("</cluster>", broken).getBytes(StandardCharsets.UTF_8);
+            new AgreementFile(paths).record(Document.of(active, "cluster.conf"), EPOCH);
+        }
+        Files.writeString(paths.clusterConf(), text(9).replace("</cluster>", broken));
+        assertThat(found().document().candidate().version()).isEqualTo(used);
+        assertThat(found().onDisk()).isTrue();
     }
 
     @Test

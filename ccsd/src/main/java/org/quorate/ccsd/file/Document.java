@@ -3,6 +3,7 @@ package org.quorate.ccsd.file;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.quorate.api.ccs.Change;
 import org.quorate.ccsd.core.Candidate;
@@ -49,19 +50,28 @@ public record Document(byte[] bytes, ClusterConfig config, Candidate candidate) 
     }
 
     /**
-     * Reads the bytes of a file that is to come into force: by the same rules as {@code ccs_config_validate}. What is
-     * in
-     * force already may break some of them.
+     * Reads an update by the rules of {@code ccs_config_validate}. An active file may break some of them.
      *
-     * @throws UnusableException when it must not
+     * @throws UnusableException if it has an error
      */
     public static Document proposed(byte[] bytes, String name) throws UnusableException {
-        var faults = ClusterValidation.of(ClusterFile.parse(bytes)).problems().stream().filter(Problem::isError)
-                .map(problem -> problem.line(name)).collect(Collectors.joining("\n"));
-        if (!faults.isEmpty()) {
-            throw new UnusableException(faults);
-        }
+        refuse(errors(bytes), name);
         return of(bytes, name);
+    }
+
+    /** Refuses this document if the validator finds an error in it that the earlier one did not have. */
+    public void requireNoErrorsBeyond(Document earlier, String name) throws UnusableException {
+        refuse(Problem.added(errors(earlier.bytes), errors(bytes)), name);
+    }
+
+    private static List<Problem> errors(byte[] bytes) {
+        return ClusterValidation.of(ClusterFile.parse(bytes)).problems().stream().filter(Problem::isError).toList();
+    }
+
+    private static void refuse(List<Problem> errors, String name) throws UnusableException {
+        if (!errors.isEmpty()) {
+            throw new UnusableException(errors.stream().map(one -> one.line(name)).collect(Collectors.joining("\n")));
+        }
     }
 
     /** How it comes into force. */

@@ -1,6 +1,8 @@
 package org.quorate.config.xml;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * One finding in cluster.conf, printed as one line with all that a person needs to mend it.
@@ -66,5 +68,15 @@ public record Problem(Location at, Severity severity, String what, String remedy
                 .map(c -> Character.isISOControl(c) || c == '\u2028' || c == '\u2029' ? '?' : c)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
+    }
+
+    /** The problems of a changed file that it did not have before, even on another line. */
+    public static List<Problem> added(List<Problem> before, List<Problem> after) {
+        var old = before.stream().map(Problem::identity).collect(Collectors.toSet());
+        return after.stream().filter(problem -> !old.contains(problem.identity())).toList();
+    }
+
+    private String identity() {
+        return code + " " + what.replaceAll("line [0-9]+", "line");
     }
 }

@@ -148,4 +148,13 @@ class FirstStartTest {
         assertThat(machines.running()).isEmpty();
         assertThat(Machines.daemons()).allSatisfy(daemon -> assertThat(one.pidOf(daemon)).as(daemon).isEmpty());
     }
+
+    @Test
+    @Order(10)
+    void ccsdRefusesACopiedFileWithANewResourceError() {
+        machines.sh(one, "sed -i 's,</rm>,<service name=\"bad\"><ip ref=\"10.9.9.9\"/></service>&,'"
+                + " /etc/cluster/cluster.conf && /etc/init.d/ccsd start");
+        prints(one, "using the last active version", "grep 10.9.9.9 /var/log/cluster/ccsd.log");
+        assertThat(machines.sh(one, "ccs_config_dump")).doesNotContain("10.9.9.9");
+    }
 }

@@ -3,8 +3,6 @@ package org.quorate.tools.ccs.edit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.quorate.agents.FileFindings;
 import org.quorate.config.validation.ClusterValidation;
 import org.quorate.config.xml.ClusterFile;
@@ -29,7 +27,7 @@ final class Consequences {
      * change may mend them, as where a third node comes into a cluster for two.
      */
     void judge() throws Refusal {
-        List<Problem> fresh = fresh(errors(before), errors(after));
+        List<Problem> fresh = Problem.added(errors(before), errors(after));
         int first = lines(start());
         int last = lines(after.length - end());
         for (Problem error : fresh) {
@@ -47,7 +45,7 @@ final class Consequences {
      * @param forced whether a draft may have errors
      */
     List<Problem> judgeAll(Paths paths, boolean draft, boolean forced) throws Refusal {
-        List<Problem> fresh = fresh(FileFindings.of(ClusterFile.parse(before), paths).problems(),
+        List<Problem> fresh = Problem.added(FileFindings.of(ClusterFile.parse(before), paths).problems(),
                 FileFindings.of(ClusterFile.parse(after), paths).problems());
         Optional<Problem> error = fresh.stream().filter(Problem::isError).findFirst();
         if (error.isPresent() && !(draft && forced)) {
@@ -62,18 +60,8 @@ final class Consequences {
         return Refusal.of(error.what() + (error.remedy().isEmpty() ? "" : "; " + error.remedy()) + advice);
     }
 
-    private static List<Problem> fresh(List<Problem> before, List<Problem> after) {
-        Set<String> old = before.stream().map(Consequences::identity).collect(Collectors.toSet());
-        return after.stream().filter(problem -> !old.contains(identity(problem))).toList();
-    }
-
     private static List<Problem> errors(byte[] bytes) {
         return ClusterValidation.of(ClusterFile.parse(bytes)).problems().stream().filter(Problem::isError).toList();
-    }
-
-    /** An error that was there before may have moved, and so may a line that it names. */
-    private static String identity(Problem error) {
-        return error.code() + " " + error.what().replaceAll("line [0-9]+", "line");
     }
 
     /** How many bytes are the same at the beginning. */
