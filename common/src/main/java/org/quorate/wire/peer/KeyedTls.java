@@ -54,8 +54,8 @@ public final class KeyedTls {
         var parameters = new SSLParameters();
         parameters.setProtocols(new String[] {"TLSv1.3"});
         parameters.setNeedClientAuth(true);
-        // Each group that is offered costs a key pair, in both directions of every handshake.
-        parameters.setNamedGroups(new String[] {"x25519"});
+        // Each group that is offered costs a key pair, so there are only two. FIPS policies forbid x25519.
+        parameters.setNamedGroups(new String[] {"x25519", "secp256r1"});
         return parameters;
     }
 
