@@ -20,6 +20,7 @@ import org.quorate.tools.fence.Cman;
 import org.quorate.tools.fence.FenceAction;
 import org.quorate.tools.fence.FenceClaim;
 import org.quorate.tools.fence.LocalAgents;
+import org.quorate.tools.fence.WaitNotice;
 
 /** {@code fence_node}: cuts a node off by hand. fence_node(8). */
 public final class FenceNode {
@@ -40,16 +41,16 @@ public final class FenceNode {
             Exit status: 0 success, 1 failure, 2 nothing is configured for the node.
             """;
 
-    private final LocalAgents hands;
+    private final LocalAgents agents;
     private final Paths paths;
     private final PrintStream err;
     private final Program program;
 
-    FenceNode(LocalAgents hands, PrintStream out, PrintStream err) {
-        this.hands = hands;
-        this.paths = hands.paths();
+    FenceNode(LocalAgents agents, PrintStream out, PrintStream err) {
+        this.agents = agents;
+        this.paths = agents.paths();
         this.err = err;
-        this.program = new Program(hands.program(), "hVUSOevm:", HELP, out, err);
+        this.program = new Program(agents.program(), "hVUSOevm:", HELP, out, err);
     }
 
     /** Runs it. */
@@ -73,7 +74,7 @@ public final class FenceNode {
                 return fail("cannot connect to cman");
             }
             var wanted = line.words().isEmpty() ? ownName(cman) : line.words().getFirst();
-            var node = node(hands.configuration(), wanted);
+            var node = node(agents.configuration(), wanted);
             var verb = line.has('U') ? "unfence" : "fence";
             if (node.isEmpty() && line.has('S')) {
                 // 2 would say that it has no power.
@@ -82,13 +83,13 @@ public final class FenceNode {
             var result = node.isEmpty() ? FenceAction.Result.UNDEFINED : FenceAction.Result.FAILED;
             var reasons = new ArrayList<String>();
             if (node.isPresent()) {
-                var action = new FenceAction(hands.catalogue(), node.get(), (method, device) -> {
+                var action = new FenceAction(agents.catalogue(), node.get(), (method, device) -> {
                     show(line.count('v'), verb, node.get().name(), method, device);
                     if (!device.detail().isEmpty()) {
                         reasons.add((device.agent().isEmpty() ? "method " + (method + 1) : device.agent())
                                 + ": " + device.detail());
                     }
-                });
+                }, err);
                 if (line.has('S')) {
                     return powered(node.get(), action.powered(action.methods(line.value('m'))), reasons);
                 }
@@ -149,14 +150,18 @@ public final class FenceNode {
         if (methods.isEmpty()) {
             return FenceAction.Result.UNDEFINED;
         }
-        var turn = FenceClaim.take(paths, action.node().name());
-        try (turn) {
-            if (turn.isOver()) {
+        FenceClaim claim;
+        try (var _ = WaitNotice.start(err, "Waiting for: fenced, which may be fencing " + action.node().name()
+                + " already; see fence_tool ls")) {
+            claim = FenceClaim.take(paths, action.node().name());
+        }
+        try (claim) {
+            if (claim.isOver()) {
                 return FenceAction.Result.SUCCESS;
             }
             long began = epoch(cman);
             var result = action.fence(methods);
-            if (!turn.end(result == FenceAction.Result.SUCCESS) && result == FenceAction.Result.SUCCESS) {
+            if (!claim.end(result == FenceAction.Result.SUCCESS) && result == FenceAction.Result.SUCCESS) {
                 report(cman, action.node(), began);
             }
             return result;

@@ -1,12 +1,15 @@
 package org.quorate.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +70,21 @@ class FenceNodeTest {
         err.turn();
         return new FenceNode(new LocalAgents("fence_node", paths, new AgentCatalogue(List.of(agents))), err, err)
                 .run(List.of(arguments));
+    }
+
+    @Test
+    void namesASlowAgentWhileItRuns() throws Exception {
+        var busy = Files.createFile(root.resolve("busy"));
+        Files.writeString(agents.resolve("fence_x"), """
+                #!/bin/sh
+                grep -q port= || exit 1
+                while [ -e %s ]; do sleep 0.05; done
+                """.formatted(busy));
+        var status = CompletableFuture.supplyAsync(() -> run("-O", "node3"));
+        await().atMost(Duration.ofSeconds(25)).until(() -> !err.text().isEmpty());
+        Files.delete(busy);
+        assertThat(status.get()).isZero();
+        assertThat(err.text()).isEqualTo("Waiting for: fence_x (device x) to finish with node3\nfence node3 success\n");
     }
 
     @Test

@@ -1,9 +1,11 @@
 package org.quorate.tools.fence;
 
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
@@ -16,7 +18,7 @@ import org.quorate.fencing.MethodRun;
  *
  * @param each is told what each device did, with the number of its method
  */
-public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each) {
+public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each, PrintStream err) {
     /** How it ended; the number is the exit status. */
     public enum Result {
         /** Done. */
@@ -118,7 +120,9 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
         var stopper = new Thread(run::stop, "stop-agent");
         // Whoever ends this command must not leave an agent behind that nobody watches.
         Runtime.getRuntime().addShutdownHook(stopper);
-        try {
+        String agents = devices.stream().map(device -> device.agent() + " (device " + device.name() + ")").distinct()
+                .collect(Collectors.joining(", "));
+        try (var _ = WaitNotice.start(err, "Waiting for: " + agents + " to finish with " + node.name())) {
             return run.run();
         } finally {
             Runtime.getRuntime().removeShutdownHook(stopper);
