@@ -143,8 +143,9 @@ final class FencedLoop implements Closeable {
     }
 
     private List<FenceEffect> decide(FenceEvent event, Moment now) {
-        LOG.debug("{}", event);
-        decisions.add(event.toString());
+        String line = EventText.of(event);
+        LOG.debug("{}", line);
+        decisions.add(line);
         if (event instanceof FenceEvent.EpochInstalled(var installed)) {
             epoch = installed.number();
         }

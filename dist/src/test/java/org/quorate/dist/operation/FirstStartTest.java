@@ -125,6 +125,8 @@ class FirstStartTest {
         assertThat(machines.running()).isEmpty();
         machines.sh(one, "echo absolutely | fence_ack_manual amcluster3");
         assertThat(machines.owner()).isEqualTo(one);
+        assertThat(machines.sh(one, "fence_tool dump")).doesNotContainPattern("\\w\\[\\w+=")
+                .contains("victims: amcluster3; members: amcluster1, amcluster2", "confirms amcluster3 is off");
     }
 
     @Test
