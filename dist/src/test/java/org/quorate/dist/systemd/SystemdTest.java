@@ -76,6 +76,21 @@ class SystemdTest {
 
     @Test
     @Order(2)
+    void timerChecksTheFenceDevicesOnOneNode() {
+        nodes.everywhere("""
+                mkdir -p /run/systemd/system/fence_check.timer.d && cd /run/systemd/system/fence_check.timer.d &&
+                printf '[Timer]\\nOnActiveSec=0\\nAccuracySec=1ms\\nRandomizedDelaySec=0\\n' > now.conf &&
+                systemctl enable --now fence_check.timer""");
+        for (Blade blade : nodes.all()) {
+            nodes.await("the check has ended",
+                    () -> nodes.sh(blade, "systemctl show -P ExecMainCode fence_check").equals("1\n"));
+        }
+        assertThat(nodes.all()).map(blade -> nodes.sh(blade, "systemctl show -P Result,ExecMainStatus fence_check"))
+                .containsExactlyInAnyOrder("success\n0\n", "success\n3\n");
+    }
+
+    @Test
+    @Order(2)
     void aUnitThatStartsAtBootIsRefused() {
         Blade owner = nodes.owner();
         Output asked = owner.run("clusvcadm", "-e", "early");
