@@ -176,6 +176,12 @@ class SystemdTest {
         assertThat(nodes.sh(idle, states)).isEqualTo("active\n");
         nodes.sh(idle, "/etc/init.d/rgmanager stop && /etc/init.d/cman stop");
         assertThat(nodes.sh(idle, states)).isEqualTo("inactive\n");
+        // ccsd's start is held up until the script has said what it waits for.
+        assertThat(nodes.sh(idle, """
+                mkdir -p /run/systemd/system/ccsd.service.d && cd /run/systemd/system/ccsd.service.d &&
+                printf '[Service]\\nExecStartPre=sh -c "until grep -q waiting /run/said; do sleep .1; done"' > slow.conf
+                systemctl daemon-reload && /etc/init.d/ccsd start 2> /run/said && cat /run/said"""))
+                .contains("waiting for systemd to start ccsd.service");
         nodes.sh(idle, "for s in ccsd cman fenced rgmanager; do /etc/init.d/$s start || exit; done");
         nodes.settle();
         assertThat(nodes.switched()).as("nobody was fenced").isEmpty();

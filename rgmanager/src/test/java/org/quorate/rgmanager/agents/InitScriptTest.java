@@ -35,6 +35,20 @@ class InitScriptTest {
     }
 
     @Test
+    void saysWhichDaemonItWaitsForAndFailsAtTheTimeout() throws IOException {
+        node.script("rgmanager", "start");
+        String pid = Files.readString(node.pidFile("rgmanager")).strip();
+        Program.run(List.of("sh", "-c", "kill -STOP " + pid), Map.of());
+        Files.writeString(node.file("etc/sysconfig/cluster"), "RGMGR_STOP_TIMEOUT=6\nsleep() { :; }\n");
+
+        var stop = node.script("rgmanager", "stop");
+
+        assertThat(stop.status()).isEqualTo(1);
+        assertThat(stop.output()).containsOnlyOnce("waiting for rgmanager (pid " + pid + ") to stop")
+                .contains("still running after 6 seconds");
+    }
+
+    @Test
     void aNodeIsStartedInOrderAndStoppedInReverse() throws IOException {
         for (var script : IN_ORDER) {
             assertThat(node.status(script)).as(script).isEqualTo(script.equals("fenced") ? 0 : 3);
