@@ -10,6 +10,7 @@ import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cli.ShortList;
 import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.message.NodeReport.Start;
 import org.quorate.cman.core.quorum.Settings;
@@ -69,9 +70,12 @@ final class StatusReports {
             return "";
         }
         var absent = new ArrayList<String>();
-        me.settings().nodes().stream()
+        var nodes = me.settings().nodes().stream()
                 .filter(n -> epoch.members().stream().noneMatch(m -> m.name().equals(n.name())))
-                .forEach(n -> absent.add(n.name() + " (" + votes(n.votes()) + ")"));
+                .map(n -> n.name() + " (" + votes(n.votes()) + ")").toList();
+        if (!nodes.isEmpty()) {
+            absent.add(ShortList.ofNodes(nodes));
+        }
         if (me.device().registered() && !me.device().alive()) {
             absent.add("quorum device " + me.device().name());
         }
