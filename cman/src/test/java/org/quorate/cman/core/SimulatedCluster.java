@@ -22,6 +22,7 @@ import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.time.Moment;
+import org.quorate.time.Timeline;
 
 /** Several memberships and a transport between them whose views, losses and delays are said from outside. */
 final class SimulatedCluster {
@@ -32,7 +33,7 @@ final class SimulatedCluster {
     private final List<Told> told = new ArrayList<>();
     private long views;
     private long incarnations;
-    private Moment now = Moment.START;
+    private final Timeline time = new Timeline();
     private Optional<Random> chance = Optional.empty();
 
     /** What a node did that matters. */
@@ -40,15 +41,14 @@ final class SimulatedCluster {
 
     private record Transfer(Peer from, Peer to, CmanMessage message) {}
 
-    private record Due(Moment when, MembershipEvent event) {}
-
     /** One start of a node. */
     static final class Node {
         final int number;
         final Peer peer;
         final Membership membership;
         final Settings settings;
-        final List<Due> timers = new ArrayList<>();
+        /** Timers that have expired and are not handled yet; a stopped node keeps them. */
+        final ArrayDeque<MembershipEvent> expired = new ArrayDeque<>();
         final ArrayDeque<MembershipEvent> eventQueue = new ArrayDeque<>();
         List<Peer> view = List.of();
         boolean dead;
@@ -128,6 +128,7 @@ final class SimulatedCluster {
 
     void go(int number) {
         stopped.remove(number);
+        time.at(time.now(), this::handleExpired);
     }
 
     /** What one sends the other is lost from now on. */
@@ -176,24 +177,25 @@ final class SimulatedCluster {
     }
 
     /** Time passes; whatever is due is handled, and what follows from it. */
-    void pass(Duration time) {
-        var until = now.plus(time);
-        while (true) {
-            var due = nodes.values().stream()
-                    .filter(n -> !stopped.contains(n.number))
-                    .flatMap(n -> n.timers.stream().map(t -> Map.entry(n, t)))
-                    .filter(e -> !until.isBefore(e.getValue().when()))
-                    .min(Map.Entry.comparingByValue((a, b) -> a.when().compareTo(b.when())));
-            if (due.isEmpty()) {
-                break;
+    void pass(Duration duration) {
+        time.runUntil(time.now().plus(duration));
+    }
+
+    private void wake(Node node, Moment when, MembershipEvent event) {
+        time.at(when, () -> {
+            node.expired.add(event);
+            time.at(time.now(), this::handleExpired);
+        });
+    }
+
+    /** The scenarios expect timers of one moment in the order of the nodes. */
+    private void handleExpired() {
+        for (var node : List.copyOf(nodes.values())) {
+            while (!node.expired.isEmpty() && !stopped.contains(node.number)) {
+                post(node, node.expired.remove());
+                settle();
             }
-            var timer = due.get().getValue();
-            due.get().getKey().timers.remove(timer);
-            now = now.isBefore(timer.when()) ? timer.when() : now;
-            post(due.get().getKey(), timer.event());
-            settle();
         }
-        now = until;
     }
 
     List<Told> told() {
@@ -213,13 +215,13 @@ final class SimulatedCluster {
         if (event instanceof MembershipEvent.ViewInstalled(var _, var members)) {
             node.view = members;
         }
-        for (var effect : node.membership.on(event, now)) {
+        for (var effect : node.membership.on(event, time.now())) {
             told.add(new Told(node.number, effect));
             switch (effect) {
                 case MembershipEffect.Multicast(var message) ->
                     node.view.forEach(to -> transfer(node, to, message));
                 case MembershipEffect.SendTo(var to, var message) -> transfer(node, to, message);
-                case MembershipEffect.WakeAt(var when, var then) -> node.timers.add(new Due(when, then));
+                case MembershipEffect.WakeAt(var when, var then) -> wake(node, when, then);
                 case MembershipEffect.Die _, MembershipEffect.LeaveNow _ -> {
                     node.dead = true;
                     nodes.remove(node.number, node);
