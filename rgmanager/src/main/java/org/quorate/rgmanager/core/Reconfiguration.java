@@ -111,6 +111,7 @@ final class Reconfiguration {
 
     private void down() {
         assert awaited.isEmpty() : "a change begins while the last one waits for " + awaited;
+        assert stoppedWhole.isEmpty() : "the last change left " + stoppedWhole + " behind";
         next = wanted.orElseThrow();
         wanted = Optional.empty();
         phase = Phase.DOWN;
@@ -348,6 +349,8 @@ final class Reconfiguration {
         awaited.clear();
         notGivenOut.clear();
         disabled.clear();
+        stoppedWhole.clear();
+        growing.clear();
         followUp = false;
         phase = Phase.NONE;
         context.hold(false);
