@@ -182,6 +182,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- The tests' own JVM only watches; its optimizing compiler would take processor time from the nodes. -->
+          <argLine>-ea -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <quorate.source>${quorate.root}</quorate.source>
           </systemPropertyVariables>
@@ -214,13 +216,39 @@
               <rerunFailingTestsCount>1</rerunFailingTestsCount>
               <includes>
                 <include>org/quorate/dist/tree/**/*Test.java</include>
-                <include>org/quorate/dist/amha/**/*Test.java</include>
                 <include>org/quorate/dist/console/*Test.java</include>
                 <include>org/quorate/dist/qdisk/*Test.java</include>
                 <include>org/quorate/dist/trio/*Test.java</include>
                 <include>org/quorate/dist/systemd/*Test.java</include>
-                <include>org/quorate/dist/trouble/*Test.java</include>
                 <include>org/quorate/dist/operation/*Test.java</include>
+              </includes>
+              <excludes>
+                <exclude>org/quorate/dist/operation/BrokenNodeTest.java</exclude>
+                <exclude>org/quorate/dist/operation/FirstStartTest.java</exclude>
+                <exclude>org/quorate/dist/operation/OrdinaryDaysTest.java</exclude>
+                <exclude>org/quorate/dist/operation/ReplacedFilesTest.java</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- These mostly wait for timeouts and share nothing outside their namespaces, so two run at a time. -->
+            <id>paired</id>
+            <phase>integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <forkCount>2</forkCount>
+              <!-- The longest classes come first in this order. -->
+              <runOrder>alphabetical</runOrder>
+              <rerunFailingTestsCount>1</rerunFailingTestsCount>
+              <includes>
+                <include>org/quorate/dist/amha/*Test.java</include>
+                <include>org/quorate/dist/trouble/*Test.java</include>
+                <include>org/quorate/dist/operation/BrokenNodeTest.java</include>
+                <include>org/quorate/dist/operation/FirstStartTest.java</include>
+                <include>org/quorate/dist/operation/OrdinaryDaysTest.java</include>
+                <include>org/quorate/dist/operation/ReplacedFilesTest.java</include>
               </includes>
             </configuration>
           </execution>
