@@ -116,7 +116,7 @@ class CcsdLoopTest {
     }
 
     @Test
-    void whoJoinsAfterAChangeOfThePortDoesSoByThatOfTheMembers() throws Exception {
+    void joinsOnTheMembersPortAfterAPortChange() throws Exception {
         try (var one = CcsClient.connect(root(1), "test"); var three = CcsClient.connect(root(3), "test")) {
             assertThat(one.documentToJoin().version()).isEqualTo(1);
             one.update(file(2).replace("<clusternodes>", "<cman port=\"6809\"/><clusternodes>")
@@ -129,7 +129,7 @@ class CcsdLoopTest {
     }
 
     @Test
-    void oneNodeThatCannotStoreItKeepsItFromAll() throws Exception {
+    void abortsTheUpdateIfOneNodeCannotStoreIt() throws Exception {
         var folderOfTwo = root(2).configFolder();
         // Root writes in spite of permissions: what stands in the way of the staging file must be a folder.
         Files.createDirectories(folderOfTwo.resolve("cluster.conf-update/in-the-way"));
@@ -164,7 +164,7 @@ class CcsdLoopTest {
     }
 
     @Test
-    void theHistorySaysWhoAndAnEarlierVersionCanBeHad() throws Exception {
+    void historyNamesTheUserAndServesEarlierVersions() throws Exception {
         try (var client = CcsClient.connect(root(1), "test"); var other = CcsClient.connect(root(2), "test")) {
             client.update(new CcsRequest.Update(file(2).getBytes(StandardCharsets.UTF_8), "alice", "update"));
             await().atMost(LIMIT).untilAsserted(() -> assertThat(other.history()).hasSize(2));
@@ -181,7 +181,7 @@ class CcsdLoopTest {
     }
 
     @Test
-    void aRehearsalAsksEveryMemberAndLeavesNothingBehind() throws Exception {
+    void dryRunAsksEveryMemberAndLeavesNoFiles() throws Exception {
         Files.createDirectories(root(3).configFolder().resolve(".cluster.conf-trial/in-the-way"));
         try (var client = CcsClient.connect(root(1), "test")) {
             var rehearsed = client.rehearse(file(2).getBytes(StandardCharsets.UTF_8));
@@ -196,7 +196,7 @@ class CcsdLoopTest {
     }
 
     @Test
-    void theStateOfEveryNodeIsKnownAlsoWhatSomebodyEdited() throws Exception {
+    void statusCoversEveryNodeAndLocalEdits() throws Exception {
         Files.writeString(root(2).clusterConf(), file(1) + "<!-- edited -->");
         try (var client = CcsClient.connect(root(1), "test")) {
             var nodes = client.nodes();
@@ -211,7 +211,7 @@ class CcsdLoopTest {
     }
 
     @Test
-    void whatIsAgreedIsInForceThoughADiskWillNotTakeItAndGoesThereLater() throws Exception {
+    void activatesAnAgreedVersionDespiteADiskErrorAndWritesItLater() throws Exception {
         // A folder in the live file's place hinders the last step and none before.
         Files.delete(root(3).clusterConf());
         Files.createDirectories(root(3).clusterConf().resolve("in-the-way"));
@@ -228,7 +228,7 @@ class CcsdLoopTest {
     }
 
     @Test
-    void whoWasAwayDuringAnUpdateJoinsWithTheNewVersion() throws Exception {
+    void absentNodeJoinsWithTheNewVersion() throws Exception {
         cman.leave(new NodeId(3));
         try (var client = CcsClient.connect(root(1), "test"); var third = CcsClient.connect(root(3), "test")) {
             await().atMost(LIMIT).until(() -> client.status().members().size() == 2);
@@ -241,7 +241,7 @@ class CcsdLoopTest {
     }
 
     @Test
-    void whatSomebodyHasEditedIsKeptWhenAnothersUpdateTakesItsPlace() throws Exception {
+    void savesLocalEditsThatAnUpdateReplaces() throws Exception {
         Files.writeString(root(3).clusterConf(), file(9));
         try (var client = CcsClient.connect(root(1), "test")) {
             client.update(file(2).getBytes(StandardCharsets.UTF_8));
@@ -252,7 +252,7 @@ class CcsdLoopTest {
     }
 
     @Test
-    void aFileThatSomebodyIsEditingIsNotBroughtIntoForceInPlaceOfTheWantedOne() throws Exception {
+    void doesNotActivateAnEditedFileInsteadOfTheRequestedVersion() throws Exception {
         Files.writeString(root(3).clusterConf(), file(9));
         try (var client = CcsClient.connect(root(3), "test")) {
             assertThat(client.reload(2).version()).isEqualTo(1);
@@ -261,7 +261,7 @@ class CcsdLoopTest {
     }
 
     @Test
-    void aConfigurationIsNotStagedForWhoSaysToBeSomebodyElse() throws Exception {
+    void refusesToStageForAPeerWithAFalseIdentity() throws Exception {
         var stranger = peers(sockets, new Hello(Hello.PROTOCOL, "alpha", "n2", "ccsd"));
         var stage = new CcsPeerRequest.Stage(99, "1-99-1", 1, file(2).getBytes(StandardCharsets.UTF_8), false, null);
         assertThatThrownBy(() -> stranger.stage("n3", stage)).isInstanceOf(RefusedException.class)

@@ -89,14 +89,14 @@ class InitialDocumentTest {
     }
 
     @Test
-    void whatWasAgreedOnComesWithItsEpoch() throws Exception {
+    void usesTheAgreedVersionWithItsEpoch() throws Exception {
         inForce(2);
         assertThat(found().document().candidate()).isEqualTo(document(2).candidate());
         assertThat(found().basis()).isEqualTo(new Basis(EPOCH, true));
     }
 
     @Test
-    void whatAnOlderCcsdStoredIsTakenAsItIs() throws Exception {
+    void acceptsFilesStoredByAnOlderCcsd() throws Exception {
         Files.createDirectories(paths.configFolder());
         Files.writeString(paths.clusterConf(), text(3));
         history.add(document(3).change(0, "n1", "root", "update"), document(3).bytes());
@@ -143,7 +143,7 @@ class InitialDocumentTest {
     }
 
     @Test
-    void whereThePowerFailedAsAnUpdateTookForceItIsInForce() throws Exception {
+    void completesAnUpdateInterruptedByPowerLoss() throws Exception {
         inForce(1);
         new AgreementFile(paths).record(document(2), EPOCH);
         assertThat(found().document().candidate().version()).isEqualTo(2);
@@ -166,7 +166,7 @@ class InitialDocumentTest {
     }
 
     @Test
-    void aRecordOfAnUnknownFormatIsSaidAndLeftAlone() throws Exception {
+    void reportsAndKeepsARecordOfUnknownFormat() throws Exception {
         inForce(2);
         var record = paths.historyFolder().resolve("agreed");
         Files.writeString(record, "quorate agreement, format 2\n\n" + text(5));
@@ -176,7 +176,7 @@ class InitialDocumentTest {
     }
 
     @Test
-    void aNodeWithNothingButNoKeyIsToldWhatItNeeds() {
+    void asksForTheKeyOnAnEmptyNode() {
         assertThatThrownBy(this::found).isInstanceOf(StartFailure.class)
                 .hasMessageContaining("copy " + paths.authKey() + " from a member");
     }

@@ -56,7 +56,7 @@ class ManyNodesTest {
     }
 
     @Test
-    void anUpdateIsInForceOnAllOfThemSoon() throws Exception {
+    void activatesAnUpdateOnAllNodesQuickly() throws Exception {
         var cman = new OrderedGroup(NODES);
         running.add(cman);
         var sockets = PeerSockets.keyed(ClusterKey.read(Files.write(folder.resolve("authkey"), ClusterKey.generate())));

@@ -10,7 +10,7 @@ class DeferredOutputTest {
     private final ArrayList<String> heard = new ArrayList<>();
 
     @Test
-    void keepsTheOrderAcrossWhatIsWaitedFor() {
+    void keepsTheOrderAcrossWaits() {
         told.then(() -> heard.add("at once"));
         long first = told.hold();
         told.then(() -> heard.add("after the first"));

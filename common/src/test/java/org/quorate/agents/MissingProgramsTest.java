@@ -91,7 +91,7 @@ class MissingProgramsTest {
     }
 
     @Test
-    void noMoreAreNamedThanSomebodyReads() {
+    void limitsTheNumberOfFindings() {
         var types = IntStream.range(0, 70).mapToObj(number -> "<type" + number + " name='t'/>")
                 .collect(Collectors.joining());
         var root = file("<rm><service name='s'>" + types + "</service></rm>").root().orElseThrow();

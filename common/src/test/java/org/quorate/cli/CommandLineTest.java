@@ -61,7 +61,7 @@ class CommandLineTest {
     }
 
     @Test
-    void whatStandsBeforeAMistakeCanStillBeActedOn() {
+    void keepsOptionsParsedBeforeAnError() {
         var line = CommandLine.read(LETTERS, List.of("-w", "join", "-q", "-z", "-t", "5"));
         assertThat(line.options()).extracting(Option::letter).containsExactly('w', 'q');
         assertThat(line.words()).containsExactly("join");

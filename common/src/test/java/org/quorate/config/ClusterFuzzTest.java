@@ -56,7 +56,7 @@ class ClusterFuzzTest {
 
     @ParameterizedTest
     @ValueSource(ints = {4, 5})
-    void anEditChangesWhatItShouldAndNothingElse(int seed) throws Exception {
+    void editChangesOnlyItsTarget(int seed) throws Exception {
         List<byte[]> corpus = corpus();
         Random random = new Random(seed);
         for (int round = 0; round < ROUNDS / 2; round++) {

@@ -142,7 +142,7 @@ class ClusterProblemsTest {
     }
 
     @Test
-    void allProblemsOfAFileAreToldInTheOrderOfTheFile() {
+    void reportsAllProblemsInFileOrder() {
         ClusterReading reading = read("<cluster name='c' config_version='x'>\n<rm disabled='no'/>\n"
                 + "<cman two_node='1' port='1'/>\n<totem token='0'/><clusternodes>\n<clusternode name='a'/>"
                 + "</clusternodes>\n<fence_daemon clean_start='maybe'/></cluster>");
@@ -195,7 +195,7 @@ class ClusterProblemsTest {
     }
 
     @Test
-    void whateverIsWrittenInsideAFileIsToldAndNeverThrown() throws Exception {
+    void reportsBadContentWithoutThrowing() throws Exception {
         String whole;
         try (InputStream in = ClusterProblemsTest.class.getResourceAsStream("everything.conf")) {
             whole = new String(in.readAllBytes(), UTF_8);

@@ -66,7 +66,7 @@ class HostileFilesTest {
         <1cluster/>                                                                 | 1:1  | xml-syntax
         {"cluster": 1}                                                              | 1:1  | xml-syntax
         """)
-    void whatIsNoXmlIsToldOnce(String text, String place, String code) {
+    void reportsMalformedXmlOnce(String text, String place, String code) {
         String written = text.replace("\\n", "\n");
         ClusterFile file = ClusterFile.parse(written.getBytes(UTF_8));
         assertThat(file.root()).isEmpty();
@@ -106,7 +106,7 @@ class HostileFilesTest {
     }
 
     @Test
-    void whatTakesMuchMemoryForFewBytesIsRefused() {
+    void refusesSmallFilesThatNeedMuchMemory() {
         assertThat(code(OPEN + "<a/>".repeat(1_100_000) + "</cluster>")).endsWith("xml-too-large");
         assertThat(code(OPEN + "<a>".repeat(1_000_000))).isEqualTo("1:335 xml-too-deep");
         assertThat(code("<cluster " + IntStream.range(0, 200_000).mapToObj(i -> "a" + i + "='1' ")
@@ -125,7 +125,7 @@ class HostileFilesTest {
     }
 
     @Test
-    void aMessageIsShortWhateverStandsInTheFile() {
+    void keepsMessagesShortForAnyContent() {
         String longWord = "x".repeat(60_000);
         String text = OPEN.replace("'c'", "'" + longWord + "'") + "<cman transport='" + longWord + "' cluster_id='"
                 + longWord + "'/><clusternodes><clusternode name='" + longWord + "' nodeid='" + "9".repeat(60_000)
@@ -138,7 +138,7 @@ class HostileFilesTest {
     }
 
     @Test
-    void thousandsOfFaultsAreToldUpToALimitAndErrorsAreNotDrownedByWarnings() {
+    void limitsFindingsAndPrefersErrors() {
         String nodes = IntStream.range(0, 30_000).mapToObj(i -> "<clusternode name='n" + i + "' nodeid='" + (i + 1)
                 + "' vote='1'/>").collect(Collectors.joining());
         String text = OPEN + "<clusternodes>" + nodes + "</clusternodes><rm><failoverdomains><failoverdomain name='d'>"
@@ -155,7 +155,7 @@ class HostileFilesTest {
     }
 
     @Test
-    void whatIsNoFileIsRefusedUnread(@TempDir Path folder) throws Exception {
+    void refusesSpecialFilesWithoutReadingThem(@TempDir Path folder) throws Exception {
         Path pipe = folder.resolve("pipe");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
         for (Path other : List.of(pipe, folder, folder.resolve("none"))) {

@@ -52,7 +52,7 @@ class DaemonTest {
     }
 
     @Test
-    void itIsReadyThenAloneAndEndsInOrderOnSigterm() throws Exception {
+    void startsOnceAndShutsDownOnSigterm() throws Exception {
         var ready = Files.createFile(root.resolve("ready"));
         var daemon = launch(ready, "-f");
         try {
@@ -86,7 +86,7 @@ class DaemonTest {
     }
 
     @Test
-    void whoIsToldToEndBeforeItIsReadyEndsInOrderOnceItIs() throws Exception {
+    void defersAnEarlyShutdownUntilReady() throws Exception {
         var daemon = launch(Files.createFile(root.resolve("ready")), "-w");
         try {
             awaitLine(root.resolve("output"), daemon);

@@ -51,7 +51,7 @@ class QueuedAppenderTest {
     }
 
     @Test
-    void countsWhatAPlaceThatHangsDoesNotTakeAndKeepsErrors() throws Exception {
+    void countsDroppedLinesAndKeepsErrorsWhileTheSinkHangs() throws Exception {
         appender.start();
         log(Level.INFO, "first");
         begun.await();
@@ -68,7 +68,7 @@ class QueuedAppenderTest {
     }
 
     @Test
-    void writesWhatWaitsWhenItIsStopped() {
+    void flushesOnStop() {
         appender.start();
         log(Level.INFO, "last");
         appender.stop();

@@ -38,14 +38,14 @@ class AgentInputTest {
         port=1 action=on  | ipaddr=h           | status | action=status port=1 ipaddr=h | what is asked for wins
         port=1 blue=2     | lanplus=1          |        | port=1 blue=2 lanplus=1   | what nobody knows stays
         """)
-    void anAgentIsTold(String own, String shared, String action, String told, String because) {
+    void buildsTheAgentsInput(String own, String shared, String action, String told, String because) {
         var input = AgentInput.of(device(own, shared), "n2", Optional.ofNullable(action), blade);
 
         assertThat(input.text().strip().replace('\n', ' ').replace(" nodename=n2", "")).as(because).isEqualTo(told);
     }
 
     @Test
-    void anAgentThatSaysNothingOfItselfIsToldEverythingAsWritten() {
+    void passesAttributesUnchangedWithoutMetadata() {
         var input = AgentInput.of(
                 device("blade=1 option=off", "agent=fence_old ipaddr=h"), "n2", Optional.empty(), AgentMetadata.NONE);
 
@@ -54,7 +54,7 @@ class AgentInputTest {
     }
 
     @Test
-    void eachTranslationIsTold() {
+    void reportsEachTranslation() {
         assertThat(AgentInput.of(device("blade=1", "passwd=p"), "n2", Optional.empty(), blade).translations())
                 .containsExactly("blade is called plug now", "passwd is called password now");
     }

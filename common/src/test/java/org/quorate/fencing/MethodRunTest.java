@@ -43,7 +43,7 @@ class MethodRunTest {
     private final List<DeviceResult> results = new ArrayList<>();
 
     @Test
-    void allDevicesAreRunInOrder() throws Exception {
+    void runsAllDevicesInOrder() throws Exception {
         script("fence_switch", SWITCH);
 
         var outcome = run(device("fence_switch", "plug=1 action=off"), device("fence_switch", "plug=2 action=off"));
@@ -88,7 +88,7 @@ class MethodRunTest {
     }
 
     @Test
-    void suppliesAreNotRebootedOneByOneBecauseTheirAgentDidNotSayInTimeWhatItIs() throws Exception {
+    void slowMetadataDoesNotCauseSuppliesToRebootSeparately() throws Exception {
         script("fence_busy", """
                 [ "$1" = -o ] && [ ! -e "$(dirname "$0")/idle" ] && exec sleep 300
                 """ + SWITCH);

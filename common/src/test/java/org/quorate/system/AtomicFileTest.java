@@ -17,7 +17,7 @@ class AtomicFileTest {
     private Path folder;
 
     @Test
-    void aFileIsCreatedWithItsModeWhateverTheUmask() throws IOException {
+    void setsTheModeRegardlessOfUmask() throws IOException {
         Path file = folder.resolve("authkey");
         AtomicFile.write(file, "key".getBytes(UTF_8), 0467);
         assertThat(file).hasContent("key");
@@ -33,7 +33,7 @@ class AtomicFileTest {
     }
 
     @Test
-    void whereTheNameIsTakenByAFolderNothingIsLeftBehind() throws IOException {
+    void leavesNoTemporaryFileIfTheTargetIsADirectory() throws IOException {
         Path file = Files.createDirectory(folder.resolve("cluster.conf"));
         Files.createFile(file.resolve("inside"));
         assertThatThrownBy(() -> AtomicFile.write(file, new byte[] {1}, 0640)).isInstanceOf(IOException.class);

@@ -40,7 +40,7 @@ class WriteQueueTest {
     }
 
     @Test
-    void writesOnlyTheLastStateOfWhatWaits() {
+    void coalescesPendingWrites() {
         var ends = new CopyOnWriteArrayList<String>();
         try (var queue = WriteQueue.open("test", LONG, hanging::add)) {
             queue.write("first", () -> await(disk));
@@ -70,7 +70,7 @@ class WriteQueueTest {
     }
 
     @Test
-    void refusesWhatADiskThatHangsWouldPileUp() {
+    void boundsTheQueueWhileTheDiskHangs() {
         var refused = new CopyOnWriteArrayList<Integer>();
         try (var queue = WriteQueue.open("test", LONG, hanging::add)) {
             queue.write("first", () -> await(disk));

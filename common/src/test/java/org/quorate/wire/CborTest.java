@@ -55,13 +55,13 @@ class CborTest {
     }
 
     @Test
-    void itComesBackAsItWas() throws Exception {
+    void roundTrips() throws Exception {
         assertThat(Cbor.read(Cbor.write(EVERYTHING), Everything.class)).usingRecursiveComparison()
                 .isEqualTo(EVERYTHING);
     }
 
     @Test
-    void whatIsMissingIsNothing() throws Exception {
+    void defaultsMissingComponents() throws Exception {
         var nothing = Cbor.read(bytes("bfff"), Everything.class);
         assertThat(nothing).isEqualTo(new Everything(false, 0, 0, null, null, null, null, null, null, null, null,
                 null));
@@ -69,7 +69,7 @@ class CborTest {
     }
 
     @Test
-    void whatIsNotKnownIsPassedOver() throws Exception {
+    void skipsUnknownComponents() throws Exception {
         var newer = new Newer(3, "new", List.of(new Pair(new Number(1), "a")), 9);
         assertThat(Cbor.read(Cbor.write(newer), Older.class)).isEqualTo(new Older(9));
     }
@@ -107,7 +107,7 @@ class CborTest {
     }
 
     @Test
-    void whateverAStrangerSendsIsARecordOrMalformed() {
+    void randomInputIsARecordOrMalformed() {
         var random = RandomGenerator.of("L64X128MixRandom");
         var right = Cbor.write(EVERYTHING);
         for (int i = 0; i < 20_000; i++) {
@@ -124,7 +124,7 @@ class CborTest {
     }
 
     @Test
-    void whatMessagesCannotHoldIsFoundAtOnce() {
+    void rejectsUnsupportedTypesAtOnce() {
         record Odd(Object anything) {}
 
         assertThatThrownBy(() -> Cbor.write(new Odd("x"))).isInstanceOf(IllegalArgumentException.class)

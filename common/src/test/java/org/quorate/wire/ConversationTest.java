@@ -147,7 +147,7 @@ class ConversationTest {
     }
 
     @Test
-    void aStrangerWhoSendsNonsenseIsClosedAndDisturbsNobody() throws Exception {
+    void closesOnlyTheConnectionThatSendsGarbage() throws Exception {
         var socket = folder.resolve("echod.sock");
         try (var server = FrameServer.open(LocalAcceptor.at(socket), ECHO, SERVER, new Echo())) {
             assertThat(server).isNotNull();
@@ -165,7 +165,7 @@ class ConversationTest {
     }
 
     @Test
-    void whoGoesWithoutHavingSaidWhoItIsIsForgotten() throws Exception {
+    void forgetsClientsThatLeaveBeforeTheGreeting() throws Exception {
         var ended = new Semaphore(0);
         var server = FrameServer.open(acceptorFor(thatSays(new byte[0], ended)), ECHO, SERVER, new Echo());
         assertThat(ended.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
@@ -203,7 +203,7 @@ class ConversationTest {
     }
 
     @Test
-    void whatADaemonSaidBeforeItEndsArrives() throws Exception {
+    void deliversMessagesSentBeforeShutdown() throws Exception {
         var socket = folder.resolve("echod.sock");
         int lines = 500;
         var heard = new LinkedBlockingQueue<String>();
@@ -261,7 +261,7 @@ class ConversationTest {
     }
 
     @Test
-    void aPeerThatIsStoppedBeforeItSaysWhoItIsIsNotWaitedForWithoutEnd() throws Exception {
+    void timesOutAPeerThatNeverGreets() throws Exception {
         var sockets = new PeerSockets(Optional.empty(), Duration.ofMillis(10));
         try (var stopped = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var link = sockets.connect((InetSocketAddress) stopped.getLocalSocketAddress(), Optional.empty(), LIMIT);
@@ -284,7 +284,7 @@ class ConversationTest {
     }
 
     @Test
-    void whoeverWaitsIsToldThatTheDaemonIsGone() throws Exception {
+    void failsPendingCallsWhenTheDaemonExits() throws Exception {
         var socket = folder.resolve("echod.sock");
         Handler<Say, Said, Heard> silent = (session, id, request) -> session.close();
         try (var server = FrameServer.open(LocalAcceptor.at(socket), ECHO, SERVER, silent)) {

@@ -27,13 +27,13 @@ class FrameTest {
     }
 
     @Test
-    void itsLengthCountsWhatFollowsIt() {
+    void lengthExcludesItself() {
         var bytes = new Frame(Kind.EVENT, 1, 0, new byte[10]).bytes();
         assertThat(bytes.getInt(0)).isEqualTo(bytes.remaining() - 4);
     }
 
     @Test
-    void whateverAStrangerSendsIsAFrameOrMalformed() {
+    void randomInputIsAFrameOrMalformed() {
         var random = RandomGenerator.of("L64X128MixRandom");
         for (int i = 0; i < 10_000; i++) {
             var bytes = new byte[random.nextInt(40)];
@@ -47,7 +47,7 @@ class FrameTest {
     }
 
     @Test
-    void theLargestFileFitsIntoAFrameWithWhatIsSaidAboutIt() {
+    void largestFileAndItsMetadataFitInAFrame() {
         var change = new Change(1, "d".repeat(64), ClusterFile.LARGEST, 1, "n".repeat(254), "b".repeat(1000),
                 "h".repeat(1000));
         var frame = CcsProtocol.PEER.requests().pack(new CcsPeerRequest.Stage(1, "u".repeat(1000), 1,

@@ -77,7 +77,7 @@ class LauncherTest {
     }
 
     @Test
-    void javaHasAllLettersWhateverTheLocaleOfTheCaller() throws Exception {
+    void supportsNonAsciiInAnyLocale() throws Exception {
         java("25.0.1", "echo \"$LC_ALL\"");
         assertThat(run("word").out()).isEqualTo("C.UTF-8\n");
     }
@@ -116,7 +116,7 @@ class LauncherTest {
     }
 
     @Test
-    void everyReasonThatItGivesIsTold() throws Exception {
+    void printsEveryReasonOfAFailedStart() throws Exception {
         java("25.0.1", "printf 'error 4 cluster.conf:7: one\\nerror 4 cluster.conf:9: two\\n' > " + ready()
                 + "; exit 4");
         Ended ended = run("calm");
@@ -125,7 +125,7 @@ class LauncherTest {
     }
 
     @Test
-    void aDaemonThatDiesWithoutAWordIsAFailureWithJavasOwnComplaint() throws Exception {
+    void printsJavasErrorIfADaemonDiesSilently() throws Exception {
         java("25.0.1", "echo 'Unrecognized option: -Xyz' >&2; exit 1");
         Ended ended = run("calm");
         assertThat(ended.status()).isEqualTo(1);
@@ -139,7 +139,7 @@ class LauncherTest {
     }
 
     @Test
-    void aWardensDaemonIsStartedAgainAfterACrashAndNotAfterAnEnd() throws Exception {
+    void supervisorRestartsAfterACrashButNotAfterAnExit() throws Exception {
         java("25.0.1", "echo $$ >> " + folder + "/starts; echo $$ > " + folder + "/pid; trap 'exit 0' TERM;"
                 + "echo ready > " + ready() + " 2>/dev/null; while :; do sleep 0.1; done");
         assertThat(run("wild").status()).isZero();
@@ -154,7 +154,7 @@ class LauncherTest {
 
     /** As after an update that brings another folder and removes the first. */
     @Test
-    void aWardenStartsItsDaemonAgainByTheJavaThatIsThereThen() throws Exception {
+    void supervisorLooksForJavaAgainOnRestart() throws Exception {
         java("25.0.1", "echo $$ > " + folder + "/pid; echo $0 >> " + folder + "/starts; echo ready > " + ready()
                 + " 2>/dev/null; exec sleep 60");
         Path usual = folder.resolve("jdk");
@@ -169,7 +169,7 @@ class LauncherTest {
     }
 
     @Test
-    void aWardenPassesTheEndOn() throws Exception {
+    void supervisorForwardsTermination() throws Exception {
         java("25.0.1", "echo $$ > " + folder + "/pid; trap 'sleep 0.2; echo orderly > " + folder + "/end; exit 0' TERM;"
                 + "echo ready > " + ready() + "; while :; do sleep 0.1; done");
         assertThat(run("wild").status()).isZero();
@@ -211,7 +211,7 @@ class LauncherTest {
     }
 
     @Test
-    void whereThereIsNoJdkAWardenSaysSoAsAnyProgram() throws Exception {
+    void supervisorReportsAMissingJdk() throws Exception {
         Path launcher = folder.resolve("usr/lib/quorate/launch");
         Files.writeString(launcher, Files.readString(launcher).replace("oldest=25", "oldest=1000"));
         for (String name : List.of("word", "calm", "wild")) {
@@ -222,7 +222,7 @@ class LauncherTest {
     }
 
     @Test
-    void aLinkOfSomebodysOwnWillDo() throws Exception {
+    void worksThroughACustomSymlink() throws Exception {
         java("25.0.1", "echo \"$@\"");
         Path link = Files.createDirectories(folder.resolve("usr/local/sbin")).resolve("word");
         Files.createSymbolicLink(link, sbin.resolve("word"));

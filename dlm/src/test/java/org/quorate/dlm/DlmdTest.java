@@ -122,7 +122,7 @@ class DlmdTest {
     }
 
     @Test
-    void aHolderIsToldWhoWaits() throws Exception {
+    void notifiesAHolderOfWaiters() throws Exception {
         var told = new LinkedBlockingQueue<LockMode>();
         var holder = clients.get(2).lock(DISK, told::add);
         assertThat(statusOf(holder.request(LockMode.PR))).isEqualTo(LockStatus.GRANTED);
@@ -188,7 +188,7 @@ class DlmdTest {
     }
 
     @Test
-    void whatHasNoLockspaceIsRefused() throws Exception {
+    void refusesRequestsWithoutALockspace() throws Exception {
         var stranger = DlmClient.connect(root.resolve("n1/run/cluster/dlmd.sock"), "test", why -> { });
         others.add(stranger);
         assertThatThrownBy(() -> statusOf(stranger.lock(DISK, _ -> { }).request(LockMode.NL)))

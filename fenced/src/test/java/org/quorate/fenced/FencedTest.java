@@ -106,7 +106,7 @@ class FencedTest {
     }
 
     @Test
-    void aConfigurationThatComesIntoForceWhileFencedStartsIsUsed() throws Exception {
+    void usesAConfigurationActivatedDuringStartup() throws Exception {
         agent("fence_new", "touch \"$0.told\"");
         cmand.beforeSubscribing(() -> {
             try {
@@ -158,7 +158,7 @@ class FencedTest {
     }
 
     @Test
-    void nobodyIsCutOffByOneWhoIsNotInTheDomain() throws Exception {
+    void doesNotFenceOutsideTheDomain() throws Exception {
         start();
         cmand.fail();
         assertThatThrownBy(() -> client.domain()).isInstanceOf(RefusedException.class);
@@ -216,7 +216,7 @@ class FencedTest {
     }
 
     @Test
-    void whoFencesByHandHasTheNodeForHimself() throws Exception {
+    void manualFencingIsExclusive() throws Exception {
         start();
         join();
         try (var first = FenceClient.at(paths.socket("fenced"), "fence_node");
@@ -244,7 +244,7 @@ class FencedTest {
     }
 
     @Test
-    void whoGoesAwayInTheMiddleLeavesTheNodeToOthers() throws Exception {
+    void releasesTheClaimOfADisconnectedClient() throws Exception {
         start();
         join();
         var first = FenceClient.at(paths.socket("fenced"), "fence_node");
@@ -274,7 +274,7 @@ class FencedTest {
     }
 
     @Test
-    void aWrongOptionIsToldInOneLine() {
+    void reportsABadOptionInOneLine() {
         assertThatThrownBy(() -> start("-z")).isInstanceOf(StartFailure.class)
                 .hasMessage("unknown option -z; try 'fenced -h'");
         assertThatThrownBy(() -> start("-c")).isInstanceOf(StartFailure.class).hasMessageContaining("clean_start");
@@ -282,7 +282,7 @@ class FencedTest {
     }
 
     @Test
-    void withoutCmandItSaysWhatToDo() throws Exception {
+    void explainsAMissingCmand() throws Exception {
         cmand.close();
         assertThatThrownBy(() -> start()).isInstanceOf(StartFailure.class).hasMessageContaining("cman_tool join");
     }

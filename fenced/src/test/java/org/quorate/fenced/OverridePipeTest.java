@@ -82,7 +82,7 @@ class OverridePipeTest {
     }
 
     @Test
-    void itsWordCountsWhereNoAgentCanDoIt() throws Exception {
+    void acceptsAnOverrideWhenAgentsFail() throws Exception {
         cmand.fail();
         await().atMost(LIMIT).until(() -> client.domain().victims() == 1);
 
@@ -93,7 +93,7 @@ class OverridePipeTest {
     }
 
     @Test
-    void itsWordOfANodeThatIsWellNeverCounts() throws Exception {
+    void ignoresAnOverrideForAHealthyNode() throws Exception {
         acknowledge("node2");
         await().atMost(LIMIT).until(() -> client.decisions().stream()
                 .anyMatch(line -> line.endsWith("node2 does not have to be fenced")));

@@ -30,7 +30,7 @@ class ConfigurationSourceTest {
     }
 
     @Test
-    void whatRunsByAnOlderOneKeepsIt() {
+    void keepsOlderConfigurationsThatAreInUse() {
         source.forgetBefore(4, Set.of(2));
         assertThat(source.of(1)).isEmpty();
         assertThat(source.of(2)).isEqualTo(document(2));
@@ -44,7 +44,7 @@ class ConfigurationSourceTest {
 
     /** What runs is stopped by the file that it was started by, also by the next manager. */
     @Test
-    void twoFilesOfOneVersionAreToldApart() throws Exception {
+    void distinguishesTwoFilesOfOneVersion() throws Exception {
         byte[] other = new String(document(5), StandardCharsets.UTF_8).replace("name='c'", "name='d'")
                 .getBytes(StandardCharsets.UTF_8);
         var services = source.services(source.parsed(other));

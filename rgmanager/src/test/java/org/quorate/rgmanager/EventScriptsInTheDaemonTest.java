@@ -134,7 +134,7 @@ class EventScriptsInTheDaemonTest {
     }
 
     @Test
-    void aScriptDecidesWhatIsStartedAndWhatUsersGet() throws Exception {
+    void scriptDecidesStartsAndReplies() throws Exception {
         program("place", """
                 #!/bin/sh
                 . "$OCF_ROOT/event-shellfuncs"

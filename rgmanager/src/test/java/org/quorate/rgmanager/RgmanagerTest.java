@@ -138,7 +138,7 @@ class RgmanagerTest {
     }
 
     @Test
-    void withoutDlmdItSaysWhoIsMissing() throws Exception {
+    void reportsAMissingDlmd() throws Exception {
         Files.delete(paths.socket("dlmd"));
         assertThatThrownBy(this::start).isInstanceOf(StartFailure.class)
                 .hasMessage("dlmd does not answer (No such file or directory); start it first");
@@ -176,7 +176,7 @@ class RgmanagerTest {
     }
 
     @Test
-    void anotherConfigurationStopsWhatWentAndStartsWhatCame() throws Exception {
+    void updateStopsRemovedAndStartsAddedResources() throws Exception {
         start();
         awaitState(ServiceState.STARTED);
         configure(2, "<service name=\"db\"/>");
@@ -190,7 +190,7 @@ class RgmanagerTest {
     }
 
     @Test
-    void whatAConfigurationWouldDoIsToldAndNotDone() throws Exception {
+    void previewChangesNothing() throws Exception {
         start();
         awaitState(ServiceState.STARTED);
         byte[] present = Files.readAllBytes(paths.clusterConf());
@@ -210,7 +210,7 @@ class RgmanagerTest {
     }
 
     @Test
-    void signalsMakeItReadItsConfigurationAndWriteDownWhatItKnows() throws Exception {
+    void signalsTriggerReloadAndDump() throws Exception {
         assumeFalse(isHangupIgnored(), "started by nohup or the like, a JVM never hears SIGHUP");
         start();
         awaitState(ServiceState.STARTED);
@@ -249,7 +249,7 @@ class RgmanagerTest {
     }
 
     @Test
-    void whatRunsByAnOlderConfigurationIsStoppedByIt() throws Exception {
+    void stopsAServiceWithItsOriginalConfiguration() throws Exception {
         Files.createFile(root.resolve("running"));
         new RunningFile(paths.runFolder().resolve("rgmanager.state")).write(new RunningFile.Content(
                 List.of(new VersionedRecord(new ServiceRecord(WEB, 1, 0, ServiceState.STARTED, 0, 1, false, false), 5,
@@ -263,7 +263,7 @@ class RgmanagerTest {
     }
 
     @Test
-    void whatCameIntoForceBeforeItListenedIsTakenIntoUse() throws Exception {
+    void appliesAnUpdateMadeBeforeTheSubscription() throws Exception {
         node.beforeSubscription(() -> {
             try {
                 configure(2, "<service name=\"db\"/>");
@@ -288,7 +288,7 @@ class RgmanagerTest {
     }
 
     @Test
-    void aNewManagerGoesOnWithWhatRuns() throws Exception {
+    void restartedManagerAdoptsServices() throws Exception {
         Files.createFile(root.resolve("running"));
         var file = new RunningFile(paths.runFolder().resolve("rgmanager.state"));
         file.write(new RunningFile.Content(List.of(new VersionedRecord(

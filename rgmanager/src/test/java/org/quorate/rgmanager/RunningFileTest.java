@@ -28,7 +28,7 @@ class RunningFileTest {
     private Path folder;
 
     @Test
-    void whatRunsByAnotherConfigurationIsReadAsItWasWritten() {
+    void roundTripsServicesOfOlderConfigurations() {
         var file = new RunningFile(folder.resolve("rgmanager.state"));
         file.write(new RunningFile.Content(List.of(RUNS), new byte[] {2}, List.of(
                 new RunningFile.Kept(WEB, new byte[] {1}))));
@@ -69,7 +69,7 @@ class RunningFileTest {
     }
 
     @Test
-    void anOlderManagerFindsWhatRunsAndTakesTheConfigurationInForce() throws Exception {
+    void olderManagerCanReadTheFile() throws Exception {
         var path = folder.resolve("rgmanager.state");
         new RunningFile(path).write(new RunningFile.Content(List.of(RUNS), new byte[] {2}));
         var older = Cbor.read(Files.readAllBytes(path), RunningFile.Content.class);
@@ -96,7 +96,7 @@ class RunningFileTest {
     }
 
     @Test
-    void whatTheManagerBeforeReadIsNotWrittenAgain() throws Exception {
+    void doesNotRewriteStoredConfigurations() throws Exception {
         var path = folder.resolve("rgmanager.state");
         new RunningFile(path).write(new RunningFile.Content(List.of(RUNS), new byte[] {2}));
         var document = documents().getFirst();
@@ -110,7 +110,7 @@ class RunningFileTest {
     }
 
     @Test
-    void withoutItsConfigurationNothingIsKnownOfWhatRuns() throws Exception {
+    void ignoresStateWhoseConfigurationIsMissing() throws Exception {
         var path = folder.resolve("rgmanager.state");
         var file = new RunningFile(path);
         file.write(new RunningFile.Content(List.of(RUNS), new byte[] {2}));

@@ -156,7 +156,7 @@ class WatchingTest {
     }
 
     @Test
-    void whatAnAgentSaysIsLoggedWithServiceAndResource() throws Exception {
+    void logsAgentOutputWithServiceAndResource() throws Exception {
         start("", service("web", ""));
         await().atMost(SOON).until(() -> said().containsAll(List.of(
                 "service:web: app:web status: hello from web", "service:web: app:web status: and more")));

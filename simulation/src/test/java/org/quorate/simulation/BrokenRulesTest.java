@@ -139,7 +139,7 @@ class BrokenRulesTest {
     }
 
     @Test
-    void whatRunsThoughNobodyWantsItIsSeen() {
+    void detectsAnUnwantedRunningResource() {
         assertThat(ends("three-nodes.conf", _ -> { }, once("something starts", site ->
                 site.resources().started(site.nodes().getLast().machine().id(), "service:old", "ip:10.9.9.9"))))
                 .hasValueSatisfying(what -> assertThat(what)

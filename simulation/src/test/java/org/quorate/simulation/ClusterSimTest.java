@@ -24,7 +24,7 @@ class ClusterSimTest {
     }
 
     @Test
-    void printsWhatHappens() {
+    void printsTheTrace() {
         assertThat(run("7", "--minutes", "1")).isZero();
         assertThat(text()).contains("quorate", "no more faults", "Outcome");
     }
@@ -40,7 +40,7 @@ class ClusterSimTest {
     }
 
     @Test
-    void saysWhatIsWrongWithAFile(@TempDir Path folder) throws IOException {
+    void reportsErrorsInAFile(@TempDir Path folder) throws IOException {
         var file = Files.writeString(folder.resolve("cluster.conf"), "<cluster/>").toString();
         assertThat(run("3", "--conf", file)).isEqualTo(2);
         assertThat(run("3", "--conf", file + "x")).isEqualTo(2);
@@ -55,7 +55,7 @@ class ClusterSimTest {
     }
 
     @Test
-    void saysWhatItWantsIfArgumentsMakeNoSense() {
+    void explainsInvalidArguments() {
         assertThat(run()).isEqualTo(2);
         assertThat(run("seven")).isEqualTo(2);
         assertThat(run("7", "--hours", "1")).isEqualTo(2);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** As {@link SeedsTest}, where services are renamed, taken apart, frozen and removed all the time. */
 class RearrangedTest {
     @Test
-    void whateverBecomesOfServicesNothingRunsTwiceAndEverythingRunsInTheEnd() {
+    void rearrangedServicesEndUpRunningExactlyOnce() {
         long first = Long.getLong("quorate.first", 0);
         long seeds = Long.getLong("quorate.seeds", 16);
         assertThat(LongStream.range(first, first + seeds).parallel().mapToObj(RearrangedTest::failure)

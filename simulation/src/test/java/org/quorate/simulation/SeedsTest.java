@@ -24,7 +24,7 @@ class SeedsTest {
     }
 
     @Test
-    void whateverIsConfiguredEveryServiceEndsWhereItsPolicySays() {
+    void servicesFollowTheirPolicyInAnyConfiguration() {
         assertThat(failures(450, seed -> Scenario.random(seed))).as("seeds that fail").isEmpty();
     }
 
@@ -34,7 +34,7 @@ class SeedsTest {
     }
 
     @Test
-    void theOthersGoOnWhateverStaysBrokenOnAMinority() {
+    void majoritySurvivesLastingFaults() {
         assertThat(failures(100, Scenario::lasting)).as("seeds that fail with --lasting").isEmpty();
     }
 
@@ -44,7 +44,7 @@ class SeedsTest {
     }
 
     @Test
-    void noSeedBreaksAnInvariantWhateverPeopleSayAboutVotes() {
+    void voteCommandsBreakNoInvariant() {
         assertThat(failures(60, Scenario::commanded)).as("seeds that fail with --commanded").isEmpty();
     }
 
@@ -108,7 +108,7 @@ class SeedsTest {
     }
 
     @Test
-    void noDecisionDependsOnWhatClocksShow() {
+    void decisionsIgnoreWallClocks() {
         for (long seed = 1; seed <= 8; seed++) {
             var right = Scenario.of(seed).run(TIME);
             var wrong = Scenario.of(seed).with(site -> site.nodes().forEach(node -> node.clockIsAhead(

@@ -50,7 +50,7 @@ class TwoNodeFencingTest {
 
     @ParameterizedTest
     @EnumSource
-    void oneOfTwoHealthyNodesIsCutOffAndTheOtherIsLeftAlone(Trouble trouble) {
+    void fencesExactlyOneOfTwoHealthyNodes(Trouble trouble) {
         for (long seed = 1; seed <= SEEDS; seed++) {
             var cuts = cuts(seed, MINUTE.multipliedBy(5), site -> site.world().time().after(MINUTE, () -> {
                 cut(site);

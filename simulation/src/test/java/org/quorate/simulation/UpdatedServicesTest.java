@@ -71,7 +71,7 @@ class UpdatedServicesTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({"renamed to data", "renamed to store", "renamed to base", "renamed to sql", "its address goes to web"})
-    void whatAVictimMayStillRunIsNotStartedBeforeThatIsFenced(String change) {
+    void waitsForFencingBeforeStartingAVictimsResources(String change) {
         var after = change.startsWith("renamed to ") ? renamed(change.substring("renamed to ".length()))
                 : addressGoesToWeb();
         assertThat(run(Simulation.of(1, "three-nodes.conf").with(site -> {
@@ -86,7 +86,7 @@ class UpdatedServicesTest {
 
     @ParameterizedTest(name = "seed {0}, agents are slow: {1}")
     @CsvSource({"1, false", "3, false", "4, false", "16, false", "1, true", "2, true"})
-    void whoIsThroughWithAnUpdateWaitsForWhoIsNot(long seed, boolean slow) {
+    void updatedNodeWaitsForSlowerOnes(long seed, boolean slow) {
         assertThat(run(Simulation.of(seed, "three-nodes.conf").with(site -> {
             var time = site.world().time();
             time.after(Duration.ofSeconds(60), () -> {

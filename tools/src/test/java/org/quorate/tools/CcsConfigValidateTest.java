@@ -66,7 +66,7 @@ class CcsConfigValidateTest {
     }
 
     @Test
-    void whatAnOcfAgentWantsToBeUniqueIsHeldToIt() throws Exception {
+    void checksUniqueOcfParameters() throws Exception {
         Path folder = Files.createDirectories(root.resolve("usr/lib/ocf/resource.d/acme"));
         agent(folder.resolve("Address"),
                 "<parameter name='ip' unique-group='address'/><parameter name='nic' unique='0'/>", "");
@@ -92,7 +92,7 @@ class CcsConfigValidateTest {
     }
 
     @Test
-    void whatAnOcfAgentWantsToBeUniqueIsReferredToOnce() throws Exception {
+    void allowsOneReferenceToAUniqueOcfResource() throws Exception {
         Path folder = Files.createDirectories(root.resolve("usr/lib/ocf/resource.d/acme"));
         agent(folder.resolve("Address"), "<parameter name='ip' unique-group='address'/><parameter name='nic'/>", "");
         String file = file(RIGHT.replace("</cluster>", """
@@ -148,7 +148,7 @@ class CcsConfigValidateTest {
     }
 
     @Test
-    void whatIsNoXmlIsTold() throws Exception {
+    void reportsMalformedXml() throws Exception {
         assertThat(run("-f", file("<cluster>"))).isEqualTo(1);
         assertThat(out.text()).contains("[xml-syntax]\nConfiguration fails to validate\n");
     }
@@ -173,7 +173,7 @@ class CcsConfigValidateTest {
     }
 
     @Test
-    void whatDoesNotGoTogetherIsRefused() throws Exception {
+    void refusesConflictingOptions() throws Exception {
         assertThat(run("-f", "x", "-r")).isEqualTo(255);
         assertThat(run("-z")).isEqualTo(255);
         assertThat(run("-f")).isEqualTo(255);

@@ -58,7 +58,7 @@ class CcsSyncTest {
     }
 
     @Test
-    void aFileThatIsInForceIsLeftAlone() throws Exception {
+    void skipsAFileThatIsActive() throws Exception {
         try (var ccsd = ccsd()) {
             assertThat(ccsd).isNotNull();
             assertThat(run()).isZero();
@@ -69,7 +69,7 @@ class CcsSyncTest {
     }
 
     @Test
-    void whatCannotBeBroughtIsOneLine() throws Exception {
+    void reportsAFailureInOneLine() throws Exception {
         assertThat(run()).isEqualTo(1);
         assertThat(run("-f", root.resolve("none").toString())).isEqualTo(1);
         assertThat(run("-f", Files.writeString(root.resolve("bad"), "<cluster").toString())).isEqualTo(1);

@@ -63,7 +63,7 @@ class CcsToolTest {
     }
 
     @Test
-    void whoRaisedTheSameNumberFirstIsNamed() throws Exception {
+    void namesTheAuthorOfAConflictingVersion() throws Exception {
         history = List.of(new Change(7, "ab", 1, 1, "node2", "root (alice)", "update"));
         try (var ccsd = ccsd(7, new Refused("EINVAL", "never asked"))) {
             assertThat(ccsd).isNotNull();
@@ -86,7 +86,7 @@ class CcsToolTest {
     }
 
     @Test
-    void aMissingDaemonAFaultyFileAndAnUnknownWordAreOneLineEach() throws Exception {
+    void reportsMissingDaemonBadFileAndUnknownCommandInOneLine() throws Exception {
         assertThat(run("update", file(7))).isEqualTo(1);
         assertThat(run("update", Files.writeString(root.resolve("bad.conf"), "<cluster").toString())).isEqualTo(1);
         assertThat(run("update", root.resolve("none.conf").toString())).isEqualTo(1);
@@ -114,7 +114,7 @@ class CcsToolTest {
     }
 
     @Test
-    void aKeyThatIsThereButOfNoUseIsSaidSo() throws Exception {
+    void reportsAnUnusableExistingKey() throws Exception {
         Files.createDirectories(paths.authKey().getParent());
         Files.write(paths.authKey(), new byte[3]);
         assertThat(run("genkey")).isEqualTo(1);
@@ -127,7 +127,7 @@ class CcsToolTest {
     }
 
     @Test
-    void whoeverWasFasterStaysInTheFile() throws Exception {
+    void keepsAConcurrentUpdateInTheFile() throws Exception {
         Files.createDirectories(paths.configFolder());
         Files.copy(Path.of(file(6)), paths.clusterConf());
         try (var ccsd = ccsd(7, new Refused("EINVAL", "never asked"))) {
@@ -139,7 +139,7 @@ class CcsToolTest {
     }
 
     @Test
-    void otherChangesOfTheFileAreNamedWhenTheyComeIntoForceWithOne() throws Exception {
+    void reportsOtherEditsActivatedWithAChange() throws Exception {
         Files.createDirectories(paths.configFolder());
         Files.writeString(paths.clusterConf(),
                 Files.readString(Path.of(file(6))).replace("\"1\"/>", "\"1\" votes=\"2\"/>"));

@@ -58,7 +58,7 @@ class ClustatFieldsTest {
     }
 
     @Test
-    void aNodeInMaintenanceIsMarkedBehindWhatScriptsKnow() throws IOException {
+    void appendsTheMaintenanceMarkAfterRhcsFields() throws IOException {
         cluster.cman().rgmanager(request -> request instanceof RgRequest.ManagersQuery
                 ? new RgReply.Managers(List.of(1, 2), 0, List.of(2, 12345)) : new RgReply.Services(true, List.of()));
         assertThat(lines(80)).element(5).asString().endsWith("    1 Online, Local, rgmanager");
@@ -148,7 +148,7 @@ class ClustatFieldsTest {
     }
 
     @Test
-    void whereOneMemberDecidesItIsTheMaster() throws IOException {
+    void marksTheMasterInCentralProcessing() throws IOException {
         serve(2, service("a", ServiceState.STARTED, 1, 0, 0, 0));
         assertThat(lines(80).subList(5, 8).stream().map(l -> l.substring(47).strip())).containsExactly(
                 "Online, Local, RG-Worker", "Online, RG-Master", "Offline");

@@ -91,7 +91,7 @@ class ClustatWhyTest {
     }
 
     @Test
-    void itTellsPeopleWhy() throws IOException {
+    void explainsAPlacement() throws IOException {
         serve(true);
         assertThat(clustat("--why", "amapp")).isZero();
         assertThat(printed()).isEqualTo("""
@@ -124,7 +124,7 @@ class ClustatWhyTest {
     }
 
     @Test
-    void whatHasNothingSpecialSaysSo() throws IOException {
+    void explainsAServiceWithDefaultSettings() throws IOException {
         serve(true);
         assertThat(clustat("--why=service:amweb")).isEqualTo(110);
         assertThat(printed()).isEqualTo("""

@@ -48,7 +48,7 @@ class ClusvcadmTest {
     }
 
     @Test
-    void whoWaitsIsToldWhatFor() throws IOException {
+    void printsTheReasonForWaiting() throws IOException {
         var told = new CountDownLatch(1);
         var record = ServiceRecord.unwritten(ServiceName.parse("a"));
         var policy = new Explanation.Policy("", false, false, false, false, "restart", 0, 0, 0, true, false, "", "",
@@ -92,7 +92,7 @@ class ClusvcadmTest {
               -e a      | FROZEN         | 0 | 245 | Local machine trying to enable  | nothing
               -M a -m 2 | SUCCESS        | 2 | 0   | Trying to migrate to amcluster2 | nothing
             """)
-    void whatIsSaidAndTheExitStatus(String arguments, ServiceResult answer, int owner, int exit, String before,
+    void printsTheResultAndSetsTheExitStatus(String arguments, ServiceResult answer, int owner, int exit, String before,
             String after) throws IOException {
         cluster.cman().rgmanager(_ -> new RgReply.Ended(answer, owner, ""));
         assertThat(clusvcadm(arguments.replace("2", "AMCLUSTER2").split(" "))).isEqualTo(exit);
@@ -141,7 +141,7 @@ class ClusvcadmTest {
     }
 
     @Test
-    void theRequestSaysWhatIsWanted() throws IOException {
+    void sendsTheMatchingRequest() throws IOException {
         cluster.cman().rgmanager(_ -> new RgReply.Ended(ServiceResult.SUCCESS, 2, ""));
         clusvcadm("-m", "amcluster2", "-eamapp");
         clusvcadm("-q", "-e", "vm:guest", "-F");
@@ -166,7 +166,7 @@ class ClusvcadmTest {
     }
 
     @Test
-    void nobodyAnswers() throws IOException {
+    void reportsThatNoDaemonAnswers() throws IOException {
         assertThat(clusvcadm("-e", "a")).isEqualTo(1);
         assertThat(printed()).isEqualTo("Could not connect to cluster service\n");
         cluster.cman();
@@ -197,7 +197,7 @@ class ClusvcadmTest {
     }
 
     @Test
-    void whatMakesNoSenseIsHelped() {
+    void printsHelpForInvalidArguments() {
         assertThat(clusvcadm()).isEqualTo(1);
         assertThat(printed()).startsWith("Usage:");
         assertThat(clusvcadm("-y")).isEqualTo(1);

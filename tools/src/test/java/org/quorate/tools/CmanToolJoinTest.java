@@ -37,7 +37,7 @@ class CmanToolJoinTest {
     }
 
     @Test
-    void theDaemonIsStartedWithWhatWasAskedFor() throws Exception {
+    void passesOptionsToTheDaemon() throws Exception {
         terminal.ccsd(6);
         terminal.program("env | grep ^CMAN_ | sort > " + root + "/environment; exit 1");
         terminal.run("join", "-v", "2", "-e", "1", "-2", "-n", "am1", "-N", "7", "-m", "225.0.0.1", "-p", "5410",

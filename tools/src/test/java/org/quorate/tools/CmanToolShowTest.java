@@ -66,7 +66,7 @@ class CmanToolShowTest {
     }
 
     @Test
-    void statusEndsWithWhatTheNodeWaitsFor() throws Exception {
+    void statusEndsWithTheReasonForWaiting() throws Exception {
         terminal.epoch = CmanTerminal.epoch(false, 1);
         terminal.waitsFor = "1 vote more; absent: amcluster2 (1 vote)";
         terminal.cmand();
@@ -117,7 +117,7 @@ class CmanToolShowTest {
     }
 
     @Test
-    void disallowedNodesAreToldFirst() throws Exception {
+    void listsDisallowedNodesFirst() throws Exception {
         terminal.nodes = List.of(node(1, "amcluster1", "Disallowed", 8, 0));
         terminal.cmand();
         assertThat(terminal.run("nodes")).isZero();

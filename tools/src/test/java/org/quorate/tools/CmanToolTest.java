@@ -73,7 +73,7 @@ class CmanToolTest {
     }
 
     @Test
-    void aFileThatIsOlderThanWhatRunsIsNotReloaded() throws Exception {
+    void refusesToReloadAnOlderFile() throws Exception {
         terminal.cmand();
         terminal.ccsd(5);
         assertThat(terminal.run("version", "-r")).isEqualTo(1);
@@ -82,7 +82,7 @@ class CmanToolTest {
     }
 
     @Test
-    void expectingSoFewVotesThatQuorumIsBackSaysWhatThatMeans() throws Exception {
+    void warnsWhenLowerExpectedVotesRestoreQuorum() throws Exception {
         terminal.epoch = CmanTerminal.epoch(false, 1);
         terminal.next = CmanTerminal.epoch(true, 1);
         terminal.nodes = List.of(CmanTerminal.node(1, "amcluster1", "Member", 8, 0),
@@ -141,7 +141,7 @@ class CmanToolTest {
           votes                    | EINVAL   | 1 | cman_tool: can't set votes: Invalid argument
           votes -v 2 -n nobody     | EINVAL   | 1 | cman_tool: Can't set votes for node nobody : No such file or dire
         """)
-    void refusalsAreToldInTheOldWords(String line, String code, int status, String message) throws Exception {
+    void refusalsUseRhcsWording(String line, String code, int status, String message) throws Exception {
         terminal.refusal = new Refused(code, "a reason");
         terminal.cmand();
         assertThat(terminal.run(line.split(" "))).isEqualTo(status);
@@ -172,7 +172,7 @@ class CmanToolTest {
           wait                        | cman_tool: Cannot open connection to cman, is it running ?
           leave -w                    | cman_tool: Cannot open connection to cman, is it running ?
         """)
-    void aWrongLineOrAMissingDaemonIsToldWithStatusOne(String line, String message) {
+    void exitsWithOneOnBadUsageOrAMissingDaemon(String line, String message) {
         assertThat(terminal.run(line.split(" "))).isEqualTo(1);
         assertThat(terminal.err()).isEqualTo(message.replace("\\n", "\n") + "\n");
         assertThat(terminal.out()).isEmpty();

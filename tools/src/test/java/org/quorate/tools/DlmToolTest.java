@@ -72,7 +72,7 @@ class DlmToolTest {
     }
 
     @Test
-    void saysWhatALockspaceWaitsFor() throws Exception {
+    void explainsWhyALockspaceWaits() throws Exception {
         var two = new NodeId(2);
         var name = new NodeName("amcluster2");
         cluster.epoch = new Epoch(13, CmanTerminal.epoch(true, 1).members(), true, 1, 1, List.of(),
@@ -138,7 +138,7 @@ class DlmToolTest {
             ls gfs         | dlm_tool: no lockspace gfs is open on this node; open lockspaces: clvmd, rgmanager
             join           | lockspace name required
             """)
-    void saysWhatItCannotDo(String words, String told) {
+    void reportsUnsupportedRequests(String words, String told) {
         assertThat(run(words.split(" "))).isEqualTo(1);
         assertThat(err.text()).isEqualTo(told + "\n");
     }

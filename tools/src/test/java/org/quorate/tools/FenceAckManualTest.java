@@ -44,7 +44,7 @@ class FenceAckManualTest {
     }
 
     @Test
-    void onlyTheWordItselfContinues() throws IOException {
+    void requiresTheExactConfirmation() throws IOException {
         try (var fenced = new FakeFenced(paths, new FenceReply.Done())) {
             for (var answer : List.of("yes\n", "ABSOLUTELY\n", "absolutely \n", "\n", "")) {
                 assertThat(run(answer, "node2")).isEqualTo(1);
@@ -59,7 +59,7 @@ class FenceAckManualTest {
     }
 
     @Test
-    void itWaitsUntilTheClusterWantsToFenceTheNode() throws IOException {
+    void waitsUntilTheNodeIsAVictim() throws IOException {
         var notYet = new Refused("not-victim", "node2 does not have to be fenced", "");
         try (var fenced = new FakeFenced(paths, notYet, notYet, new FenceReply.Done())) {
             assertThat(run("", "-O", "node2")).isZero();
@@ -70,7 +70,7 @@ class FenceAckManualTest {
     }
 
     @Test
-    void whatCannotBeIsTold() throws IOException {
+    void reportsInvalidRequests() throws IOException {
         assertThat(run("", "-O", "node2")).isEqualTo(1);
         assertThat(err.text()).isEqualTo("fence_ack_manual: can't communicate with fenced\n");
         try (var fenced = new FakeFenced(paths, new Refused("unknown-node", "cluster.conf has no node node9", ""))) {
@@ -81,7 +81,7 @@ class FenceAckManualTest {
     }
 
     @Test
-    void aWordForAnEarlierFailureIsOver() throws IOException {
+    void overrideOfAnEarlierFailureExpires() throws IOException {
         var later = new Refused("later-failure", "node 3 failed after this command was started", "say it again");
         var notYet = new Refused("not-tried", "no agent has failed to fence node 3 yet", "");
         try (var fenced = new FakeFenced(paths, notYet, later)) {

@@ -146,7 +146,7 @@ class FenceCheckTest {
     }
 
     @Test
-    void showsWhatABrokenDeviceWasToldWithoutPasswords() throws Exception {
+    void showsABrokenDevicesParametersWithoutPasswords() throws Exception {
         configure("<method name=\"1\"><device name=\"x\" port=\"9\"/></method>");
         try (var cmand = new FakeCmand(paths, true); var fenced = new FakeFenced(paths, domain(0, 1))) {
             assertThat(List.of(cmand, fenced)).hasSize(2);
@@ -157,7 +157,7 @@ class FenceCheckTest {
     }
 
     @Test
-    void aWrongCommandLineOrFileIsToldInALine() throws Exception {
+    void reportsBadUsageOrABadFileInOneLine() throws Exception {
         Files.writeString(paths.clusterConf(), "<cluster");
         try (var cmand = new FakeCmand(paths, true)) {
             assertThat(cmand).isNotNull();

@@ -88,7 +88,7 @@ class FenceNodeTest {
     }
 
     @Test
-    void methodsAreTriedInOrderAndTheClusterIsTold() throws IOException {
+    void triesMethodsInOrderAndReportsToFenced() throws IOException {
         try (var cmand = new FakeCmand(paths, true);
                 var fenced = new FakeFenced(paths, new FenceReply.Granted(), new FenceReply.Done())) {
             assertThat(run("-v", "node2")).isZero();
@@ -104,7 +104,7 @@ class FenceNodeTest {
     }
 
     @Test
-    void whoWasFasterHasDoneIt() throws IOException {
+    void succeedsIfTheNodeIsAlreadyFenced() throws IOException {
         try (var cmand = new FakeCmand(paths, true);
                 var fenced = new FakeFenced(paths, new FenceReply.AlreadyFenced("agent"))) {
             assertThat(run("-v", "node2")).isZero();
@@ -115,7 +115,7 @@ class FenceNodeTest {
     }
 
     @Test
-    void withoutFencedTheClusterIsToldAllTheSame() throws IOException {
+    void reportsToCmandWithoutFenced() throws IOException {
         try (var cmand = new FakeCmand(paths, true)) {
             assertThat(run("-vv", "-m", "second", "node2.example.com")).isZero();
             assertThat(err.text()).isEqualTo("""
@@ -193,7 +193,7 @@ class FenceNodeTest {
     }
 
     @Test
-    void withoutAClusterItWantsToBeToldSo() {
+    void needsAnOptionToRunWithoutCmand() {
         assertThat(run("node3")).isEqualTo(1);
         assertThat(err.text()).isEqualTo("fence_node: cannot connect to cman\n");
         assertThat(run("-O", "node3")).isZero();
@@ -201,7 +201,7 @@ class FenceNodeTest {
     }
 
     @Test
-    void aWrongCommandLineIsTold() {
+    void reportsBadUsage() {
         assertThat(run()).isEqualTo(1);
         assertThat(err.text()).isEqualTo("fence_node: no node name specified\n");
         assertThat(run("a", "b")).isEqualTo(1);

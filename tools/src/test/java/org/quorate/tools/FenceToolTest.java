@@ -101,7 +101,7 @@ class FenceToolTest {
     }
 
     @Test
-    void timeLimitsAreToldAndGoneBeyond() throws IOException {
+    void reportsTimeouts() throws IOException {
         try (var cmand = new FakeCmand(paths, false);
                 var fenced = new FakeFenced(paths, new FenceReply.Done(), domain("quorum"))) {
             assertThat(run("join", "-q", "1", "-m0", "-w", "1")).as("a boot script must not go on").isEqualTo(1);
@@ -120,7 +120,7 @@ class FenceToolTest {
     }
 
     @Test
-    void whatADomainWaitsForIsNamed() throws IOException {
+    void showsTheDomainsWaitState() throws IOException {
         try (var cmand = new FakeCmand(paths, false);
                 var fenced = new FakeFenced(paths, new FenceReply.Done(), domain("quorum"))) {
             assertThat(run("join", "-w", "1")).isEqualTo(1);
@@ -145,7 +145,7 @@ class FenceToolTest {
     }
 
     @Test
-    void whatIsMissingIsTold() throws IOException {
+    void reportsMissingDaemons() throws IOException {
         assertThat(run("join")).isEqualTo(1);
         assertThat(err.text()).isEqualTo("fence_tool: can't connect to cman\n");
         assertThat(run("leave")).isEqualTo(1);
@@ -176,7 +176,7 @@ class FenceToolTest {
     }
 
     @Test
-    void aWrongCommandLineIsTold() {
+    void reportsBadUsage() {
         assertThat(run()).isEqualTo(1);
         assertThat(err.text()).isEqualTo("fence_tool: no operation specified\n\n");
         assertThat(run("jion")).isEqualTo(1);

@@ -24,7 +24,7 @@ class CmanLinkTest {
     private Path folder;
 
     @Test
-    void anEpochThatCmandToldBeforeItDiedIsVoidAlsoWhereTheGroupWasNotJoinedYet() throws Exception {
+    void discardsTheEpochIfCmandDiesBeforeTheGroupIsJoined() throws Exception {
         var paths = new Paths(folder);
         Handler<CmanRequest, CmanReply, CmanEvent> dying = (session, id, request) -> {
             if (request instanceof CmanRequest.Subscribe) {

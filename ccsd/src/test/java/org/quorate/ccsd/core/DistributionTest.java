@@ -15,7 +15,7 @@ class DistributionTest {
     private static final Candidate TWO = Wired.TWO;
 
     @Test
-    void aNewerVersionIsInForceOnAllMembers() {
+    void activatesANewerVersionOnAllMembers() {
         var cluster = new Wired(1, 2, 3);
         cluster.epoch(1, true, 1, 2, 3);
         cluster.ask(1, TWO);
@@ -25,7 +25,7 @@ class DistributionTest {
     }
 
     @Test
-    void oneMemberThatCannotStoreItStopsItEverywhereWithItsReason() {
+    void abortsWithTheReasonOfAMemberThatCannotStore() {
         var cluster = new Wired(1, 2, 3);
         cluster.epoch(1, true, 1, 2, 3);
         cluster.diskFull.add(3);
@@ -64,7 +64,7 @@ class DistributionTest {
     }
 
     @Test
-    void twoAdministratorsAtOnceAreToldOfEachOther() {
+    void reportsConcurrentUpdates() {
         var cluster = new Wired(1, 2);
         cluster.epoch(1, true, 1, 2);
         cluster.ask(1, TWO);
@@ -87,7 +87,7 @@ class DistributionTest {
     }
 
     @Test
-    void aTrialTellsEachMembersReasonAndChangesNothing() {
+    void dryRunReportsEachMemberAndChangesNothing() {
         var cluster = new Wired(1, 2, 3);
         cluster.epoch(1, true, 1, 2, 3);
         cluster.diskFull.add(3);

@@ -13,7 +13,7 @@ class InterruptedUpdateTest {
     private static final Candidate TWO = Wired.TWO;
 
     @Test
-    void anUpdateThatMeetsANewEpochBeginsAnewInIt() {
+    void restartsAnUpdateInANewEpoch() {
         var cluster = together(1, 2, 3);
         cluster.ask(1, TWO);
         cluster.epoch(2, true, 1, 2, 3);
@@ -42,7 +42,7 @@ class InterruptedUpdateTest {
     }
 
     @Test
-    void aNumberThatMayBeInForceOnANodeThatIsAwayIsNotGivenToAnotherFile() {
+    void reservesAVersionThatAnAbsentNodeMayHaveActivated() {
         var cluster = together(1, 2, 3);
         cluster.ask(1, TWO);
         cluster.deliverUntilForceIsTakenBy(1);
@@ -121,7 +121,7 @@ class InterruptedUpdateTest {
     }
 
     @Test
-    void anUpdateThatTheCutMeetsIsRefusedOnceItIsNotInForce() {
+    void refusesAnUpdateThatAPartitionAborted() {
         var cluster = together(1, 2);
         cluster.ask(1, TWO);
         cluster.deliver(3);
@@ -132,7 +132,7 @@ class InterruptedUpdateTest {
     }
 
     @Test
-    void whoIsLeftAloneWithAnUpdateIsNotToldThatItIsDone() {
+    void isolatedInitiatorDoesNotReportSuccess() {
         var cluster = together(1, 2, 3);
         cluster.ask(1, TWO);
         cluster.deliverUntilForceIsTakenBy(1);
@@ -142,7 +142,7 @@ class InterruptedUpdateTest {
     }
 
     @Test
-    void ofTwoNodesCutApartNoneIsToldBeforeTheOtherIsFenced() {
+    void twoNodePartitionAnswersOnlyAfterFencing() {
         var cluster = together(1, 2);
         cluster.ask(1, TWO);
         cluster.deliverUntilForceIsTakenBy(1);
@@ -155,7 +155,7 @@ class InterruptedUpdateTest {
     }
 
     @Test
-    void aMajorityNeedNotWaitForTheFencingOfWhoCannotBeQuorate() {
+    void majorityDoesNotWaitForFencingOfAMinority() {
         var cluster = together(1, 2, 3);
         cluster.epoch(2, true, 2, List.of(new Victim(new NodeId(3), new NodeName("n3"), 2)), 1, 2);
         cluster.ask(1, TWO);

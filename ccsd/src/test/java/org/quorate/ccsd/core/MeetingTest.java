@@ -10,7 +10,7 @@ class MeetingTest {
     private static final Candidate TWO = Wired.TWO;
 
     @Test
-    void whoWasAwayFetchesTheNewerVersion() {
+    void returningNodeFetchesTheNewerVersion() {
         var cluster = new Wired(1, 2, 3);
         cluster.epoch(1, true, 1, 2);
         cluster.ask(1, TWO);
@@ -22,7 +22,7 @@ class MeetingTest {
     }
 
     @Test
-    void whatAClusterHasAgreedOnComesBeforeAHigherNumberInSomebodysFile() {
+    void agreedVersionWinsOverAHigherLocalOne() {
         var cluster = new Wired(1, 2, 3);
         cluster.epoch(1, true, 1, 2);
         cluster.deliverAll();
@@ -33,7 +33,7 @@ class MeetingTest {
     }
 
     @Test
-    void anUpdateStaysInForceWhenAllThatHaveItStartAnewAsAnOlderMemberComesBack() {
+    void updateSurvivesRestartsWhileAnOutdatedMemberReturns() {
         var cluster = new Wired(1, 2, 3);
         cluster.epoch(1, true, 1, 2, 3);
         cluster.deliverAll();

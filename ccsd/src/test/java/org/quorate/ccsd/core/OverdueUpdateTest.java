@@ -104,7 +104,7 @@ class OverdueUpdateTest {
     }
 
     @Test
-    void isRefusedWithTheNameOfAMemberThatHangsBeforeItTookForce() {
+    void namesAMemberThatHangsBeforeTheCommit() {
         var begin = ask(ASKED, TWO);
         on(new CcsdEvent.PeerStaged(begin.update(), N1, Optional.empty()));
         on(new CcsdEvent.PeerStaged(begin.update(), N3, Optional.empty()));
@@ -118,7 +118,7 @@ class OverdueUpdateTest {
     }
 
     @Test
-    void ofANodeThatHangsIsGivenUpByTheOthers() {
+    void abandonsTheUpdateOfAHungInitiator() {
         on(new CcsdEvent.Told(N2, new GroupMessage.Begin("2-1-1", 2, TWO.digest())));
         ask(ASKED, THREE);
         assertThat(waitForAlarms()).contains(new Broadcast(new Drop("2-1-1")));

@@ -15,7 +15,7 @@ class ConfigStoreTest {
     private Path folder;
 
     @Test
-    void whatIsTakenOverWhileAnUpdateIsUnderWayLeavesThatAlone() throws Exception {
+    void adoptingAVersionKeepsTheStagedUpdate() throws Exception {
         var paths = new Paths(folder);
         var store = new ConfigStore(paths);
         store.activate(version(1));
@@ -26,7 +26,7 @@ class ConfigStoreTest {
     }
 
     @Test
-    void whatCouldNotBeRenamedAndIsWrittenAnewLeavesNothing() throws Exception {
+    void rewriteAfterAFailedRenameLeavesNoStagedFile() throws Exception {
         var paths = new Paths(folder);
         var store = new ConfigStore(paths);
         store.stage(version(2));

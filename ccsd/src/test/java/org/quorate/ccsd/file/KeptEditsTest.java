@@ -48,7 +48,7 @@ class KeptEditsTest {
         "<cluster name='a' config_version='1'><rm><service name='an-hour-of-work'>",
         "<cluster name='a' config_version='2'><rm><service name='an-hour-of-work'/></rm></cluster>",
         "an-hour-of-work"})
-    void whatIsThereIsKept(String edited) throws Exception {
+    void savesTheEditedFile(String edited) throws Exception {
         edit(edited);
         files.activate(document(2), new Basis(1, true));
         try (var kept = Files.list(paths.configFolder())) {
@@ -59,7 +59,7 @@ class KeptEditsTest {
     }
 
     @Test
-    void oneDoesNotTakeThePlaceOfAnother() throws Exception {
+    void neverOverwritesASavedFile() throws Exception {
         edit("first, config_version='7'");
         files.activate(document(2), new Basis(1, true));
         edit("second, config_version='7'");
@@ -70,7 +70,7 @@ class KeptEditsTest {
     }
 
     @Test
-    void whatNobodyHasEditedIsNotKept() throws Exception {
+    void doesNotSaveAnUneditedFile() throws Exception {
         files.activate(document(2), new Basis(1, true));
         assertThat(new ConfigStore(paths).setAside()).isEmpty();
     }

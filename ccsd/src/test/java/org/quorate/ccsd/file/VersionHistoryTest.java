@@ -33,7 +33,7 @@ class VersionHistoryTest {
     }
 
     @Test
-    void whatWasAddedIsThereInItsOrderAlsoForTheNextOne() throws Exception {
+    void keepsEntriesInOrderAcrossRestarts() throws Exception {
         assertThat(history.changes()).isEmpty();
         history.add(change(6, "update"), "six".getBytes(UTF_8));
         history.add(change(7, "taken over\tfrom\nnode2"), "seven".getBytes(UTF_8));

@@ -69,7 +69,7 @@ class LargeClusterTest {
     }
 
     @Test
-    void whatANodeSaysOfItselfIsSmallAndSurvivesTheWire() throws Exception {
+    void nodeReportIsSmallAndRoundTrips() throws Exception {
         var info = new CmanMessage.Info(new ViewId("creator", 9), 2, allBut(NODES).getFirst(), List.of());
         var bytes = Cbor.write(info);
         assertThat(Cbor.read(bytes, CmanMessage.Info.class)).isEqualTo(info);
@@ -77,7 +77,7 @@ class LargeClusterTest {
     }
 
     @Test
-    void whatIsOrderedSurvivesTheWire() throws Exception {
+    void orderedMessagesRoundTrip() throws Exception {
         var ordered = new CmanMessage.Ordered(new EpochId(7, new ViewId("creator", 9), 2), new NodeId(3), "fence", 0,
                 new byte[] {1, 2, 3});
         var read = Cbor.read(Cbor.write(ordered), CmanMessage.Ordered.class);

@@ -36,7 +36,7 @@ class CounterFileTest {
     }
 
     @Test
-    void nothingIsRememberedRatherThanWhatIsOld() throws Exception {
+    void prefersNoCountersToStaleOnes() throws Exception {
         var paths = new Paths(root);
         var memory = begin(1);
         remember(memory, new StoredCounters(7, 5));
@@ -46,7 +46,7 @@ class CounterFileTest {
     }
 
     @Test
-    void whoeverCannotBeMarkedIsTold() throws Exception {
+    void reportsAFailureToWriteTheMark() throws Exception {
         var paths = new Paths(root);
         var mark = new StateMark(paths);
         mark.set(true);

@@ -46,7 +46,7 @@ class JGroupsGroupTest {
     }
 
     @Test
-    void whoHasTheKeyMeetsAndMessagesComeInTheSendersOrder() throws Exception {
+    void nodesWithTheKeyMeetAndKeepSenderOrder() throws Exception {
         var one = join("one", Optional.of(OURS));
         var two = join("two", Optional.of(OURS));
         await().atMost(LIMIT).until(() -> sees(one, two) && sees(two, one));
@@ -64,7 +64,7 @@ class JGroupsGroupTest {
     }
 
     @Test
-    void whoHasAnotherKeyOrNoneIsNotHeard() throws Exception {
+    void ignoresNodesWithAnotherKeyOrNone() throws Exception {
         var one = join("one", Optional.of(OURS));
         var stranger = join("stranger", Optional.of(key(2)));
         var naked = join("naked", Optional.empty());

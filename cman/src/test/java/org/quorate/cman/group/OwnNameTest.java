@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class OwnNameTest {
     @Test
-    void nobodyIsAskedForTheNameOfThisHostWhileItIsKnown() throws UnknownHostException {
+    void doesNotLookUpAKnownHostName() throws UnknownHostException {
         InetAddress own = InetAddress.getByName("192.0.2.7");
         OwnName.answeredBy(own, () -> assertThat(lookUp("a-host-nobody-knows")).isEqualTo(own));
     }

@@ -16,7 +16,7 @@ class ProcessCheckTest {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     @Test
-    void aProcessWhoseUdpPortIsClosedIsDeadWhateverListensElsewhere() throws Exception {
+    void closedUdpPortMeansDeadDespiteOtherListeners() throws Exception {
         try (var ring = new ServerSocket(0, 1, LOOPBACK)) {
             int port;
             try (var socket = new DatagramSocket(new InetSocketAddress(LOOPBACK, 0))) {

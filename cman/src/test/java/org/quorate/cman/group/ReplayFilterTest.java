@@ -20,7 +20,7 @@ class ReplayFilterTest {
     }
 
     @Test
-    void refusesWhatFellBehindTheWindow() {
+    void refusesMessagesOlderThanTheWindow() {
         long far = 5L * ReplayFilter.WINDOW;
         replays.isNew(sender, 1);
         assertThat(replays.isNew(sender, far)).isTrue();
@@ -36,7 +36,7 @@ class ReplayFilterTest {
     }
 
     @Test
-    void takesMessagesWithoutNumberOnlyOfWhoNeverGaveOne() {
+    void acceptsUnnumberedMessagesOnlyFromSendersThatNeverNumber() {
         assertThat(replays.isNew(sender, 0)).isTrue();
         assertThat(replays.isNew(sender, 0)).isTrue();
         assertThat(replays.isNew(sender, 1)).isTrue();

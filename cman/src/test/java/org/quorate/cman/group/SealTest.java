@@ -24,7 +24,7 @@ class SealTest {
     private final Seal ours = new Seal(KEY, any -> Optional.empty());
 
     @Test
-    void opensWhatWasSealedOnce() {
+    void opensASealedMessageOnce() {
         var sealed = theirs.seal(message("hello"));
         assertThat(text(ours.open(sealed))).isEqualTo("hello");
         assertThat(ours.open(sealed)).as("a recording").isEmpty();

@@ -45,7 +45,7 @@ class SilenceTest {
     }
 
     @Test
-    void isNotBrokenBySmallMessagesOfWhoSendsLargeBeats() {
+    void smallMessagesDoNotReplaceLargeHeartbeats() {
         assertThat(silence.counts(false, true)).as("a beat of an older version").isTrue();
         assertThat(silence.counts(true, true)).isTrue();
         assertThat(silence.counts(false, false)).isFalse();
@@ -53,7 +53,7 @@ class SilenceTest {
     }
 
     @Test
-    void isToldOnceWhenItBegins() {
+    void reportsSilenceOnce() {
         look(50);
         assertThat(begins()).isFalse();
         look(100);

@@ -65,7 +65,7 @@ class RgProtocolTest {
               REMOVED      | 0     | STOP        | service:web (not running) stops and is removed: so | false
               ADDED        | 0     | START       | service:web is new: so                     | false
             """)
-    void aChangeIsToldInALine(ServiceChange.Kind kind, int owner, ResourceChange.Deed deed, String line,
+    void describesAChangeInOneLine(ServiceChange.Kind kind, int owner, ResourceChange.Deed deed, String line,
             boolean interrupts) {
         var change = new ServiceChange(WEB, kind, owner, "so",
                 List.of(new ResourceChange("service:web/fs:data", deed, "for a reason")));

@@ -79,7 +79,7 @@ class ClusterEditTest {
     }
 
     @Test
-    void aFileInOneLineStaysAsItIsButForWhatIsAdded() {
+    void preservesASingleLineFile() {
         assertThat(edited("<a><b/><c></c></a>", UTF_8, edit -> {
             edit.append(edit.root().child("b").orElseThrow(), NewElement.of("x"));
             edit.append(edit.root().child("c").orElseThrow(), NewElement.of("y"));
@@ -97,7 +97,7 @@ class ClusterEditTest {
     }
 
     @Test
-    void whatLooksLikeATagInsideOthersIsNone() {
+    void ignoresTextThatLooksLikeATag() {
         String file = "<a x='/>\"'><!-- </a> --><![CDATA[</a>]]><?p </a> ?>\n</a>";
         assertThat(edited(file, UTF_8, edit -> edit.append(edit.root(), NewElement.of("b"))))
                 .isEqualTo(file.replace("\n</a>", "\n  <b/>\n</a>"));
@@ -115,7 +115,7 @@ class ClusterEditTest {
     }
 
     @Test
-    void whatXmlCannotHoldIsRefused() {
+    void refusesValuesThatXmlCannotHold() {
         assertThat(ClusterEdit.of("<a>".getBytes(UTF_8))).isEmpty();
         ClusterEdit edit = ClusterEdit.of("<a/>".getBytes(UTF_8)).orElseThrow();
         assertThatThrownBy(() -> edit.set(edit.root(), "b", "\u0001")).isInstanceOf(IllegalArgumentException.class);
@@ -123,7 +123,7 @@ class ClusterEditTest {
     }
 
     @Test
-    void whateverIsChangedTheRestStays() {
+    void preservesTextOutsideTheEdit() {
         String[] blanks = {"", " ", "\n", "\n\t", "<!-- </x> -->", "\r\n   ", "<![CDATA[<x>]]>", "<?p x?>"};
         Random random = new Random(3);
         for (int round = 0; round < 2_000; round++) {

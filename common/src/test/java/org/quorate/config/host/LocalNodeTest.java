@@ -68,14 +68,14 @@ class LocalNodeTest {
           other    | n1 n2    | eth0=10.0.0.1 eth1=10.0.0.2 | n1=10.0.0.1 n2=10.0.0.2 | Cannot tell which node this \
         is: n1, n2 all resolve to addresses of this host; correct /etc/hosts or DNS, or give the node's name
         """)
-    void itIsRefusedInOneLine(String uname, String nodes, String interfaces, String names, String refused) {
+    void refusesInOneLine(String uname, String nodes, String interfaces, String names, String refused) {
         Answer answer = find(uname, nodes, interfaces, names, Wish.NONE);
         assertThat(answer).isInstanceOf(Answer.Refused.class);
         assertThat(((Answer.Refused) answer).line()).isEqualTo(refused);
     }
 
     @Test
-    void whatIsAskedForIsTaken() {
+    void usesTheRequestedNode() {
         Wish loopback = new Wish(Optional.of("n2"), Optional.of(InetAddress.ofLiteral("127.0.0.2")));
         assertThat(((Answer.Found) find("n1", "n1 n2", "lo=127.0.0.1", "", loopback)).line())
                 .isEqualTo("this node is n2 at 127.0.0.2: the name was given");

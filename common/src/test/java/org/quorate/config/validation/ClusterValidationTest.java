@@ -192,7 +192,7 @@ class ClusterValidationTest {
         <service name='s'><ip address='10.0.0.1'><nfsexport name='x'/></ip></service> | nfsexport is not allowed \
         inside ip
         """)
-    void aMessageSaysWhatWasPerhapsMeant(String rm, String words) {
+    void suggestsCorrections(String rm, String words) {
         assertThat(validate(NODES + "<rm>" + rm + "</rm>")).singleElement()
                 .satisfies(problem -> assertThat(problem.toString()).contains(words));
     }
@@ -229,7 +229,7 @@ class ClusterValidationTest {
     }
 
     @Test
-    void whatIsWrongOnceIsToldOnce() {
+    void reportsEachMistakeOnce() {
         List<Problem> problems = validate("<gfs_controld enable_plock='x'/><dlm/>" + NODES + "<clusternodes>"
                 + "<clusternode name='a' nodeid='1'/></clusternodes><fencedevices><fencedevice name='f' agent='x'/>"
                 + "</fencedevices><fencedevices><fencedevice name='f' agent='x'/></fencedevices><cman two_node='1'/>");
@@ -246,14 +246,14 @@ class ClusterValidationTest {
     }
 
     @Test
-    void whatTheModelReadsTheSchemaKnows() throws Exception {
+    void schemaCoversEverythingTheModelReads() throws Exception {
         ClusterValidation validation = ClusterValidation.of(ClusterFile.parse(everything()));
         assertThat(validation.problems().stream().filter(p -> p.code().endsWith("-unknown")))
                 .extracting(Problem::what).containsExactly("unknown element ours in cluster");
     }
 
     @Test
-    void whatRefusesAFileAtTheStartRefusesItHere() throws Exception {
+    void refusesFilesThatDaemonsRefuseAtStart() throws Exception {
         String[] pieces = new String(everything(), UTF_8).split("\"");
         String[] values = {"", "-1", "0", "1", "65535", "2147483647", "99999999999", "yes", "::", "ff02::1", "&#10;",
             "n1", "pdu", "\u00e4", "web", "all"};

@@ -40,14 +40,14 @@ class SettingAdviceTest {
     }
 
     @Test
-    void saysWhatSurvivorsNeedWhileQdiskdIsNotRunning() {
+    void warnsAboutQuorumWhileQdiskdIsNotRunning() {
         assertThat(SettingAdvice.withoutQdiskd(file("agent='fence_x'", "", "<quorumd label='q'/>"))).singleElement()
                 .satisfies(one -> assertThat(one.what()).endsWith("unless they have 2 of the nodes' 2 votes"));
         assertThat(SettingAdvice.withoutQdiskd(file("agent='fence_x'", "", ""))).isEmpty();
     }
 
     @Test
-    void servicesThatNoNodeCanTakeOverByItselfAreSaidToBe() {
+    void warnsAboutServicesThatCannotFailOver() {
         var nodes = "<cluster name='c' config_version='1'><clusternodes><clusternode name='a' nodeid='1'/>"
                 + "<clusternode name='b' nodeid='2'/></clusternodes><rm>%s</rm></cluster>";
         var with = ClusterConfig.read(nodes.formatted("<service name='s'/>").getBytes(StandardCharsets.UTF_8));

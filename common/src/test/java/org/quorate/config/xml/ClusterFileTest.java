@@ -97,7 +97,7 @@ class ClusterFileTest {
           <?xml version="1.0" encoding="UTF-16"?><cluster/> | 1:1: error: not well-formed XML: encoding "UTF-16" is \
         declared, but the file has another encoding; save the file as UTF-8 [xml-syntax]
         """)
-    void whatIsNotWellFormedIsOneLine(String text, String problem) {
+    void reportsMalformedXmlInOneLine(String text, String problem) {
         ClusterFile file = parse(text);
         assertThat(file.problems()).extracting(Problem::toString).containsExactly("cluster.conf:" + problem);
     }

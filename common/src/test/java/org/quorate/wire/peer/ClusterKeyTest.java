@@ -43,7 +43,7 @@ class ClusterKeyTest {
     @ParameterizedTest
     @CsvSource({"r--------,false", "rw-------,false", "rw-r-----,false", "rw-rw----,true", "rw-r--r--,true",
         "rw-----w-,true"})
-    void whoElseMayReadOrChangeItIsSaid(String mode, boolean exposed) throws Exception {
+    void warnsAboutLoosePermissions(String mode, boolean exposed) throws Exception {
         var file = Files.setPosixFilePermissions(key(128), PosixFilePermissions.fromString(mode));
         assertThat(ClusterKey.exposure(file).isPresent()).isEqualTo(exposed);
         assertThat(ClusterKey.exposure(file).orElse("chmod 0400 " + file)).contains("chmod 0400 " + file);

@@ -159,7 +159,7 @@ class AmhaTest {
 
     @Test
     @Order(5)
-    void whoIsRefusedSomethingIsToldWhy() {
+    void explainsRefusals() {
         Blade blade = amha.other();
         amha.begin("requests refused");
         refused(blade, 252, "Service does not exist",
@@ -188,7 +188,7 @@ class AmhaTest {
     @ParameterizedTest(name = "{0}")
     @EnumSource(names = {"IN", "OUT", "NONE"})
     @Order(6)
-    void ofTwoBladesThatDoNotHearEachOtherOneIsFenced(Links passing) {
+    void fencesOneBladeInAPartition(Links passing) {
         Blade owner = amha.owner();
         Blade other = amha.other();
         amha.begin("business network passes " + passing);

@@ -60,7 +60,7 @@ class FenceBladecenterTest {
           action=list                         | 0      | 1,am1 2,am2             |
           action=list-status                  | 0      | 1,am1,ON 2,am2,ON       |
         """)
-    void doesWhatItIsToldOnStandardInput(String told, int status, String said, String switched) {
+    void acceptsParametersOnStandardInput(String told, int status, String said, String switched) {
         assertThat(run(told + " ip=127.0.0.1 username=USERID password=PASSW0RD ipport=" + module.port()))
                 .isEqualTo(status);
         assertThat(text(out).strip().replaceAll("\\s+", " ")).isEqualTo(said == null ? "" : said);
@@ -76,7 +76,7 @@ class FenceBladecenterTest {
     }
 
     @Test
-    void doesWhatItIsToldByOptions() {
+    void acceptsParametersAsOptions() {
         assertThat(agent().run(List.of("-a", "127.0.0.1", "--ipport=" + module.port(), "-l", "USERID", "-p", "PASSW0RD",
                 "-n", "1", "-o", "off"), InputStream.nullInputStream())).isZero();
         assertThat(chassis.switched()).isEqualTo("1 off ");

@@ -95,7 +95,7 @@ class OrdinaryDaysTest {
     }
 
     @Test
-    void aNodeInMaintenanceIsEmptyUntilItIsOverAndEachEventIsToldOnce() throws Exception {
+    void maintenanceEmptiesANodeAndEachEventNotifiesOnce() throws Exception {
         begin(Build.TREE);
         Blade owner = machines.owner();
         String name = "amcluster" + owner.number();

@@ -70,7 +70,7 @@ class SiteTest {
     }
 
     @Test
-    void switchesPassWhatTheyAreTold() throws IOException {
+    void switchesFilterAsConfigured() throws IOException {
         try (Site site = Sites.bare(folder)) {
             site.blades().forEach(Blade::powerOn);
             Blade am1 = site.blade("am1");

@@ -123,7 +123,7 @@ class SystemdTest {
     /** By the manager that found it running: the unit itself says nothing of being restarted. */
     @Test
     @Order(4)
-    void itDiesAndIsStartedAgainWhereItWas() {
+    void restartsAKilledUnitInPlace() {
         Blade owner = nodes.owner();
         Optional<String> process = nodes.process(owner);
         owner.run("systemctl", "kill", "--signal=KILL", "web").text();
@@ -135,7 +135,7 @@ class SystemdTest {
 
     @Test
     @Order(5)
-    void itMovesWhenToldTo() {
+    void relocatesTheUnitOnRequest() {
         Blade owner = nodes.owner();
         owner.run("clusvcadm", "-r", "web").text();
         assertThat(nodes.owner()).isEqualTo(nodes.other(owner));
@@ -189,7 +189,7 @@ class SystemdTest {
 
     @Test
     @Order(8)
-    void itsNodeLosesItsPowerAndTheOtherStartsItAfterFencing() {
+    void failsOverAfterAPowerCut() {
         Blade owner = nodes.owner();
         Blade other = nodes.other(owner);
         owner.powerOff();

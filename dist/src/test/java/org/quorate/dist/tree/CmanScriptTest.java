@@ -33,7 +33,7 @@ class CmanScriptTest {
     }
 
     @Test
-    void whereNothingIsSaidOfItNothingIsDone() throws Exception {
+    void skipsUnfencingIfNotConfigured() throws Exception {
         assertThat(start("<cluster/>", 1)).isZero();
         assertThat(calls()).containsExactly("cman_tool join", "dlmd");
     }

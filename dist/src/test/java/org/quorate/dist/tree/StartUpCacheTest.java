@@ -52,7 +52,7 @@ class StartUpCacheTest {
 
     /** As after each update of the JDK. */
     @Test
-    void nobodyReadsOfACacheThatAnotherJavaHasMade() throws Exception {
+    void ignoresTheCacheOfAnotherJavaSilently() throws Exception {
         var moved = moved();
         for (String cache : List.of("tools.aot", "daemons.jsa")) {
             var file = moved.resolve("usr/lib/quorate/aot").resolve(cache);

@@ -33,7 +33,7 @@ class UnitsTest {
     }
 
     @Test
-    void whatIsNotForScriptsAloneSomeUnitTakes() throws IOException {
+    void unitsUseEverySharedSetting() throws IOException {
         var units = names(UNITS).stream().map(unit -> text(UNITS.resolve(unit))).collect(Collectors.joining());
         var forBoth = text(TREE.resolve("etc/sysconfig/cluster")).split("for the init scripts alone");
         assertThat(forBoth).hasSize(2);

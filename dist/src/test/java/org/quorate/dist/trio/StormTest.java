@@ -41,7 +41,7 @@ class StormTest {
     private Trio trio;
 
     @Test
-    void nothingRunsTwiceWhateverHappens() throws Exception {
+    void nothingRunsTwiceUnderRandomFaults() throws Exception {
         int faults = Integer.getInteger("quorate.strikes", 0);
         assumeTrue(faults > 0, "a storm is asked for by -Dquorate.strikes=N");
         chance = new Random(Long.getLong("quorate.seed", 1));

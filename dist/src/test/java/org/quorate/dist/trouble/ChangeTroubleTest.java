@@ -91,7 +91,7 @@ class ChangeTroubleTest {
     }
 
     @Test
-    void whatWouldDissolveQuorumIsRefusedAndCanBeUndone() throws Exception {
+    void updateThatLosesQuorumNeedsForceAndCanBeUndone() throws Exception {
         three.run("cman_tool", "leave").well();
         await().atMost(LIMIT).until(() -> !three.lives("cmand"));
         var more = write(file(2, "", 5));
@@ -121,7 +121,7 @@ class ChangeTroubleTest {
     }
 
     @Test
-    void anEditThatWasNotBroughtIntoForceIsKeptAndDoesNotTakeForceAfterAPowerFailure() throws Exception {
+    void keepsALocalEditInactiveAcrossAPowerFailure() throws Exception {
         Files.writeString(three.conf(), file(9, "", 3).replace("<rm/>", "<rm><service name=\"half\"/></rm>"));
         assertThat(one.run("ccs_tool", "status").well().out()).contains("10.77.0.3");
         for (var host : hosts) {

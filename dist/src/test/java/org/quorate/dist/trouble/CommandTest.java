@@ -102,7 +102,7 @@ class CommandTest {
     }
 
     @Test
-    void oneAttributeComesIntoForceOnAllMembers() throws Exception {
+    void setActivatesAnAttributeOnAllMembers() throws Exception {
         var before = Files.readString(one.conf());
         one.run("ccs_tool", "set", DELAY, "3").well();
         var after = Files.readString(one.conf());
@@ -116,7 +116,7 @@ class CommandTest {
     }
 
     @Test
-    void whatWouldCostTheQuorumIsRefusedAndNotWritten() throws Exception {
+    void refusesAnEditThatLosesQuorum() throws Exception {
         var before = Files.readString(one.conf());
         var refused = one.run("ccs_tool", "set", VOTES, "5").plain();
         assertThat(refused.status()).isEqualTo(1);

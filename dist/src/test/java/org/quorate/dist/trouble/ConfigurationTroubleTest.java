@@ -129,7 +129,7 @@ class ConfigurationTroubleTest {
     }
 
     @Test
-    void inTheForegroundItIsSaidOnce() throws Exception {
+    void printsTheErrorOnceInTheForeground() throws Exception {
         host.run("ccsd", "-f").refused(4, "no such file; write one");
     }
 }

@@ -39,7 +39,7 @@ class DaemonTroubleTest {
     }
 
     @Test
-    void oneOfAKindThatEndsWithoutATrace() throws Exception {
+    void runsOnceAndCleansUpOnExit() throws Exception {
         start();
         for (String daemon : List.of("ccsd", "cmand", "dlmd", "fenced", "rgmanager")) {
             host.run(daemon).refused(3, daemon + " is already running as process " + host.pid(daemon).orElseThrow());

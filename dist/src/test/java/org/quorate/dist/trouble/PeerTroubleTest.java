@@ -60,7 +60,7 @@ class PeerTroubleTest {
     }
 
     @Test
-    void norAnythingFromWhoHasAnotherKey() throws Exception {
+    void acceptsNothingFromANodeWithAnotherKey() throws Exception {
         Files.write(theirs.key(), new byte[128]);
         theirs.with(Host.good("trouble", 7)).run("ccsd").well();
         ours.with(Host.good("trouble", 3)).run("ccsd").well();
@@ -68,7 +68,7 @@ class PeerTroubleTest {
     }
 
     @Test
-    void whoHasNoFileFindsOneThatHasTheSameKeyAndNoOther() throws Exception {
+    void fetchesAMissingFileOnlyFromANodeWithTheSameKey() throws Exception {
         theirs.with(Host.good("trouble", 7)).run("ccsd").well();
         ours.run("ccsd").well();
         assertThat(ours.conf()).hasContent(Host.good("trouble", 7));
@@ -92,7 +92,7 @@ class PeerTroubleTest {
     }
 
     @Test
-    void whoWasThereFirstWithAnOlderFileTakesTheNewerOne() throws Exception {
+    void firstNodeAdoptsANewerFile() throws Exception {
         ours.with(Host.good("trouble", 3)).run("ccsd").well();
         theirs.with(Host.good("trouble", 7)).run("ccsd").well();
         await().atMost(LIMIT).untilAsserted(() ->
@@ -100,7 +100,7 @@ class PeerTroubleTest {
     }
 
     @Test
-    void whereBothHaveEditedOneVersionOneStaysAndTheOtherIsKept() throws Exception {
+    void resolvesAVersionConflictAndSavesTheLoser() throws Exception {
         var mine = Host.good("trouble", 3).replace("<rm/>", "<rm log_level=\"7\"/>");
         ours.with(Host.good("trouble", 3)).run("ccsd").well();
         theirs.with(mine).run("ccsd").well();

@@ -77,7 +77,7 @@ class ToolTroubleTest {
             clusvcadm -e db  | clusvcadm must be run as the root user.
             clusvcadm -S     | clusvcadm must be run as the root user.
             """)
-    void whoIsNotRootIsToldSo(String line, String said) throws Exception {
+    void reportsMissingRootPrivileges(String line, String said) throws Exception {
         var words = new ArrayList<>(List.of("--reuid=65534", "--clear-groups"));
         words.addAll(List.of(line.split(" ")));
         words.set(2, Build.TREE.resolve("usr/sbin").resolve(words.get(2)).toString());

@@ -130,7 +130,7 @@ class UpdateTroubleTest {
     }
 
     @Test
-    void whoeverIsKilledItIsAllOrNone() throws Exception {
+    void updateIsAtomicWhenADaemonIsKilled() throws Exception {
         start();
         // The member that is waited for.
         var update = updateThatWaitsFor(three, 2);
@@ -184,7 +184,7 @@ class UpdateTroubleTest {
     }
 
     @Test
-    void aDiskThatIsFullOrCanOnlyBeReadRefusesOrIsSaidToLag() throws Exception {
+    void fullOrReadOnlyDiskRefusesTheUpdateOrIsReported() throws Exception {
         var disk = two.conf().getParent().toString();
         two.run("sh", "-c", "cp -a " + disk + " " + disk + ".kept && mount -t tmpfs -o size=64k none " + disk
                 + " && cp -a " + disk + ".kept/. " + disk).well();

@@ -30,7 +30,7 @@ class AbsenteesTest {
           1@1 2; 2@1 1; new 1                | 1 2    | 1   | false  | a newcomer behind a firewall goes
           1@1; 2@1                           | 1 2    |     | false  | nobody misses anybody
         """)
-    void whoKeepsTheOthersWaitingIsFoundFromTheirAnswers(String answers, String before, String out, boolean silent,
+    void findsTheBlockingNodeFromTheAnswers(String answers, String before, String out, boolean silent,
             String because) {
         var said = new TreeMap<NodeId, Present>();
         var parts = answers.split("; new ");

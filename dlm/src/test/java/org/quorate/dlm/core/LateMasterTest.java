@@ -18,7 +18,7 @@ class LateMasterTest {
     private final SimulatedCluster cluster = nodes.cluster;
 
     @Test
-    void itsWordOfBeforeDoesNotMakeAnybodyForgetItAsTheMasterOfWhatItHasGrantedSince() {
+    void staleAnswerDoesNotHideTheCurrentMaster() {
         var first = nodes.begin(HOLDER);
         var second = nodes.begin(HOLDER);
         cluster.stall(FiveNodes.DIRECTORY, MASTER);

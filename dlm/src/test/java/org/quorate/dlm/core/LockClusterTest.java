@@ -8,17 +8,17 @@ class LockClusterTest {
     private static final int SEEDS = Integer.getInteger("quorate.seeds", 150);
 
     @Test
-    void threeNodesNeverGrantWhatExcludesEachOther() {
+    void threeNodesNeverGrantConflictingLocks() {
         runAll(3, 2, 0);
     }
 
     @Test
-    void fiveNodesNeverGrantWhatExcludesEachOther() {
+    void fiveNodesNeverGrantConflictingLocks() {
         runAll(5, 3, 1_000_000);
     }
 
     @Test
-    void twoNodesThatAreEachQuorateNeverGrantWhatExcludesEachOther() {
+    void twoQuorateNodesNeverGrantConflictingLocks() {
         runAll(2, 1, 2_000_000);
     }
 

@@ -166,7 +166,7 @@ class PeersTest {
     }
 
     @Test
-    void whoIsNoMemberIsNotHeardUntilItIs() throws Exception {
+    void ignoresANodeUntilItIsAMember() throws Exception {
         int port = freePort("127.0.0.32");
         var heard = new LinkedBlockingQueue<LockEvent.Heard>();
         var one = member(ONE, "127.0.0.31");

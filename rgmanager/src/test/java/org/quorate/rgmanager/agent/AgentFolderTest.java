@@ -43,7 +43,7 @@ class AgentFolderTest {
     }
 
     @Test
-    void ofTwoAgentsForOneTypeTheFirstByFileNameStays() throws Exception {
+    void prefersTheFirstOfTwoAgentsForAType() throws Exception {
         agent("b.sh", BODY);
         agent("a.sh", BODY);
         var reader = read();

@@ -41,7 +41,7 @@ class AgentRunsTest {
     }
 
     @Test
-    void theEnvironmentIsWhatIsGivenAndNothingElse() throws Exception {
+    void passesOnlyTheGivenEnvironment() throws Exception {
         agent("env > " + folder + "/env; echo \"$@\" > " + folder + "/arguments");
         assertThat(run("migrate", Duration.ZERO, "node2")).isZero();
         assertThat(Files.readAllLines(folder.resolve("env"))).filteredOn(l -> !l.startsWith("PWD="))
@@ -51,7 +51,7 @@ class AgentRunsTest {
     }
 
     @Test
-    void itLeadsAProcessGroupOfItsOwn() throws Exception {
+    void runsInItsOwnProcessGroup() throws Exception {
         agent("cut -d' ' -f1,5 /proc/$$/stat > " + folder + "/group");
         run("status", Duration.ZERO);
         String[] pidAndGroup = Files.readString(folder.resolve("group")).strip().split(" ");
@@ -59,7 +59,7 @@ class AgentRunsTest {
     }
 
     @Test
-    void oneThatTakesTooLongIsKilledWithItsChildren() throws Exception {
+    void killsAgentAndChildrenOnTimeout() throws Exception {
         agent("sleep 60 & echo $! > " + folder + "/child; wait");
         assertThat(run("stop", Duration.ofMillis(500))).isEqualTo(ResourceAgentProcess.FAILED);
         long child = Long.parseLong(Files.readString(folder.resolve("child")).strip());
@@ -67,14 +67,14 @@ class AgentRunsTest {
     }
 
     @Test
-    void whatItStartsLivesOnWithItsOutput() throws Exception {
+    void startedProcessesOutliveTheAgentAndKeepItsOutput() throws Exception {
         agent("echo started; (sleep 1; echo later) & exit 0");
         assertThat(run("start", Duration.ZERO)).isZero();
         assertThat(Files.readString(folder.resolve("log/agent-test-a.log"))).isEqualTo("started\n");
     }
 
     @Test
-    void whatBecomesOfItsOutputDoesNotMatter() throws Exception {
+    void resultDoesNotDependOnTheOutputFile() throws Exception {
         agent("mv " + folder + "/log/agent-test-a.log " + folder + "/rotated; exit 0");
         assertThat(run("start", Duration.ZERO)).as("its log is rotated while it runs").isZero();
         agent("exit 0");
@@ -84,7 +84,7 @@ class AgentRunsTest {
     }
 
     @Test
-    void oneThatIsNotThereIsNotInstalled() throws Exception {
+    void reportsAMissingAgentAsNotInstalled() throws Exception {
         assertThat(run("start", Duration.ZERO)).isEqualTo(ResourceAgentProcess.NOT_INSTALLED);
         assertThat(run("status", Duration.ZERO)).isEqualTo(ResourceAgentProcess.NOT_INSTALLED);
     }

@@ -16,14 +16,14 @@ class OutputExcerptTest {
     }
 
     @Test
-    void whatIsSaidIsLoggedLineByLine() throws IOException {
+    void logsOutputLineByLine() throws IOException {
         assertThat(logged("")).isEmpty();
         assertThat(logged("one\r\n\ntwo")).containsExactly("one", "", "two");
         assertThat(logged("\0 is no\ttext\n\033[1m")).containsExactly("? is no\ttext", "?[1m");
     }
 
     @Test
-    void oneLineWithoutAnEndIsCut() throws IOException {
+    void truncatesAnEndlessLine() throws IOException {
         assertThat(logged("x".repeat(3 * OutputExcerpt.MOST)))
                 .containsExactly("x".repeat(OutputExcerpt.MOST) + " ... (the rest is not logged)");
     }

@@ -25,7 +25,7 @@ class ResourceAgentProcessTest {
     private Path folder;
 
     @Test
-    void itGetsItsArgumentsAndTheVariablesOfTheCallAlone() throws Exception {
+    void passesOnlyTheCallsArgumentsAndVariables() throws Exception {
         script("echo \"$# $1 $2\" > " + folder + "/seen; /usr/bin/env | /usr/bin/sort >> " + folder + "/seen; exit 7");
         assertThat(run(Duration.ZERO)).hasValue(7);
         assertThat(Files.readAllLines(folder.resolve("seen")))
@@ -34,19 +34,19 @@ class ResourceAgentProcessTest {
     }
 
     @Test
-    void oneThatTakesTooLongIsKilledWithAllThatItWaitsFor() throws Exception {
+    void killsAgentAndChildrenOnTimeout() throws Exception {
         script("PATH=/bin:/usr/bin\nsleep 60 & echo $! > " + folder + "/below; wait");
         assertKilledWithWhatIsBelow();
     }
 
     @Test
-    void oneInTimeIsAskedHowItEnded() throws Exception {
+    void returnsTheExitCode() throws Exception {
         script("exit 0");
         assertThat(run(Duration.ofSeconds(20))).hasValue(0);
     }
 
     @Test
-    void whatHasLeftTheGroupButNotTheSessionIsKilledToo() throws Exception {
+    void killsTheWholeSession() throws Exception {
         // A shell with job control puts each of its jobs into a group of its own; the middle one ends at once.
         script("PATH=/bin:/usr/bin\nset -m\n(sleep 60 & echo $! > " + folder + "/below) & wait; sleep 60");
         assertKilledWithWhatIsBelow();
@@ -63,7 +63,7 @@ class ResourceAgentProcessTest {
     }
 
     @Test
-    void nobodyIsLeftDeadAndUnburied() throws Exception {
+    void leavesNoZombies() throws Exception {
         script("PATH=/bin:/usr/bin\nsleep 60 & sleep 60");
         assertThat(run(SOON)).isEmpty();
         // The JDK buries it in a thread of its own, whose turn may come after ours.
@@ -76,7 +76,7 @@ class ResourceAgentProcessTest {
     }
 
     @Test
-    void whatCannotBeRunIsToldApartFromWhatIsNotThere() throws Exception {
+    void distinguishesUnrunnableFromMissing() throws Exception {
         assertThatThrownBy(() -> run(Duration.ZERO)).isInstanceOf(NoSuchFileException.class);
         Files.writeString(folder.resolve("guest.sh"), "#!/bin/sh\n");
         assertThatThrownBy(() -> run(Duration.ZERO)).isInstanceOf(IOException.class)

@@ -43,7 +43,7 @@ class StrayAgentsTest {
     }
 
     @Test
-    void whatAManagerLeftBehindEndsWithAllThatItStarted() throws Exception {
+    void killsLeftoverAgentsAndTheirChildren() throws Exception {
         var agent = run("exit");
         long below = Long.parseLong(Files.readString(folder.resolve("below")).strip());
         new StrayAgents(List.of(folder.resolve("elsewhere"))).end();
@@ -54,7 +54,7 @@ class StrayAgentsTest {
     }
 
     @Test
-    void whatSomebodyElseRunsIsLeftAlone() throws Exception {
+    void sparesUnrelatedProcesses() throws Exception {
         var agent = run("read never < " + folder + "/self; wait");
         new StrayAgents(List.of(folder)).end();
         assertThat(agent.isAlive()).isTrue();

@@ -35,7 +35,7 @@ class AgentFilesTest {
     }
 
     @Test
-    void whatIsSourcedIsNotExecutableSoThatNobodyTakesItForAnAgent() {
+    void sourcedFilesAreNotExecutable() {
         assertThat(shellFilesThat(Files::isExecutable)).filteredOn(name -> !name.endsWith(".sh"))
                 .containsExactly("ccsd", "cman", "fenced", "luci", "qdiskd", "rgmanager", "ricci");
         assertThat(shellFilesThat(file -> !Files.isExecutable(file))).containsExactly("event-shellfuncs",

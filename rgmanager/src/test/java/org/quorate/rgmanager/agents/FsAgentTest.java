@@ -49,7 +49,7 @@ class FsAgentTest {
     }
 
     @Test
-    void itIsMountedCheckedAndUnmounted() {
+    void mountsChecksAndUnmounts() {
         assertThat(agent("status").status()).isEqualTo(7);
         assertThat(agent("start").status()).isZero();
         assertThat(agent("start").status()).as("a second start changes nothing").isZero();
@@ -62,7 +62,7 @@ class FsAgentTest {
     }
 
     @Test
-    void itIsFoundByLabelAndMountedWhereThereIsABlankInTheName() {
+    void supportsLabelsAndSpacesInTheMountPoint() {
         var blank = folder + "/a b";
         for (var name : List.of(LABEL, "LABEL=" + LABEL)) {
             assertThat(agent("start", "OCF_RESKEY_device", name, "OCF_RESKEY_mountpoint", blank).status()).isZero();
@@ -74,7 +74,7 @@ class FsAgentTest {
     }
 
     @Test
-    void itIsNeverMountedTwiceAndNothingIsMountedOver() {
+    void refusesToMountTwiceOrOverAnotherMount() {
         node.sh("mkdir " + folder + "/other && mount " + device + " " + folder + "/other");
         var outcome = agent("start");
         assertThat(outcome.status()).isEqualTo(1);
@@ -134,7 +134,7 @@ class FsAgentTest {
     }
 
     @Test
-    void aUserHoldsItUpUntilForceIsAllowed() {
+    void busyMountNeedsForceUnmount() {
         agent("start");
         node.sh("cd " + folder + "/data; sleep 60 < /dev/null > /dev/null 2>&1 &");
         var outcome = agent("stop");

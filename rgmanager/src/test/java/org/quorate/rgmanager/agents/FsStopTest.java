@@ -52,7 +52,7 @@ class FsStopTest {
           xfs  | exec tail -f %1$s/file                     | a file of it is open
           ext4 | cp /bin/sleep %1$s/me; exec %1$s/me 99   | a program of it runs
         """)
-    void whoHoldsItIsKilledWhereForceIsAllowed(String type, String holder, String because) throws IOException {
+    void forceUnmountKillsUsers(String type, String holder, String because) throws IOException {
         mount(type);
         var pid = hold(holder);
         assertThat(agent("stop").status()).as(because).isEqualTo(1);
@@ -68,7 +68,7 @@ class FsStopTest {
     @ParameterizedTest
     @ValueSource(strings = {"cd %1$s; exec sleep 99", "exec tail -f %1$s/file",
         "cp /bin/sleep %1$s/me; exec %1$s/me 99"})
-    void whoHoldsItIsFoundWithoutFuser(String holder) throws IOException {
+    void findsUsersWithoutFuser(String holder) throws IOException {
         mount("ext4");
         node.sh("! command -v fuser > /dev/null || mount --bind /dev/null $(readlink -f $(command -v fuser))");
         var pid = hold(holder);
@@ -80,7 +80,7 @@ class FsStopTest {
     /** As a container has it that was given the folder, and as it is after {@code umount -l}. */
     @ParameterizedTest
     @CsvSource({"unshare -m --propagation private, :", "env, umount -l"})
-    void whoHoldsItUnseenHoldsItUpToo(String holder, String detach) throws IOException {
+    void hiddenUsersAlsoBlockTheStop(String holder, String detach) throws IOException {
         assumeTrue(Files.readSymbolicLink(Path.of("/proc/self/ns/pid")).toString().equals("pid:[4026531836]"),
                 "a container cannot tell what the kernel does for others");
         mount("ext4");
@@ -97,7 +97,7 @@ class FsStopTest {
     }
 
     @Test
-    void aNodeRestartsItselfOnlyWhenToldToAndOnlyWhenItCannotUnmount() throws IOException {
+    void rebootsOnlyWithSelfFenceAfterAFailedUnmount() throws IOException {
         mount("ext4");
         var pid = hold("cd %1$s; exec sleep 99");
         assertThat(agent("stop").status()).isEqualTo(1);
@@ -122,7 +122,7 @@ class FsStopTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1, true", "0, 1, false", "1, 0, false"})
-    void theNfsServerIsRestartedOnlyByThoseWhoUseForce(String nfsrestart, String force, boolean restarted)
+    void restartsTheNfsServerOnlyWithForceUnmount(String nfsrestart, String force, boolean restarted)
             throws IOException {
         var script = Path.of("/etc/init.d/nfs-kernel-server");
         assumeTrue(Files.isExecutable(script) && !Files.exists(Path.of("/run/systemd/system")),

@@ -72,7 +72,7 @@ class InitScriptTest {
         "ccsd cman rgmanager, rgmanager cman ccsd",
         "ccsd cman fenced rgmanager, rgmanager cman ccsd"
     })
-    void cmanStartsAndStopsWhatBelongsToIt(String first, String last) {
+    void cmanStartsAndStopsItsDaemons(String first, String last) {
         for (var script : first.split(" ")) {
             assertThat(node.script(script, "start").status()).as(script).isZero();
         }
@@ -169,7 +169,7 @@ class InitScriptTest {
     }
 
     @Test
-    void membershipOutlivesWhatReliesOnIt() throws IOException {
+    void membershipOutlivesItsDependents() throws IOException {
         node.script("cman", "start");
         node.script("rgmanager", "start");
         var outcome = node.script("cman", "stop");

@@ -117,7 +117,7 @@ class IpAgentTest {
 
     @ParameterizedTest
     @CsvSource({"10.7.0.9, 24", "fd07::9, 64"})
-    void anAddressThatSomebodyElseHoldsIsRefused(String address, String prefix) {
+    void refusesAnAddressInUseElsewhere(String address, String prefix) {
         // The kernel answers for a new IPv6 address a moment after it was given.
         neighbour.sh("ip addr add " + address + "/" + prefix + " dev there; until ip route get " + address
                 + " | grep -q ^local; do sleep 0.01; done");
@@ -237,7 +237,7 @@ class IpAgentTest {
     }
 
     @Test
-    void sleepingAfterRemovalIsOnlyForThoseWhoAskForIt(@TempDir Path folder) throws Exception {
+    void sleepsAfterRemovalOnlyIfConfigured(@TempDir Path folder) throws Exception {
         agent("start", "10.7.0.50");
         var calls = folder.resolve("calls");
         replace("sleep", "echo slept $1 >> " + calls, folder);

@@ -101,7 +101,7 @@ class KilledManagerTest {
     }
 
     @Test
-    void whatRunsIsTakenUpByTheNextManagerAndEndsWithIt() throws Exception {
+    void nextManagerAdoptsAndStopsRunningServices() throws Exception {
         start();
         await().atMost(SOON).until(() -> calls().contains("status"));
         var server = serverProcess();

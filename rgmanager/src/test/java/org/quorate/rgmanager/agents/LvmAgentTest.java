@@ -60,7 +60,7 @@ class LvmAgentTest {
 
     @ParameterizedTest
     @CsvSource({"'',tags.vg", "a,tags.a"})
-    void itIsActiveWhereItBearsTheNodesTag(String volume, String tags) {
+    void activatesAndTagsForTheNode(String volume, String tags) {
         assertThat(lvm("status", volume).status()).isEqualTo(7);
         assertThat(lvm("start", volume).status()).isZero();
         assertThat(lvm("start", volume).status()).isZero();
@@ -73,7 +73,7 @@ class LvmAgentTest {
     }
 
     @Test
-    void onlyWhatBearsTheTagIsActivated() {
+    void activatesOnlyTaggedVolumes() {
         lvm("start", "");
         assertThat(folder.resolve("lvm/calls")).hasContent("""
                 vgchange --deltag other vg
@@ -92,7 +92,7 @@ class LvmAgentTest {
     }
 
     @Test
-    void oneVolumeThatIsNotActiveIsTooMany() throws IOException {
+    void failsIfOneVolumeIsInactive() throws IOException {
         lvm("start", "");
         Files.delete(folder.resolve("lvm/active.b"));
         assertThat(lvm("status", "").status()).isEqualTo(7);
@@ -109,7 +109,7 @@ class LvmAgentTest {
     }
 
     @Test
-    void whatIsStillActiveIsNotStopped() throws IOException {
+    void stopFailsWhileAVolumeIsActive() throws IOException {
         lvm("start", "");
         Files.writeString(folder.resolve("lvm/busy"), "");
         assertThat(lvm("stop", "").status()).isEqualTo(1);
@@ -117,7 +117,7 @@ class LvmAgentTest {
     }
 
     @Test
-    void aNodeThatCannotDeactivateRestartsItselfWhenToldTo() throws IOException {
+    void selfFencesIfDeactivationFails() throws IOException {
         node.program("reboot", "echo \"$@\" >> \"$QUORATE_ROOT/reboots\"\n");
         var attributes = Map.of("vg_name", "vg", "self_fence", "yes");
         lvm("start", "");
@@ -132,7 +132,7 @@ class LvmAgentTest {
     }
 
     @Test
-    void aNodeWhoseTagStaysRestartsItselfWhenToldTo() throws IOException {
+    void selfFencesIfTheTagCannotBeRemoved() throws IOException {
         node.program("reboot", "echo \"$@\" >> \"$QUORATE_ROOT/reboots\"\n");
         lvm("start", "");
         Files.writeString(folder.resolve("lvm/sealed"), "");

@@ -57,7 +57,7 @@ class MetaDataTest {
         samba      | name PU, config_file =/etc/samba/smb.conf, smbd_options, nmbd_options, shutdown_wait, \
                      service_name <service%name
         """)
-    void itsParametersAreTheKnownOnes(String type, String expected) throws Exception {
+    void declaresTheExpectedParameters(String type, String expected) throws Exception {
         var parameters = new ArrayList<String>();
         for (var parameter : elements(metaData(type), "parameter")) {
             parameters.add(describe(parameter));
@@ -115,7 +115,7 @@ class MetaDataTest {
         systemd    | start 120, stop 120, status 10 every 10s, monitor 10 every 10s, meta-data 5, validate-all 10
         samba      | start 0, stop 0, status 0 every 30s, monitor 0 every 30s, meta-data 0, validate-all 0
         """)
-    void itsActionsAreTheKnownOnes(String type, String expected) throws Exception {
+    void declaresTheExpectedActions(String type, String expected) throws Exception {
         assertThat(elements(metaData(type), "action")).extracting(action -> action.getAttribute("name")
                 + (action.hasAttribute("depth") ? "/" + action.getAttribute("depth") : "")
                 + " " + action.getAttribute("timeout")
@@ -147,7 +147,7 @@ class MetaDataTest {
         systemd    | often
         samba      | often
         """)
-    void itsChildrenAreTheKnownOnes(String type, String expected) throws Exception {
+    void declaresTheExpectedChildren(String type, String expected) throws Exception {
         var found = new ArrayList<String>();
         var root = metaData(type);
         var attributes = elements(root, "attributes");

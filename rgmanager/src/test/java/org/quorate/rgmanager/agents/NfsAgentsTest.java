@@ -46,7 +46,7 @@ class NfsAgentsTest {
     @ParameterizedTest
     @ValueSource(strings = {"*", "@staff", "10.0.0.0/24", "fd00::/64", "*.example.org", "10.9.9.7", "fd09::7",
         "localhost"})
-    void whateverAClientMayBeItIsExportedToAndFoundAgain(String target) {
+    void exportsToEveryKindOfClient(String target) {
         ownTable();
         var attributes = Map.of("path", folder + "/data", "target", target, "options", "rw,no_root_squash", "fsid",
                 "25");
@@ -97,7 +97,7 @@ class NfsAgentsTest {
     }
 
     @Test
-    void whatCannotBeMeantIsRefused() {
+    void refusesInvalidParameters() {
         assertThat(client("start", Map.of("path", "data", "target", "*")).status()).isEqualTo(2);
         assertThat(client("start", Map.of("path", "/data", "target", "a b")).status()).isEqualTo(2);
         assertThat(client("start", Map.of("path", "/data")).status()).isEqualTo(2);
@@ -121,7 +121,7 @@ class NfsAgentsTest {
     }
 
     @Test
-    void aServerTakesAlongWhatItKnowsOfItsClients() throws IOException {
+    void clientStateMovesWithTheServer() throws IOException {
         server();
         var attributes = Map.of("path", folder + "/data", "nfspath", "kept");
         assertThat(node.agent("nfsserver", "status", attributes).status()).isEqualTo(7);
@@ -139,7 +139,7 @@ class NfsAgentsTest {
 
     /** It keeps its files open: those of the node before the service starts, and those of the service after it. */
     @Test
-    void whatRemembersClientsMovesAlongWithItsFiles() throws IOException {
+    void clientTrackerMovesWithItsFiles() throws IOException {
         server();
         node.sh("mkdir -p " + folder + "/var/lib/nfs/nfsdcld");
         node.program("nfsdcld", "if [ \"$1\" != stay ]; then setsid \"$0\" stay < /dev/null > /dev/null 2>&1 &\n"

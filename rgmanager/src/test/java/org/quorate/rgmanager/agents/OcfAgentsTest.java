@@ -143,7 +143,7 @@ class OcfAgentsTest {
           Route    | destination='10.99.0.0/24' device='eth0' gateway='10.8.8.2'
           anything | binfile='/bin/sleep' cmdline_options='300' pidfile='%1$s/pid' logfile='%1$s/l' errlogfile='%1$s/e'
         """)
-    void itStartsIsWatchedAndStops(String type, String parameters) throws Exception {
+    void startsMonitorsAndStops(String type, String parameters) throws Exception {
         node.sh("ip link add eth0 type veth peer name far; ip link set far up; ip link set eth0 up"
                 + "; ip addr add 10.8.8.1/24 dev eth0");
         TreeNode resource = resource("<ocf provider='heartbeat' type='" + type + "' name='r' "
@@ -165,7 +165,7 @@ class OcfAgentsTest {
           Filesystem | device='/dev/nowhere' directory='%1$s/mnt' fstype='ext4' | 5 | find device [/dev/nowhere]
           IPaddr2    | ip='not.an.address' nic='lo' cidr_netmask='24' | 6 | not.an.address
         """)
-    void whatIsAmissIsSaidByNumberAndReason(String type, String parameters, int status, String reason)
+    void reportsExitCodeAndReason(String type, String parameters, int status, String reason)
             throws Exception {
         Program.needs("modprobe");
         TreeNode resource = resource("<ocf provider='heartbeat' type='" + type + "' name='r' "
@@ -200,7 +200,7 @@ class OcfAgentsTest {
     }
 
     @Test
-    void whatIsNotInstalledIsToldAndNotInstalledWhenItIsCalled() throws Exception {
+    void reportsAMissingAgentAsNotInstalled() throws Exception {
         resource("<ocf provider='heartbeat' type='Nonsense' name='n'/>");
         assertThat(warnings).singleElement().asString().startsWith("ocf:heartbeat:Nonsense is not installed here");
     }

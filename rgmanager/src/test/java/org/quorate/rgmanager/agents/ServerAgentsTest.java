@@ -270,7 +270,7 @@ class ServerAgentsTest {
     }
 
     @Test
-    void whatIsWrongWithAConfigurationOfNamedIsSaid() throws IOException {
+    void reportsNamedConfigurationErrors() throws IOException {
         node.needs("named", "named-checkconf");
         Files.writeString(folder.resolve("named.conf"), "options { nonsense 3; };\n");
         var outcome = node.agent("named", "start",
@@ -302,7 +302,7 @@ class ServerAgentsTest {
     }
 
     @Test
-    void whatIsWrongWithAConfigurationOfSlapdIsSaid() throws IOException {
+    void reportsSlapdConfigurationErrors() throws IOException {
         var outcome = node.agent("openldap", "start", Map.of("config_file", directoryServer("nonsense 3\n")));
         assertThat(outcome.status()).isEqualTo(1);
         assertThat(outcome.output()).contains("unknown directive <nonsense>");
@@ -425,7 +425,7 @@ class ServerAgentsTest {
     }
 
     @Test
-    void whatADeadServerLeftIsEndedBeforeTheNextBegins() throws IOException {
+    void killsLeftoverProcessesBeforeAStart() throws IOException {
         node.program("parent", "sleep 60 &\nexec sleep 61\n");
         shell("make_folder && launch '' parent", "web");
         var first = node.processOf("stand-in");

@@ -77,7 +77,7 @@ class SharedMountAgentsTest {
     }
 
     @Test
-    void anExportStaysWhereItIsToldToAndAtOtherPlacesAnyway() {
+    void honoursNoUnmountAndKeepsOtherMounts() {
         var attributes = new HashMap<>(Map.of("mountpoint", place, "host", "filer", "export", "/home"));
         netfs("start", attributes);
         node.sh("mkdir " + folder + "/other; /usr/bin/mount -t tmpfs filer:/home " + folder + "/other");
@@ -131,13 +131,13 @@ class SharedMountAgentsTest {
 
     @ParameterizedTest
     @CsvSource({"data,filer,/home,nfs", "/data,'',/home,nfs", "/data,filer,'',nfs", "/data,filer,/home,ext4"})
-    void whatCannotBeMeantIsRefused(String mountpoint, String host, String export, String type) {
+    void refusesInvalidParameters(String mountpoint, String host, String export, String type) {
         assertThat(netfs("start", Map.of("mountpoint", mountpoint, "host", host, "export", export, "fstype", type))
                 .status()).isEqualTo(2);
     }
 
     @Test
-    void aClusterFileSystemIsUnmountedByForceAndByItsLastUserOnly() {
+    void unmountsAClusterFileSystemOnlyIfForcedAndUnused() {
         var made = node.sh("truncate -s 4M " + folder + "/image; mkfs.ext4 -q " + folder
                 + "/image && losetup --find --show " + folder + "/image || echo none").strip();
         assumeTrue(made.startsWith("/dev/"), "needs loop devices and mkfs.ext4");

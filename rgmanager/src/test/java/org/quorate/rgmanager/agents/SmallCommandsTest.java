@@ -68,7 +68,7 @@ class SmallCommandsTest {
             -s debug                         ; ''
             -s 5 -l 4                        ; ''
             """)
-    void itLogsAsRgmanagerDoes(String options, String expected) throws IOException {
+    void logsLikeRgmanager(String options, String expected) throws IOException {
         settings("local4", 5, 5);
         var words = new ArrayList<>(options.isEmpty() ? List.of() : List.of(options.split(" ")));
         words.add("switched over");
@@ -93,7 +93,7 @@ class SmallCommandsTest {
     }
 
     @Test
-    void aWrongSeverityIsToldAndCostsNoMessage() throws IOException {
+    void reportsABadSeverityAndStillLogs() throws IOException {
         assertThat(clulog("-s", "loud", "hello").output())
                 .isEqualTo("clulog: -s loud: no severity; give 0 to 7, or a word as err, notice, debug\n");
         assertThat(heard()).endsWith("daemon.6|--|hello|");

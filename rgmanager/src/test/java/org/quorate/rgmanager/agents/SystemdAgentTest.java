@@ -134,7 +134,7 @@ class SystemdAgentTest {
     }
 
     @Test
-    void aUnitStopsAlsoWhenSystemdStartsAnewMeanwhile() {
+    void stopsAUnitWhileSystemdRestarts() {
         unit("slow", "[Service]\\nExecStart=/bin/sleep 1000\\nExecStop=/bin/sleep 2");
         assertThat(agent("start", "slow").status()).isZero();
         run("(until systemctl is-active slow | grep -q deactivating; do :; done; systemctl daemon-reexec)"
@@ -145,7 +145,7 @@ class SystemdAgentTest {
     }
 
     @Test
-    void aUnitIsNotTakenForFailedWhileSystemdStartsAnew() {
+    void unitStaysHealthyWhileSystemdRestarts() {
         unit("web", "[Service]\\nExecStart=/bin/sleep 1000");
         assertThat(agent("start", "web").status()).isZero();
         run("mv /run/systemd/private /run/systemd/aside; (sleep 0.5; mv /run/systemd/aside /run/systemd/private)"
@@ -154,7 +154,7 @@ class SystemdAgentTest {
     }
 
     @Test
-    void whatStartsAtBootIsRefused() {
+    void refusesEnabledUnits() {
         unit("boot", "[Service]\\nExecStart=/bin/sleep 1000\\n[Install]\\nWantedBy=boot.target");
         run("mkdir -p /run/units/boot.target.wants; ln -s ../boot.service /run/units/boot.target.wants/;"
                 + " systemctl daemon-reload");
@@ -165,7 +165,7 @@ class SystemdAgentTest {
     }
 
     @Test
-    void whatIsNotThereCannotBeStartedAndNeedNotBeStopped() {
+    void missingUnitFailsToStartButStops() {
         assertThat(agent("start", "none").status()).isEqualTo(5);
         assertThat(agent("stop", "none")).isEqualTo(new Outcome(0, ""));
         assertThat(agent("start", "a b").status()).isEqualTo(2);

@@ -58,7 +58,7 @@ class VmAgentTest {
     }
 
     @Test
-    void aGuestIsStartedOnceCheckedAndShutDown() throws IOException {
+    void startsChecksAndShutsDownAVm() throws IOException {
         assertThat(vm("status").status()).isEqualTo(7);
         assertThat(vm("start").status()).isZero();
         assertThat(vm("start").status()).isZero();
@@ -70,7 +70,7 @@ class VmAgentTest {
     }
 
     @Test
-    void aGuestThatDoesNotListenIsDestroyedUnlessThatIsForbidden() throws IOException {
+    void destroysAnUnresponsiveVmUnlessForbidden() throws IOException {
         vm("start");
         Files.writeString(folder.resolve("virt/deaf"), "");
         assertThat(vm("stop", "no_kill", "1", "shutdown_wait", "1").status()).isEqualTo(1);
@@ -79,14 +79,14 @@ class VmAgentTest {
     }
 
     @Test
-    void aGuestIsDescribedByAFileOfThePath() throws IOException {
+    void findsTheDefinitionOnThePath() throws IOException {
         var file = Files.writeString(folder.resolve("test.xml"), "<domain><name>test</name></domain>");
         assertThat(vm("start", "path", "/nowhere:" + folder).status()).isZero();
         assertThat(calls()).containsExactly("create " + file);
     }
 
     @Test
-    void aFileThatDescribesAnotherGuestStartsNone() throws IOException {
+    void refusesTheDefinitionOfAnotherVm() throws IOException {
         var file = Files.writeString(folder.resolve("web.xml"), "<domain><name>test 2</name></domain>").toString();
         assertThat(vm("start", "xmlfile", file)).isEqualTo(
                 new Outcome(1, "<err> [vm.sh] " + file + " does not define a VM named test\n"));
@@ -95,7 +95,7 @@ class VmAgentTest {
     }
 
     @Test
-    void aSavedGuestIsRestoredOnce() throws IOException {
+    void restoresASavedVmOnce() throws IOException {
         var images = folder.resolve("images");
         vm("start");
         assertThat(vm("stop", "snapshot", images.toString()).status()).isZero();
@@ -109,7 +109,7 @@ class VmAgentTest {
     /** virsh says the second when the connection breaks, too. */
     @ParameterizedTest
     @CsvSource({"list, error: failed to connect to the hypervisor", "domstate, error: failed to get domain '7-7'"})
-    void whereLibvirtDoesNotAnswerNothingIsTakenForStopped(String command, String answer) throws IOException {
+    void doesNotReportStoppedWhileLibvirtIsDown(String command, String answer) throws IOException {
         state("running");
         refuse(command, answer);
         for (var action : List.of("status", "stop", "start")) {
@@ -125,7 +125,7 @@ class VmAgentTest {
     }
 
     @Test
-    void aNodeThatBootsDoesNotStartTheGuestByItself() throws IOException {
+    void disablesLibvirtAutostart() throws IOException {
         Files.writeString(folder.resolve("virt/autostart"), "");
         assertThat(vm("stop").status()).isZero();
         assertThat(calls()).containsExactly("autostart --disable 7-7");
@@ -159,7 +159,7 @@ class VmAgentTest {
         migrate_options | --unsafe --undefinesource | \
             migrate --live --unsafe --undefinesource 7-7 qemu+ssh://node2/system
         """)
-    void aGuestGoesWhereItIsSent(String attribute, String value, String call) throws IOException {
+    void migratesToTheTarget(String attribute, String value, String call) throws IOException {
         vm("start");
         assertThat(migrate(attribute, value).status()).isZero();
         assertThat(calls()).endsWith(call);
@@ -173,7 +173,7 @@ class VmAgentTest {
         -        | 6           | there is no such guest
         shut off | 7           | it ended on the way
         """)
-    void aFailedMigrationSaysWhereTheGuestIs(String state, int status, String because) throws IOException {
+    void failedMigrationReportsTheVmsLocation(String state, int status, String because) throws IOException {
         if (state == null) {
             Files.delete(folder.resolve("virt/state"));
         } else {
@@ -184,7 +184,7 @@ class VmAgentTest {
     }
 
     @Test
-    void aGuestThatRunsOnTheTargetHasGoneThereWhateverIsSaid() throws IOException {
+    void migrationSucceedsIfTheVmRunsOnTheTarget() throws IOException {
         refuse("migrate", "error: client socket is closed");
         Files.writeString(folder.resolve("virt/there/state"), "running\n");
         assertThat(migrate("migrate", "live").output()).contains("test runs on node2 despite the error");
@@ -192,7 +192,7 @@ class VmAgentTest {
     }
 
     @Test
-    void whatCannotBeMeantIsRefused() {
+    void refusesInvalidParameters() {
         assertThat(vm("start", "use_virsh", "0").status()).isEqualTo(6);
         assertThat(vm("start", "hypervisor", "vmware").status()).isEqualTo(2);
         assertThat(vm("start", "name", "a/b").status()).isEqualTo(2);

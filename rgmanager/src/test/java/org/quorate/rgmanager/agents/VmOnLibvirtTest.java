@@ -65,7 +65,7 @@ class VmOnLibvirtTest {
     }
 
     @Test
-    void aGuestIsStartedOnceCheckedAndStopped() {
+    void startsChecksAndStopsAVm() {
         assertThat(vm(first, "status").status()).isEqualTo(7);
         assertThat(vm(first, "stop")).isEqualTo(new Outcome(0, ""));
         assertSuccess(vm(first, "start"));
@@ -78,7 +78,7 @@ class VmOnLibvirtTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"live", "pause"})
-    void aGuestGoesToTheOtherHostAndBack(String how) {
+    void migratesAndMigratesBack(String how) {
         var processes = "pgrep -c qemu-system || :";
         assertSuccess(vm(first, "start"));
         assertSuccess(vm(first, "migrate", "am2", "migrate", how));
@@ -93,7 +93,7 @@ class VmOnLibvirtTest {
 
     /** A guest that its host knows also when it does not run leaves its description behind, and that runs nothing. */
     @Test
-    void aDefinedGuestIsShutOffWhereItWentFrom() {
+    void definedVmIsShutOffOnTheSource() {
         first.sh("virsh -q define " + folder.resolve("tiny.xml"));
         assertSuccess(vm(first, "start", "", "xmlfile", ""));
         assertSuccess(vm(first, "migrate", "am2"));
@@ -103,7 +103,7 @@ class VmOnLibvirtTest {
     }
 
     @Test
-    void aGuestThatCannotGoIsStillHere() {
+    void vmKeepsRunningAfterAFailedMigration() {
         assertSuccess(vm(first, "start"));
         assertThat(vm(first, "migrate", "nowhere").status()).isEqualTo(150);
         second.killLibvirt();
@@ -117,7 +117,7 @@ class VmOnLibvirtTest {
     }
 
     @Test
-    void aGuestOutlivesLibvirtAndIsNotTakenForStoppedMeanwhile() {
+    void doesNotReportStoppedWhileLibvirtIsDown() {
         assertSuccess(vm(first, "start"));
         first.killLibvirt();
         for (var action : List.of("status", "stop", "start")) {
@@ -137,7 +137,7 @@ class VmOnLibvirtTest {
 
     /** virsh takes digits for the number of a guest that runs. */
     @Test
-    void aGuestIsKnownByItsNameAlone() {
+    void identifiesAVmOnlyByName() {
         assertSuccess(vm(first, "start"));
         var number = first.sh("virsh -q domid tiny").strip();
         assertThat(vm(first, "status", "", "name", number).status()).isEqualTo(7);
@@ -147,7 +147,7 @@ class VmOnLibvirtTest {
 
     /** The process of one that libvirt keeps after a crash still has its disks, and is in the way of a new one. */
     @Test
-    void aCrashedGuestIsRemovedAndStartedAnew() {
+    void removesAndRestartsACrashedVm() {
         assertSuccess(vm(first, "start"));
         first.sh("virsh -q qemu-monitor-command tiny --hmp 'o /b 0x505 1'");
         Awaitility.await().untilAsserted(() -> assertThat(vm(first, "status").output()).contains("tiny is crashed"));
@@ -159,7 +159,7 @@ class VmOnLibvirtTest {
 
     /** It may have run on another node since, and changed its disks. */
     @Test
-    void whatLibvirtSavedByItselfIsNotGoneOnWith() {
+    void discardsLibvirtsManagedSave() {
         first.sh("virsh -q define " + folder.resolve("tiny.xml") + "; virsh -q autostart tiny");
         assertSuccess(vm(first, "start", "", "xmlfile", ""));
         first.sh("virsh -q managedsave tiny");
@@ -170,7 +170,7 @@ class VmOnLibvirtTest {
     }
 
     @Test
-    void aSavedGuestGoesOnWhereItWas() {
+    void resumesASavedVm() {
         var images = folder.resolve("images");
         assertSuccess(vm(first, "start"));
         assertThat(vm(first, "stop", "", "snapshot", images.toString()).output()).contains("saved tiny");

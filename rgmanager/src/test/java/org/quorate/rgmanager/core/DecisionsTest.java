@@ -78,7 +78,7 @@ class DecisionsTest {
     }
 
     @Test
-    void whileAnOwnerIsNotFencedItIsSaidWhatIsWaitedFor() {
+    void explainsTheWaitForFencing() {
         pass(10);
         world.node(1).wantsReboot = false;
         world.crash(world.node(1));
@@ -108,7 +108,7 @@ class DecisionsTest {
     }
 
     @Test
-    void whatItsPolicyDisablesIsToldOnce() {
+    void recordsADisableByPolicyOnce() {
         world = new World(new Random(11), 3, () -> Fixture.configuration(3, """
                 <service name="app" recovery="disable"><script name="s"/></service>"""));
         pass(10);
@@ -120,7 +120,7 @@ class DecisionsTest {
     }
 
     @Test
-    void whatIsNotStartedSaysWhyNot() {
+    void explainsWhyAServiceIsNotStarted() {
         pass(10);
         assertThat(lines(1, LATER)).containsExactly("disabled: it was never started, and autostart is off");
         assertThat(lines(1, WEB)).containsExactly("not started: members changed; service:web depends on"
@@ -177,7 +177,7 @@ class DecisionsTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
-    void whateverBefallsTheClusterThereAreNeverMoreThanTenInTheirOrder(int seed) {
+    void keepsAtMostTenDecisionsInOrder(int seed) {
         var random = new Random(seed);
         world.agentFailures = 0.2;
         for (int round = 0; round < 20; round++) {

@@ -64,7 +64,7 @@ class DeferredPlacementsTest {
     }
 
     @Test
-    void whatWasBusyWhenABetterMemberCameGoesToIt() {
+    void failsBackAServiceThatWasBusy() {
         for (int seed = 0; seed < 20; seed++) {
             var world = world(seed, 3, "<service name='web' domain='third'><ip address='10.0.0.1'/></service>");
             // Whatever is under way at each moment in which the best node is away or back.
@@ -82,7 +82,7 @@ class DeferredPlacementsTest {
     }
 
     @Test
-    void whatDependsComesBackHoweverTheirStopsAndStartsFallTogether() {
+    void restartsDependentsForAnyInterleaving() {
         for (int seed = 0; seed < 20; seed++) {
             var world = world(seed, 3, "<service name='db'><ip address='10.0.0.1'/></service>"
                     + "<service name='web' depend='service:db'><ip address='10.0.0.2'/></service>");
@@ -95,7 +95,7 @@ class DeferredPlacementsTest {
     }
 
     @Test
-    void whatDependsIsNotStoppedForWhatRunsAgainWhenItsTurnComes() {
+    void keepsADependentIfItsDependencyRunsAgain() {
         var resources = new StringBuilder();
         for (int i = 1; i <= 40; i++) {
             resources.append("<ip address='10.0.1.").append(i).append("'/>");
@@ -118,7 +118,7 @@ class DeferredPlacementsTest {
     @ParameterizedTest
     @CsvSource({"'', hard, STOPPED", "'', soft, STARTED", CENTRAL + ", hard, STOPPED",
         CENTRAL + ", soft, STARTED"})
-    void whatStoppedWhileStartsWereLockedTakesAlongWhatDependsWhenTheyAreNot(String mode, String depend,
+    void stopsDependentsAfterUnlock(String mode, String depend,
             ServiceState wanted) {
         var world = world(1, 3, mode, dependent(depend));
         lockStarts(world, true);
@@ -131,7 +131,7 @@ class DeferredPlacementsTest {
     @ParameterizedTest
     @CsvSource({"'', hard, STOPPED", "'', soft, STARTED", CENTRAL + ", hard, STOPPED",
         CENTRAL + ", soft, STARTED"})
-    void whatStoppedWhileItWasFrozenTakesAlongWhatDependsWhenItIsNot(String mode, String depend, ServiceState wanted) {
+    void stopsDependentsAfterUnfreeze(String mode, String depend, ServiceState wanted) {
         var world = world(1, 3, mode, dependent(depend));
         act(world, 1, ServiceRequest.FREEZE, "web", 0);
         act(world, 1, ServiceRequest.STOP_USER, "db", 0);
@@ -142,7 +142,7 @@ class DeferredPlacementsTest {
 
     @ParameterizedTest
     @CsvSource({"'', RESTART", "'', RELOCATE", "'', ", CENTRAL + ", RESTART", CENTRAL + ", RELOCATE", CENTRAL + ", "})
-    void whatWasToRunOnButStoppedWhileStartsWereLockedStartsWhenTheyAreNot(String mode, ServiceRequest asked) {
+    void restartsStoppedServicesWhenStartsAreUnlocked(String mode, ServiceRequest asked) {
         var world = world(1, 3, mode, "<service name='web' recovery='relocate'><ip address='10.0.0.1'/></service>");
         lockStarts(world, true);
         if (asked == null) {
@@ -157,7 +157,7 @@ class DeferredPlacementsTest {
     }
 
     @Test
-    void whatRunsIsNotStoppedToBeEnabledElsewhereWhileStartsAreLocked() {
+    void enableDoesNotStopAServiceWhileStartsAreLocked() {
         var world = world(1, 3, CENTRAL, "<service name='web'><ip address='10.0.0.1'/></service>");
         lockStarts(world, true);
         int owner = record(world, "web").owner();
@@ -171,7 +171,7 @@ class DeferredPlacementsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", CENTRAL})
-    void whatIsFrozenWhenStartsAreUnlockedStartsWhenItIsNotFrozenEither(String mode) {
+    void startsAServiceOnceUnlockedAndUnfrozen(String mode) {
         var world = world(1, 3, mode, "<service name='web'><ip address='10.0.0.1'/></service>");
         lockStarts(world, true);
         act(world, 1, ServiceRequest.RESTART, "web", 0);
@@ -184,7 +184,7 @@ class DeferredPlacementsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", CENTRAL})
-    void whatWasFrozenWhenItsOwnerDiedStartsWhenItIsNot(String mode) {
+    void recoversAFrozenServiceAfterUnfreeze(String mode) {
         var world = world(1, 3, mode, "<service name='web' domain='third'><ip address='10.0.0.1'/></service>");
         act(world, 1, ServiceRequest.FREEZE, "web", 0);
         world.crash(world.node(3));
@@ -218,7 +218,7 @@ class DeferredPlacementsTest {
     }
 
     @Test
-    void whoHasJustNoRoomLeftIsPassedOver() {
+    void skipsANodeThatHasJustBecomeFull() {
         for (int seed = 0; seed < 60; seed++) {
             var world = world(seed, 3, """
                     <service name='web'><ip address='10.0.0.1'/></service>
@@ -244,7 +244,7 @@ class DeferredPlacementsTest {
     }
 
     @Test
-    void aFrozenGuestStaysWithItsOwnerWhereverItIsEnabled() {
+    void frozenVmStaysWithItsOwner() {
         var world = world(1, 3, "<vm name='guest'/>");
         int owner = record(world, "vm:guest").owner();
         act(world, 1, ServiceRequest.FREEZE, "vm:guest", 0);
@@ -255,7 +255,7 @@ class DeferredPlacementsTest {
     }
 
     @Test
-    void whatIsDisabledWhileSomebodyElseStartsItDoesNotRun() {
+    void disableWinsOverAConcurrentStart() {
         for (int seed = 0; seed < 20; seed++) {
             var world = world(seed, 3, "<service name='web'><ip address='10.0.0.1'/></service>");
             act(world, 1, ServiceRequest.STOP_USER, "web", 0);
@@ -270,7 +270,7 @@ class DeferredPlacementsTest {
 
     /** Somebody who wants to start it has just heard that it runs, and writes so. */
     @Test
-    void aGuestThatIsDisabledStaysSoWhoeverHasJustFoundItRunning() {
+    void disabledVmStaysDisabledWhenFoundRunning() {
         for (int seed = 0; seed < 100; seed++) {
             var world = world(seed, 3, "<vm name='guest'/>");
             int owner = record(world, "vm:guest").owner();
@@ -306,7 +306,7 @@ class DeferredPlacementsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", CENTRAL})
-    void whatIsStoppedAltogetherSinceAPartOfItCouldNotBeComesBack(String mode) {
+    void restartsAServiceAfterAFailedPartialStop(String mode) {
         for (int seed = 0; seed < 20; seed++) {
             var world = world(seed, 3, mode, "<service name='web'><ip address='10.0.0.1'/><ip address='10.0.0.2'/>"
                     + "</service>");
@@ -325,7 +325,7 @@ class DeferredPlacementsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", CENTRAL})
-    void itComesBackAlsoWhenItsManagerDiesBeforeTheChangeIsOver(String mode) {
+    void restartsAServiceIfItsManagerDiesDuringTheChange(String mode) {
         int died = 0;
         for (int seed = 0; seed < 40; seed++) {
             var world = world(seed, 3, mode, "<service name='web'><ip address='10.0.0.1'/></service>");
@@ -347,7 +347,7 @@ class DeferredPlacementsTest {
     }
 
     @Test
-    void whoHasTheNextConfigurationEarlierAndWhoHasItLaterDoNotLeaveAServiceToEachOther() {
+    void startsAServiceWhenMembersUpdateAtDifferentTimes() {
         String services = "<service name='db' domain='third'><ip address='10.0.0.1'/></service>"
                 + "<service name='web' depend='service:db'><ip address='10.0.0.2'/></service>";
         for (int seed = 0; seed < 100; seed++) {
@@ -361,7 +361,7 @@ class DeferredPlacementsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", CENTRAL})
-    void itComesBackAlsoWhenItsManagerIsToldOfTheConfigurationAgain(String mode) {
+    void restartsAServiceIfTheConfigurationArrivesTwice(String mode) {
         for (int seed = 0; seed < 20; seed++) {
             var world = world(seed, 3, mode, "<service name='web'><ip address='10.0.0.1'/></service>");
             var owner = world.node(record(world, "web").owner());
@@ -378,7 +378,7 @@ class DeferredPlacementsTest {
     }
 
     @Test
-    void itComesBackAlsoWhenMembersCannotAgreeWhileItChanges() {
+    void restartsAServiceIfMembersCannotAgreeDuringTheChange() {
         for (int seed = 0; seed < 20; seed++) {
             var world = world(seed, 3, "<service name='web'><ip address='10.0.0.1'/></service>");
             world.configure(() -> Fixture.configuration(2, 3, DOMAINS

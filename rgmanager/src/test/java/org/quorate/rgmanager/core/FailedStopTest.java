@@ -71,7 +71,7 @@ class FailedStopTest {
     }
 
     @Test
-    void whoHasLookedCanVouchForIt() {
+    void administratorCanConfirmTheStop() {
         assertThat(act(another(), ServiceRequest.DISABLE, 0, true).result()).isEqualTo(ServiceResult.WARNING);
         assertThat(record().state()).isEqualTo(ServiceState.DISABLED);
         world.stopFailures = 0;

@@ -73,7 +73,7 @@ class FrozenChangeTest {
     }
 
     @Test
-    void whatAStopLeftIsStoppedAsItWasStarted() {
+    void stopsLeftoversWithTheirOriginalConfiguration() {
         pass();
         world.stopFailures = 1;
         act(ServiceRequest.STOP_USER);
@@ -86,7 +86,7 @@ class FrozenChangeTest {
     }
 
     @Test
-    void whatTheChangeItselfCouldNotStopIsStoppedAsItWasStarted() {
+    void stopsLeftoversOfAChangeWithTheirOriginalConfiguration() {
         pass();
         world.stopFailures = 1;
         world.configure(() -> Fixture.configuration(2, 1, text("10.0.0.2", "0")));
@@ -98,7 +98,7 @@ class FrozenChangeTest {
     }
 
     @Test
-    void oneThatIsTakenOutRunsOnAndIsSpokenOf() {
+    void removedServiceKeepsRunningWithAWarning() {
         pass();
         act(ServiceRequest.FREEZE);
         world.calls.clear();
@@ -110,7 +110,7 @@ class FrozenChangeTest {
     }
 
     @Test
-    void oneThatIsTakenOutIsLookedAfterAgainWhenItComesBackWhoeverLooks() {
+    void restoredServiceIsManagedAgain() {
         pass();
         act(ServiceRequest.FREEZE);
         world.configure(() -> Fixture.configuration(2, 1, ""));
@@ -127,7 +127,7 @@ class FrozenChangeTest {
     }
 
     @Test
-    void whatTheChangeCouldNotStopOfOneThatIsTakenOutTheNextManagerStops() {
+    void nextManagerStopsLeftoversOfARemovedService() {
         pass();
         world.stopFailures = 1;
         world.configure(() -> Fixture.configuration(2, 1, ""));

@@ -16,7 +16,7 @@ class HangingManagerTest {
 
     @ParameterizedTest(name = "{0}, central processing {1}, n{2} hangs")
     @CsvSource({"RELOCATE,0,3", "ENABLE,0,3", "RELOCATE,1,3", "RELOCATE,1,1", "DISABLE,1,1"})
-    void whoAskedIsAnsweredInTheEndAndTheServiceIsNotLost(ServiceRequest request, int central, int hanging) {
+    void answersTheClientAndKeepsTheService(ServiceRequest request, int central, int hanging) {
         var world = new World(new Random(2), 3, () -> Fixture.configuration(1, 3,
                 "central_processing=\"" + central + "\"", """
                 <failoverdomains><failoverdomain name="d" ordered="1">

@@ -81,7 +81,7 @@ class KnownWordsTest {
     }
 
     @Test
-    void whatHasFailedCannotBeStarted() {
+    void refusesToStartAFailedService() {
         int owner = owner();
         world.stopFailures = 1;
         act(owner, ServiceRequest.STOP_USER);

@@ -79,7 +79,7 @@ class LateJoinerTest {
     }
 
     @Test
-    void whatAnAdministratorStoppedDoesNotStartWhenStartsAreUnlocked() {
+    void manuallyStoppedServiceStaysStoppedAfterUnlock() {
         world.startManager(world.node(3));
         pass();
         ask(1, new RgRequest.SetLock(true));

@@ -79,7 +79,7 @@ class MaintenanceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {EACH, ONE})
-    void itsServicesGoElsewhereWithOneStopAndOneStartEachAndComeBackAfterwards(String how) {
+    void movesServicesAwayOnceAndBackAfterwards(String how) {
         for (long seed = 1; seed <= 12; seed++) {
             begin(seed, how);
             assertThat(owners()).as("seed " + seed).containsOnlyKeys("a", "b", "c", "bound").containsValue(3);
@@ -100,7 +100,7 @@ class MaintenanceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {EACH, ONE})
-    void itStaysEmptyOverRestartsOfManagersAndMachines(String how) {
+    void nodeStaysEmptyAcrossRestarts(String how) {
         begin(5, how);
         maintain(3);
         world.crashManager(world.node(3));
@@ -126,7 +126,7 @@ class MaintenanceTest {
           1       | ENABLE   | 1  | 3      | FAILURE | stays
           1       | RELOCATE | 1  | 3      | FAILURE | stays
         """)
-    void nobodyPutsAServiceThere(int central, ServiceRequest asked, int on, int target, ServiceResult result,
+    void refusesToPlaceServicesOnTheNode(int central, ServiceRequest asked, int on, int target, ServiceResult result,
             String owner) {
         begin(7, central == 1 ? ONE : EACH);
         maintain(3);
@@ -145,7 +145,7 @@ class MaintenanceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {EACH, ONE})
-    void whatIsEnabledThereWithoutAPlaceGoesElsewhere(String how) {
+    void enableWithoutATargetChoosesAnotherNode(String how) {
         begin(8, how);
         maintain(3);
         act(1, ServiceRequest.DISABLE, "b", 0);
@@ -155,7 +155,7 @@ class MaintenanceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {EACH, ONE})
-    void whatIsFrozenOrLockedLeavesWhenItMay(String how) {
+    void movesFrozenOrLockedServicesOnceReleased(String how) {
         begin(9, how);
         act(3, ServiceRequest.FREEZE, "a", 0);
         world.ask(world.node(1), new RgRequest.SetLock(true));

@@ -63,7 +63,7 @@ class MasterChangesTest {
     }
 
     @Test
-    void whoIsRefusedLearnsWhatIsInTheWayOnEachNode() {
+    void refusalGivesAReasonPerNode() {
         world = new World(new Random(1), 1, () -> Fixture.configuration(1, 1, "central_processing=\"1\"", """
                 <service name="a" exclusive="1" autostart="0"/><service name="b"/>
                 <service name="c" depend="service:a"/>"""));
@@ -82,7 +82,7 @@ class MasterChangesTest {
     }
 
     @Test
-    void whoeverAskedGetsAnAnswerThoughTheMasterGoesAndTheServiceRuns() {
+    void answersAndStartsTheServiceDespiteLosingTheMaster() {
         for (long seed = 1; seed <= SEEDS; seed++) {
             begin(seed, "central_processing=\"1\"");
             var chance = new Random(seed);
@@ -112,7 +112,7 @@ class MasterChangesTest {
     }
 
     @Test
-    void whatTheMasterHadNotDecidedAboutItsSuccessorDecidesAbout() {
+    void newMasterHandlesPendingEvents() {
         for (long seed = 1; seed <= SEEDS; seed++) {
             begin(seed, 5, "central_processing=\"1\"");
             if (record(2).owner() != 3) {
@@ -130,7 +130,7 @@ class MasterChangesTest {
     }
 
     @Test
-    void aMemberThatComesLaterLearnsThatStartsAreLockedAndWhatIsFrozen() {
+    void lateMemberLearnsLockAndFreezeState() {
         for (String attributes : List.of("", "central_processing=\"1\"")) {
             begin(1, attributes);
             world.crashManager(world.node(3));

@@ -71,7 +71,7 @@ class MigrationLockTest {
     }
 
     @Test
-    void nobodyStartsWhatASilentMemberMayHaveBeenSent() {
+    void doesNotStartAVmThatASilentTargetMayRun() {
         loseAllWhoKnow();
         assertThat(runsOn()).containsExactly(target);
         assertThat(world.expecting(GUEST)).containsExactly(target);
@@ -82,7 +82,7 @@ class MigrationLockTest {
     }
 
     @Test
-    void itWouldBeStartedTwiceIfNobodyTriedTheSecondLock() {
+    void startsTwiceWithoutTheMigrationLock() {
         world.arrivalsAreForgotten = true;
         assertThatThrownBy(this::loseAllWhoKnow).isInstanceOf(AssertionError.class)
                 .hasMessageStartingWith("vm:guest is started on node");
@@ -103,7 +103,7 @@ class MigrationLockTest {
     }
 
     @Test
-    void whatWasDisabledMeanwhileIsStoppedWhereItIsFound() {
+    void stopsADisabledVmWhereItIsFound() {
         loseAllWhoKnow();
         assertThat(((RgReply.Ended) act(third, ServiceRequest.DISABLE, 0)).result()).isEqualTo(ServiceResult.SUCCESS);
         assertThat(runsOn()).containsExactly(target);
@@ -115,7 +115,7 @@ class MigrationLockTest {
     }
 
     @Test
-    void itStartsElsewhereOnceTheTargetIsFenced() {
+    void startsElsewhereOnceTheTargetIsFenced() {
         loseAllWhoKnow();
         world.crash(world.node(target));
         pass(20);
@@ -125,7 +125,7 @@ class MigrationLockTest {
     }
 
     @Test
-    void whatHasNotArrivedIsStartedOnceTheTargetsNextManagerSaysSo() {
+    void startsOnceTheTargetConfirmsTheVmIsAbsent() {
         world.migration = STAYED;
         loseAllWhoKnow();
         assertThat(runsOn()).as("it died with its node").isEmpty();
@@ -137,7 +137,7 @@ class MigrationLockTest {
     }
 
     @Test
-    void oneWhoDecidesForAllTriesAgainToo() {
+    void centralProcessingAlsoRetries() {
         world = new World(new Random(1), 3, () -> Fixture.configuration(1, 3, "central_processing='1'",
                 "<vm name='guest'/>"));
         theGuestRuns();
@@ -166,7 +166,7 @@ class MigrationLockTest {
 
     @ParameterizedTest(name = "the agent answers {0}")
     @ValueSource(ints = {0, 1, 6, 7, STAYED})
-    void nobodyExpectsItWhenTheMigrationIsOver(int code) {
+    void releasesTheLockAfterMigration(int code) {
         world.migration = code;
         act(source, ServiceRequest.MIGRATE, target);
         assertThat(world.calls).extracting(c -> c.agent().operation()).contains("migrate");
@@ -187,7 +187,7 @@ class MigrationLockTest {
 
     /** It went on before its lock had followed it, and whoever knew of both ways has gone. */
     @Test
-    void whoHadItOnTheWayExpectsItNoMoreWhenItIsFound() {
+    void releasesTheLockOnceTheVmIsFound() {
         world.sent = _ -> world.crash(world.node(source));
         world.ask(world.node(source), new RgRequest.Act(ServiceRequest.MIGRATE, GUEST, target, false));
         var late = world.now().plus(Duration.ofSeconds(5));
@@ -210,7 +210,7 @@ class MigrationLockTest {
 
     @ParameterizedTest(name = "central_processing={0}, recovery={1}")
     @CsvSource({"0, restart", "0, relocate", "1, restart", "1, relocate"})
-    void whatFailsMeanwhileIsStartedAgainOnceTheTargetsNextManagerSaysSo(int central, String recovery) {
+    void restartsAFailedVmOnceTheTargetAnswers(int central, String recovery) {
         world = new World(new Random(1), 3, () -> Fixture.configuration(1, 3, "central_processing='" + central + "'",
                 "<vm name='guest' recovery='" + recovery + "'/>"));
         theGuestRuns();
@@ -227,7 +227,7 @@ class MigrationLockTest {
     }
 
     @Test
-    void thatItHasGoneIsNoFailureToRecoverFrom() {
+    void migratedVmIsNotAFailure() {
         world.sent = _ -> {
             world.crashManager(world.node(source));
             world.crashManager(world.node(target));
@@ -247,7 +247,7 @@ class MigrationLockTest {
     }
 
     @Test
-    void whatEndedWithItsManagerIsRecoveredWhoeverIsSilent() {
+    void recoversAVmThatDiedWithItsManagerDespiteSilentMembers() {
         world.crashManager(world.node(third));
         world.crashManager(world.node(source));
         world.node(source).running.clear();
@@ -271,7 +271,7 @@ class MigrationLockTest {
     }
 
     @Test
-    void nobodyExpectsItWhenItsSourceHasForgottenThatItWasSent() {
+    void releasesTheLockIfTheSourceForgetsTheMigration() {
         world.migration = STAYED;
         world.sent = _ -> {
             world.crashManager(world.node(source));
@@ -285,7 +285,7 @@ class MigrationLockTest {
 
     /** Its libvirt does not answer, while the guest runs on. */
     @Test
-    void nobodyStartsWhatTheTargetsAgentCannotTellOf() {
+    void doesNotStartWhileTheStateOnTheTargetIsUnknown() {
         world.sent = _ -> {
             world.crash(world.node(source));
             world.agentFailures = 1;
@@ -306,7 +306,7 @@ class MigrationLockTest {
     /** Whoever could not be asked can be, and nobody comes or goes: no other member would think of the guest again. */
     @ParameterizedTest(name = "central_processing={0}, frozen={1}")
     @CsvSource({"0, false", "0, true", "1, false", "1, true"})
-    void whatWasPutOffStartsThoughNothingMightStartMeanwhile(int central, boolean frozen) {
+    void deferredStartSurvivesAPeriodWithoutStarts(int central, boolean frozen) {
         world = new World(new Random(1), 3, () -> Fixture.configuration(1, 3, "central_processing='" + central + "'",
                 "<vm name='guest'/>"));
         theGuestRuns();
@@ -333,7 +333,7 @@ class MigrationLockTest {
     }
 
     @Test
-    void itIsNotSentToWhoseAgentCannotTell() {
+    void doesNotMigrateToANodeWithUnknownState() {
         world.agentFailures = 1;
         assertThat(act(source, ServiceRequest.MIGRATE, target)).isEqualTo(new RgReply.Ended(ServiceResult.TRY_AGAIN, 0,
                 "n" + target + " is not ready for it (the agent on n" + target + " cannot tell whether vm:guest runs"
@@ -343,7 +343,7 @@ class MigrationLockTest {
     }
 
     @Test
-    void itIsNotSentToWhoCannotMakeReady() {
+    void doesNotMigrateToANodeThatCannotPrepare() {
         world.crashManager(world.node(target));
         pass(1);
         assertThat(((RgReply.Ended) act(source, ServiceRequest.MIGRATE, target)).result())

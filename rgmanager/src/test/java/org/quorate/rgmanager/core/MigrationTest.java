@@ -47,7 +47,7 @@ class MigrationTest {
     }
 
     @Test
-    void theLockFollowsTheGuest() {
+    void lockFollowsTheVm() {
         var world = world(1);
         int owner = record(world, 1).owner();
         int target = other(owner);
@@ -74,7 +74,7 @@ class MigrationTest {
           1    | FAILURE        | FAILED  | false
           137  | FAILURE        | FAILED  | false
         """)
-    void whatTheAgentAnswersDecides(int code, ServiceResult result, ServiceState state, boolean stays) {
+    void agentsExitCodeDecidesTheOutcome(int code, ServiceResult result, ServiceState state, boolean stays) {
         var world = world(2);
         int owner = record(world, 1).owner();
         world.migration = code;
@@ -86,7 +86,7 @@ class MigrationTest {
     }
 
     @Test
-    void whoExpectedItInVainIsAskedByWhoeverHasItThen() {
+    void nextOwnerQueriesTheFormerTarget() {
         var world = world(3);
         int owner = record(world, 1).owner();
         int away = other(owner);
@@ -108,7 +108,7 @@ class MigrationTest {
     /** Also while it is on its way in the other direction, or has just arrived. */
     @ParameterizedTest(name = "{0} dies")
     @CsvSource({"source", "target", "third"})
-    void whoeverDiesItRunsOnceInTheEnd(String victim) {
+    void vmRunsOnceAfterAnyNodeFails(String victim) {
         for (long seed = 0; seed < 60; seed++) {
             var world = world(seed);
             int owner = record(world, 1).owner();

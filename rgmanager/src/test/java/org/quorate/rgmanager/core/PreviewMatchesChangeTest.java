@@ -31,7 +31,7 @@ class PreviewMatchesChangeTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void whatIsForetoldIsDone(long seed) {
+    void previewMatchesTheActions(long seed) {
         var random = new Random(seed);
         var tree = RandomTree.of(random);
         String before = tree.text();

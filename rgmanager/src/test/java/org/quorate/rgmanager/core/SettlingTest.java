@@ -66,7 +66,7 @@ class SettlingTest {
     }
 
     @Test
-    void nobodyWaitsForAQuorumThatIsLost() {
+    void requestsDoNotWaitForLostQuorum() {
         long asked = world.ask(world.node(1), new RgRequest.SetLock(true));
         world.crash(world.node(2));
         world.crash(world.node(3));
@@ -76,7 +76,7 @@ class SettlingTest {
     }
 
     @Test
-    void whatWasSaidBeforeAMemberWentIsSaidAgain() {
+    void resendsMessagesAfterAMemberLeaves() {
         pass();
         long asked = world.ask(world.node(1), new RgRequest.SetLock(true));
         assertThat(world.answers).as("nobody has heard it yet").doesNotContainKey(asked);

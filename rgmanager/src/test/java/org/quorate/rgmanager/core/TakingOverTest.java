@@ -58,7 +58,7 @@ class TakingOverTest {
     }
 
     @Test
-    void whatStillRunsIsNotStoppedForWantOfAnEpoch() {
+    void keepsServicesRunningUntilTheFirstEpoch() {
         stillRunsHere();
         assertThat(agents()).as("nothing is known of quorum yet").isEmpty();
         tell(new ServicesEvent.EpochInstalled(epoch(1, List.of(), member(1, 1, false))));
@@ -70,7 +70,7 @@ class TakingOverTest {
     }
 
     @Test
-    void whoIsToldToEndBeforeItKnowsWhatStillRunsStopsThatFirst() {
+    void earlyShutdownStopsAdoptedServices() {
         tell(new ServicesEvent.EndAsked());
         assertThat(effects).noneMatch(ServicesEffect.End.class::isInstance);
         stillRunsHere();
@@ -78,7 +78,7 @@ class TakingOverTest {
     }
 
     @Test
-    void whatStillRunsIsStoppedInAnEpochWithoutQuorum() {
+    void stopsAdoptedServicesWithoutQuorum() {
         stillRunsHere();
         tell(new ServicesEvent.EpochInstalled(new Epoch(1, List.of(member(1, 1, false)), false, 2, 1, List.of(),
                 List.of(), List.of())));
@@ -86,7 +86,7 @@ class TakingOverTest {
     }
 
     @Test
-    void whoAsksDoesNotWaitForEverForAManagerThatSaysNothing() {
+    void requestToASilentManagerTimesOut() {
         tell(new ServicesEvent.Began(List.of(), List.of(), false));
         tell(new ServicesEvent.EpochInstalled(epoch(1, List.of(), member(1, 1, false), member(2, 1, true))));
         tell(new ServicesEvent.EpochInstalled(epoch(2, List.of(), member(1, 1, true), member(2, 1, true))));

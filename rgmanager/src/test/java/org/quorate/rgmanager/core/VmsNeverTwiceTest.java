@@ -25,13 +25,13 @@ class VmsNeverTwiceTest {
             ServiceRequest.RESTART, ServiceRequest.DISABLE);
 
     @Test
-    void noGuestRunsTwice() {
+    void noVmRunsTwice() {
         storms(SEEDS, (_, _) -> { });
     }
 
     /** So many that another manager often is the first to be back, and alone. */
     @Test
-    void noGuestRunsTwiceThoughAllWhoKnowDieAsSoonAsItHasGone() {
+    void noVmRunsTwiceIfAllWitnessesDieAfterMigration() {
         storms(SEEDS, VmsNeverTwiceTest::whoKnowsDies);
     }
 

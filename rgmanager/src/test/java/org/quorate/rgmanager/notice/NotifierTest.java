@@ -60,7 +60,7 @@ class NotifierTest {
     @ParameterizedTest
     @ValueSource(strings = {"service:web is failed", "$(touch ROOT/owned) `touch ROOT/owned`; touch ROOT/owned",
             "süß \"quoted\" 'too' \\n"})
-    void whatUsersNamedStaysText(String line) throws Exception {
+    void treatsUserSuppliedNamesAsText(String line) throws Exception {
         String text = line.replace("ROOT", root.toString());
         notifier.tell(notice(program(program("told", "printf '%s' \"$event_text|$service_name\" > ROOT/part;"
                 + " mv ROOT/part ROOT/out"), 20), text));
@@ -70,7 +70,7 @@ class NotifierTest {
     }
 
     @Test
-    void whatHangsIsKilledWithItsChildrenAndDelaysNobodyElse() throws Exception {
+    void killsAHungRecipientWithoutDelayingOthers() throws Exception {
         var hangs = program(program("hangs", "sleep 1000 & echo $! > ROOT/child; wait"), 1);
         notifier.tell(notice(hangs, "first"));
         notifier.tell(notice(program(program("well", "echo \"$event_text\" >> ROOT/heard"), 20), "second"));

@@ -33,7 +33,7 @@ class DTestTalksTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("talks")
-    void itAnswersSo(String talk) throws Exception {
+    void matchesTheTranscript(String talk) throws Exception {
         String conf = talk.lines().skip(1).findFirst().orElseThrow().substring("conf".length());
         String commands = talk.lines().filter(l -> l.startsWith("> ")).map(l -> l.substring(2) + "\n")
                 .collect(Collectors.joining());

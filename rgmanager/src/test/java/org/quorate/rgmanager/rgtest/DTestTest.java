@@ -42,7 +42,7 @@ class DTestTest {
                     + "</dependency></dependencies>";
 
     @Test
-    void aServiceWhoseNodeDiedIsMovedWithWhatStandsInItsWay() throws Exception {
+    void movesAnOrphanedServiceAndConflictingOnes() throws Exception {
         assertThat(talk(WEB_NEEDS_DB, "online 1 2", "start web 1", "start db 2", "start mail 2", "online 2 3", "calc",
                 "apply", "check")).endsWith("""
                 > calc
@@ -64,7 +64,7 @@ class DTestTest {
     }
 
     @Test
-    void whatIsWrongWithTheConfigurationIsSaidFirst() throws Exception {
+    void printsConfigurationErrorsFirst() throws Exception {
         assertThat(talk("<service name=\"db\"/>")).startsWith("""
                 Error: Primary attribute collision. type=service attr=name value=db
                 Error storing service resource
@@ -172,7 +172,7 @@ class DTestTest {
     }
 
     @Test
-    void aFolderOfAgentsThatCannotBeReadIsToldInOneLine(@TempDir Path folder) throws Exception {
+    void reportsAnUnreadableAgentFolderInOneLine(@TempDir Path folder) throws Exception {
         var conf = Files.writeString(folder.resolve("cluster.conf"), "<cluster/>");
         var err = new ByteArrayOutputStream();
         for (var none : List.of(folder.resolve("none"), conf)) {
@@ -186,7 +186,7 @@ class DTestTest {
     }
 
     @Test
-    void theMemoryUsedIsTold() throws Exception {
+    void printsMemoryUse() throws Exception {
         assertThat(talk("", "mem")).containsPattern("(?m)^Memory: [1-9]\\d* KiB used, at most [1-9]\\d* KiB$");
     }
 
@@ -209,7 +209,7 @@ class DTestTest {
     }
 
     @Test
-    void aThirdWordThatIsNotDotIsWrongUsage(@TempDir Path folder) throws Exception {
+    void thirdArgumentMustBeDot(@TempDir Path folder) throws Exception {
         var err = new ByteArrayOutputStream();
         var to = new PrintStream(err, true, StandardCharsets.UTF_8);
         assertThat(DTest.run(List.of(folder.toString(), "cluster.conf", "dott"), InputStream.nullInputStream(), to, to))

@@ -54,7 +54,7 @@ class RgTestCasesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
-    void whatComesOfIt(Case given) throws Exception {
+    void producesTheExpectedOutput(Case given) throws Exception {
         var bench = new Bench();
         List<String> expected = new ArrayList<>();
         List<String> actual = new ArrayList<>();

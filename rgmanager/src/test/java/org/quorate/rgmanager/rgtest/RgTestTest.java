@@ -50,7 +50,7 @@ class RgTestTest {
     }
 
     @Test
-    void theEffectOfAChangeIsSaidInAFewWords() throws Exception {
+    void summarizesAChange() throws Exception {
         assertThat(run("effect", conf("old", "<service name=\"web\"><app name=\"a\" fail=\"x\"/></service>"),
                 conf("new", "<service name=\"web\"><app name=\"a\" fail=\"y\"/></service><guest name=\"g\"/>")))
                 .isZero();
@@ -76,7 +76,7 @@ class RgTestTest {
     }
 
     @Test
-    void noopSaysWhatWouldBeRunAndRunsNothing() throws Exception {
+    void noopListsCallsWithoutRunningThem() throws Exception {
         var conf = conf("a", "<service name=\"web\"><app name=\"httpd\"/><disk name=\"www\"/></service>");
         assertThat(run("noop", conf, "start", "service", "web")).isZero();
         assertThat(output()).isEqualTo("Starting web...\n[start] service:web\n[start] disk:www\n[start] app:httpd\n"
@@ -88,7 +88,7 @@ class RgTestTest {
     }
 
     @Test
-    void testRunsTheAgentsAndSaysWhatFailed() throws Exception {
+    void testRunsAgentsAndReportsFailures() throws Exception {
         var conf = conf("a", "<service name=\"web\"><disk name=\"www\"/>"
                 + "<app name=\"httpd\" fail=\"start\"/></service>");
         assertThat(run("test", conf, "start", "service", "web")).isEqualTo(255);
@@ -134,7 +134,7 @@ class RgTestTest {
     }
 
     @Test
-    void aGuestIsToldWhereToGo() throws Exception {
+    void passesTheMigrationTarget() throws Exception {
         var conf = conf("a", "<guest name=\"g\"/><guest name=\"h\" fail=\"migrate\"/><service name=\"web\"/>");
         assertThat(run("test", conf, "migrate", "guest", "g", "node2")).isZero();
         assertThat(output()).isEqualTo("Migrating g to node2...\nMigration of g complete\n");
@@ -146,7 +146,7 @@ class RgTestTest {
     }
 
     @Test
-    void aFolderOfAgentsThatCannotBeReadIsToldInOneLine() throws Exception {
+    void reportsAnUnreadableAgentFolderInOneLine() throws Exception {
         var program = new RgTest(folder.resolve("none"), new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
         assertThat(program.run(List.of("rules"))).isEqualTo(1);
@@ -186,7 +186,7 @@ class RgTestTest {
     }
 
     @Test
-    void whatCannotBeUnderstoodIsSaid() throws Exception {
+    void reportsInvalidInput() throws Exception {
         var conf = conf("a", "<service name=\"web\"/>");
         assertThat(run("test", conf, "start", "service", "none")).as("as the original").isZero();
         assertThat(output()).isEqualTo("No resource none of type service found\n");

@@ -31,7 +31,7 @@ class BrokenUpdatesTest {
     }
 
     @Test
-    void whoDeclaresALivingNodeOffGetsOneVersionWithTwoContents() {
+    void falseOverrideCausesAVersionConflict() {
         assertThat(found(step -> course(Fixture.twoNodes()).inject(UpdateFault.ALL_ISOLATED, step)
                 .with(BrokenUpdatesTest::eachDeclaresTheOtherOff))).startsWith("two contents of version ");
     }
@@ -45,7 +45,7 @@ class BrokenUpdatesTest {
     }
 
     @Test
-    void aFileThatSomebodyPutsThereBesideAllRulesIsSeen() {
+    void detectsAFileThatBypassedTheUpdate() {
         assertThat(course(Fixture.nodes(3)).inject(UpdateFault.ALL_POWER_CUT, 0).nobodyElse().with(cluster -> {
             cluster.node(1).restore(new Candidate("sim", 5, "one"));
             cluster.node(2).restore(new Candidate("sim", 5, "two"));
@@ -54,7 +54,7 @@ class BrokenUpdatesTest {
     }
 
     @Test
-    void whatWasPromisedAndIsLostIsSeen() {
+    void detectsALostConfirmedUpdate() {
         var first = new Candidate("sim", 1, "first");
         assertThat(course(Fixture.nodes(3)).nobodyElse().with(cluster -> cluster.watchForce((node, candidate) -> {
             if (candidate.version() == 2) {

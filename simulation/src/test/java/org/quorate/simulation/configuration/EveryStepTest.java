@@ -33,7 +33,7 @@ class EveryStepTest {
 
     @ParameterizedTest
     @EnumSource(UpdateFault.class)
-    void allHaveTheOldOrAllTheNewInTheEnd(UpdateFault fault) {
+    void allNodesConvergeOnOneVersion(UpdateFault fault) {
         int steps = steps(false);
         for (int step = 0; step < steps; step++) {
             check(fault, step, false, step % 2 == 0);

@@ -80,7 +80,7 @@ class LaterAgreementTest {
 
     @ParameterizedTest(name = "node {0} has it")
     @ValueSource(ints = {1, 2})
-    void ofOneOfTwoNodesReachesTheOtherThatWasStartedAloneWithTheOlder(int having) {
+    void laterAgreementReachesANodeStartedAlone(int having) {
         var course = course(Fixture.twoNodes(), cluster -> {
             var here = cluster.node(having).machine();
             var other = cluster.node(3 - having).machine();
@@ -103,7 +103,7 @@ class LaterAgreementTest {
     }
 
     @Test
-    void aFileThatSomebodyHasBegunToEditNeverTakesForceByItself() {
+    void neverActivatesAnUnfinishedEdit() {
         var edited = new Candidate("sim", 9, "unfinished");
         var course = course(Fixture.nodes(3), cluster -> {
             after(cluster, NOTICED, () -> cluster.node(3).edit(edited));
@@ -119,7 +119,7 @@ class LaterAgreementTest {
 
     @ParameterizedTest(name = "on {0} nodes")
     @ValueSource(ints = {1, 2, 3})
-    void aFileThatWasPutThereWhileAllWereOffTakesForce(int nodes) {
+    void activatesAFileCopiedToAStoppedCluster(int nodes) {
         var wanted = new Candidate("sim", 9, "wanted");
         var course = course(Fixture.nodes(3), cluster -> {
             after(cluster, UPDATED, () -> machines(cluster).forEach(Machine::powerOff));

@@ -13,7 +13,7 @@ class RandomUpdateRunsTest {
     private static final int LATEST = 160;
 
     @Test
-    void allHaveTheOldOrAllTheNewInTheEnd() {
+    void allNodesConvergeOnOneVersion() {
         for (long seed = 0; seed < SEEDS; seed++) {
             var chance = new SplittableRandom(seed);
             List<String> trace = new ArrayList<>();

@@ -59,7 +59,7 @@ class InvariantsTest {
     }
 
     @Test
-    void whatAMachineLeftBehindMustNotBeGivenAwayBeforeItIsOff() {
+    void forbidsTakeoverBeforeANodeIsOff() {
         var left = new ProcessEnded(ONE, MANAGER);
         assertThat(judge(new FencedBeforeRecovered(_ -> LOCK), exclusive(ONE), left, exclusive(TWO))).isPresent();
         assertThat(judge(new FencedBeforeRecovered(_ -> LOCK), exclusive(ONE), left, new PoweredOff(ONE),
@@ -104,7 +104,7 @@ class InvariantsTest {
     }
 
     @Test
-    void whoeverIsQuorateByAnAdministratorsWordAloneMayBeSoBesideOthers() {
+    void allowsASecondQuorumForcedByAnAdministrator() {
         assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1)), new WorldEvent.QuorumOverruled(ONE),
                 installed(1, epoch(6, 1, 1)), installed(3, epoch(6, 2, 3, 4)))).isEmpty();
         assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1)), new WorldEvent.QuorumOverruled(ONE),
@@ -113,7 +113,7 @@ class InvariantsTest {
     }
 
     @Test
-    void quorumMustNotSinkBelowWhatThoseHadThatAreLeft() {
+    void forbidsLoweringTheSurvivorsQuorum() {
         var lost = new Victim(TWO, new NodeName("node2"), 6);
         assertThat(judge(new QuorumKept(), installed(1, epoch(5, 2, 1, 2)), installed(1, losing(lost, epoch(6, 1, 1)))))
                 .hasValueSatisfying(what -> assertThat(what).contains("quorum sinks from 2 to 1"));
@@ -129,7 +129,7 @@ class InvariantsTest {
     }
 
     @Test
-    void nobodyMustBeCutOffByFewerThanItIsWith() {
+    void forbidsFencingByASmallerPartition() {
         var three = epoch(6, 2, 1, 2, 3);
         assertThat(cutOff(1, 4, installed(4, epoch(7, 1, 4)), installed(1, three), installed(2, three))).isEmpty();
         assertThat(cutOff(4, 1, installed(4, epoch(7, 1, 4)), installed(1, three), installed(2, three))).isPresent();

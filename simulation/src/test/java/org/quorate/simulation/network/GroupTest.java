@@ -109,7 +109,7 @@ class GroupTest {
     }
 
     @Test
-    void whoIsNotHeardIsLeftOutThoughItHearsTheOthers() {
+    void excludesANodeThatCanOnlyReceive() {
         cut(3, 1);
         cut(3, 2);
         pass(3_000);
@@ -118,7 +118,7 @@ class GroupTest {
     }
 
     @Test
-    void whatIsSentOverACutLinkComesOnceItIsMendedUnlessTheViewChanged() {
+    void deliversAfterALinkHealsUnlessTheViewChanged() {
         cut(2, 3);
         members.get(2).multicast("late");
         pass(100);

@@ -38,7 +38,7 @@ class AdministrativeHoldsTest {
     }
 
     @Test
-    void whoJoinsLearnsThatStartsAreLockedAndAServiceIsFrozen() {
+    void joiningNodeLearnsLockAndFreezeState() {
         course(site -> {
             var present = ServiceSnapshot.of(site).present().orElseThrow();
             assertThat(present.locked()).isTrue();

@@ -19,7 +19,7 @@ class WorldTest {
     }
 
     @Test
-    void whatIsDueIsDoneInTheOrderOfMomentsThenOfAsking() {
+    void runsActionsByTimeThenBySchedulingOrder() {
         var time = world.time();
         time.at(at(20), () -> done.add("later"));
         time.at(at(10), () -> done.add("first"));
@@ -30,7 +30,7 @@ class WorldTest {
     }
 
     @Test
-    void aStoppedProcessDoesWhatCameMeanwhileWhenItGoesOn() {
+    void resumedProcessHandlesQueuedEvents() {
         var machine = world.add(new NodeId(1), new NodeName("node1"));
         machine.powerOn();
         var process = machine.start("daemon");

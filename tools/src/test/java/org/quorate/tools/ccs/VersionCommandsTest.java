@@ -84,7 +84,7 @@ class VersionCommandsTest {
     }
 
     @Test
-    void theHistoryCanShowWhatEachChanged() {
+    void historyCanShowEachChange() {
         assertThat(records().history(List.of("-d"))).isZero();
         assertThat(printed()).contains("Version 7, update by root (alice) on node1 at ", "-<cluster name=\"alpha\" "
                 + "config_version=\"6\">\n+<cluster name=\"alpha\" config_version=\"7\">\n");
@@ -103,7 +103,7 @@ class VersionCommandsTest {
     }
 
     @Test
-    void whatIsNotThereIsOneLine() {
+    void reportsAMissingVersionInOneLine() {
         assertThat(records().diff(List.of("5", "9"))).isEqualTo(1);
         assertThat(records().diff(List.of(root.resolve("none.conf").toString()))).isEqualTo(1);
         assertThat(updates().rollback(List.of("4"))).isEqualTo(1);
@@ -129,7 +129,7 @@ class VersionCommandsTest {
     }
 
     @Test
-    void aRehearsalTellsWhoWouldTakeItAndWhatWouldChangeWhen() {
+    void dryRunShowsVerdictsAndWhenChangesApply() {
         verdicts = List.of(new Verdict("node1", ""), new Verdict("node2", "cannot write: disk full"));
         assertThat(updates().rollback(List.of("--dry-run", "5"))).isEqualTo(1);
         assertThat(printed()).contains("Version 7 to 8:\n  node1: would accept it\n  node2: cannot write: disk full\n",
@@ -139,7 +139,7 @@ class VersionCommandsTest {
     }
 
     @Test
-    void theStatusSaysWhatEachNodeHasAndWhatIsNotAsItShouldBe() {
+    void statusShowsEachNodesVersionAndProblems() {
         var seven = new Copy(7, SEVEN);
         var edited = new Copy(7, "bbbbbbbbbbbbbbbb");
         nodes = List.of(new NodeState("node1", "", true, seven, "", seven, seven, null, "", List.of(), CHANGE),
@@ -164,7 +164,7 @@ class VersionCommandsTest {
     }
 
     @Test
-    void whoGaveItIsTheLoginThatTheKernelKeepsElseWhatSudoSays() throws Exception {
+    void authorIsTheAuditLoginOrTheSudoUser() throws Exception {
         var passwd = Files.writeString(root.resolve("passwd"),
                 "root:x:0:0::/root:/bin/sh\nalice:x:1000:1::/:/bin/sh\n");
         var uid = root.resolve("loginuid");

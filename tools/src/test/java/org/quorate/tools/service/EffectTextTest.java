@@ -70,14 +70,14 @@ class EffectTextTest {
     }
 
     @Test
-    void itIsSaidWhereNothingIsInterrupted() throws Exception {
+    void statesThatNothingIsInterrupted() throws Exception {
         assertThat(told(new RgReply.Effect(List.of(change("db", Kind.RECONFIGURED, 2, "")), List.of())))
                 .endsWith("No running service is interrupted.");
         assertThat(told(new RgReply.Effect(List.of(), List.of()))).containsExactly("Services: there are none");
     }
 
     @Test
-    void whoDoesNotTellIsToldOf() throws Exception {
+    void reportsAManagerThatGivesNoPreview() throws Exception {
         assertThat(told(new RgReply.Ended(ServiceResult.NO_QUORUM, 0, "the managers have not agreed yet")))
                 .containsExactly("Services: rgmanager cannot predict the effect: Operation requires quorum;"
                         + " the managers have not agreed yet");

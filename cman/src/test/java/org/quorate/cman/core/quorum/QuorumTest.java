@@ -39,7 +39,7 @@ class QuorumTest {
 
     @ParameterizedTest(name = "expected {0} with {1} votes present: {2}")
     @CsvSource({"3, 3, true", "1, 3, true", "5, 3, true", "6, 3, false", "7, 3, false", "9, 5, true", "10, 5, false"})
-    void anAdministratorMayAskForWhatCanBeReached(int expected, int present, boolean sane) {
+    void administratorMayRequestAReachableQuorum(int expected, int present, boolean sane) {
         assertThat(Quorum.of(expected, present, 0, false, 3).sane()).isEqualTo(sane);
     }
 }

@@ -84,7 +84,7 @@ class ClusterChangeTest {
     }
 
     @Test
-    void whatWouldDissolveQuorumNamesTheWayBack() {
+    void explainsHowToUndoALossOfQuorum() {
         assertThat(dangers(epoch(List.of(), 1, 2), "n1=1", "n2=2", "n3=3", "n4=4", "n5=5")).singleElement().asString()
                 .contains("2 votes present, 3 needed, absent: n3, n4, n5", "'cman_tool expected -e 2'",
                         "'ccs_tool rollback 1'");

@@ -33,7 +33,7 @@ class LockQueuesTest {
     }
 
     @Test
-    void whoeverComesFirstIsGrantedFirst() {
+    void grantsInArrivalOrder() {
         on.request(1, EX);
         on.request(2, PR);
         on.request(3, EX);
@@ -50,7 +50,7 @@ class LockQueuesTest {
     }
 
     @Test
-    void nobodyOvertakesTheWaitingWithoutLeave() {
+    void requestsDoNotOvertakeWaitersByDefault() {
         on.request(1, PR);
         on.request(2, EX);
         on.request(3, PR);
@@ -115,7 +115,7 @@ class LockQueuesTest {
     }
 
     @Test
-    void holdersAreToldOnceAModeAndAgainForAStrongerOne() {
+    void notifiesHoldersOncePerStrongerMode() {
         on.request(1, PR);
         on.request(2, CW);
         on.request(3, CW);
@@ -126,7 +126,7 @@ class LockQueuesTest {
     }
 
     @Test
-    void aHolderOfPrIsToldOfCwThoughPrIsTheHighestModeWaitedFor() {
+    void notifiesAPrHolderOfCwBehindPr() {
         on.request(1, PR);
         on.request(2, CW);
         on.request(3, PR);
@@ -147,7 +147,7 @@ class LockQueuesTest {
     }
 
     @Test
-    void convdeadlkGivesUpWhatIsHeld() {
+    void convdeadlkGivesUpTheGrantedMode() {
         on.request(1, PR);
         on.request(2, PR);
         on.convert(1, EX, "");
@@ -160,7 +160,7 @@ class LockQueuesTest {
     }
 
     @Test
-    void nodlckwtWaitsInDeadlockUntilSomebodyGivesWay() {
+    void nodlckwtWaitsUntilTheDeadlockIsResolved() {
         on.request(1, PR);
         on.request(2, PR);
         on.convert(1, EX, "");
@@ -183,7 +183,7 @@ class LockQueuesTest {
     }
 
     @Test
-    void aCancelledRequestIsNoMoreAndWhoWaitedBehindItIsGranted() {
+    void cancellingUnblocksLaterRequests() {
         on.request(1, PR);
         on.request(2, EX);
         on.request(3, PR);
@@ -195,7 +195,7 @@ class LockQueuesTest {
     }
 
     @Test
-    void theValueIsWrittenByWhoHadTheRightAndReadByTheNext() {
+    void valueBlockPassesFromWriterToNextHolder() {
         on.request(1, EX);
         on.convert(1, NL, "first", LockFlag.VALBLK);
         on.request(2, PR);
@@ -217,7 +217,7 @@ class LockQueuesTest {
     }
 
     @Test
-    void whoVanishesWithTheRightToWriteLeavesTheValueDoubtfulOthersDoNot() {
+    void onlyALostWriterInvalidatesTheValueBlock() {
         on.request(1, NL);
         on.request(2, PR);
         on.queues.drop(id -> id.number() == 2, true);

@@ -33,7 +33,7 @@ class DecisionHistoryTest {
     }
 
     @Test
-    void inWhateverOrderAndHoweverOftenTheyAreHeardTheSameAreKept() {
+    void mergeIgnoresOrderAndDuplicates() {
         for (int seed = 0; seed < 300; seed++) {
             var random = new Random(seed);
             var all = new ArrayList<Decision>();
@@ -55,7 +55,7 @@ class DecisionHistoryTest {
     }
 
     @Test
-    void whatOthersHaveComeToIsCountedOn() {
+    void continuesTheNumberingOfOtherMembers() {
         var history = new DecisionHistory();
         history.reached(A, 7);
         assertThat(history.number(A)).isEqualTo(7);

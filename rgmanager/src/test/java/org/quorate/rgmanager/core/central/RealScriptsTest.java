@@ -145,7 +145,7 @@ class RealScriptsTest {
     }
 
     @Test
-    void whatCannotBeRunIsSaidSo() throws Exception {
+    void reportsAScriptThatCannotRun() throws Exception {
         run(DOWN, new Script.InFile("not-there"));
         assertThat(status).isEqualTo(126);
         run(DOWN, new Script.InFile("event-shellfuncs"));
@@ -155,7 +155,7 @@ class RealScriptsTest {
     }
 
     @Test
-    void aHungScriptIsEndedWithWhatItStarted() throws Exception {
+    void killsAHungScriptAndItsChildren() throws Exception {
         var pid = folder.resolve("pid");
         var ended = new CompletableFuture<Integer>();
         scripts = new EventScripts(AGENTS, folder.resolve("run"));

@@ -67,7 +67,7 @@ class ChangePreviewTest {
           <resources><service name='a'/></resources> | <resources><service name='a'/></resources><service ref='a'/> \
             | service:a is new: it starts where its policy allows | a resource that is a service now
         """)
-    void aChangeIsTold(String old, String now, String lines, String because) {
+    void describesAChange(String old, String now, String lines, String because) {
         assertThat(lines(ChangePreview.ifAllRan(configuration(old), configuration(now)))).as(because)
                 .containsExactly(lines.replaceAll(" +", " ").split(" [+] "));
     }
@@ -90,7 +90,7 @@ class ChangePreviewTest {
               clusvcadm -e service:a starts it
           <service name='a'/> | <service name='a'/> | STOPPED | 0 | false | service:a (not running) is left alone
         """)
-    void whatItDoesDependsOnWhatTheServiceDoes(String old, String now, ServiceState state, int owner, boolean frozen,
+    void effectDependsOnTheServiceState(String old, String now, ServiceState state, int owner, boolean frozen,
             String line) {
         var record = ServiceRecord.unwritten(A).ownedBy(owner).in(state, 5).flagged(frozen, false);
         assertThat(lines(ChangePreview.of(configuration(old), configuration(now), _ -> record, 1)))
@@ -98,7 +98,7 @@ class ChangePreviewTest {
     }
 
     @Test
-    void whatRunsOnANodeThatGoesIntoMaintenanceIsInterrupted() {
+    void maintenanceInterruptsTheNodesServices() {
         String rm = "<service name='a'/>";
         var changes = ChangePreview.of(Fixture.configuration(1, 2, rm), Fixture.maintained(2, 2, "", rm, 2),
                 service -> ServiceRecord.unwritten(service).ownedBy(2).in(ServiceState.STARTED, 5), 1);
@@ -108,7 +108,7 @@ class ChangePreviewTest {
     }
 
     @Test
-    void whatIsNotToStartByItselfStaysStopped() {
+    void serviceWithoutAutostartStaysStopped() {
         assertThat(lines(ChangePreview.ifAllRan(
                 Fixture.configuration(1, "<service name='a' autostart='0'/><service name='b' autostart='0'/>"),
                 Fixture.configuration(1, "<service name='a' autostart='0' exclusive='1'/><service name='c'/>"))))
@@ -118,7 +118,7 @@ class ChangePreviewTest {
     }
 
     @Test
-    void whatRunsIsNotTouched() {
+    void leavesRunningServicesUntouched() {
         var running = configuration("<service name='a'><shared name='s'/></service>");
         running.resources().tree().adopt(running.root(A).orElseThrow());
         var record = ServiceRecord.unwritten(A).ownedBy(1).in(ServiceState.STARTED, 5);

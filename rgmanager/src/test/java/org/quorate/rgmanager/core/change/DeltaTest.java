@@ -96,7 +96,7 @@ class DeltaTest {
     }
 
     @Test
-    void whatStaysKeepsItsStateAndItsUse() {
+    void unchangedResourcesKeepStateAndUseCount() {
         ResourceConfiguration before = Agents.configuration(
                 "<service name='a' recovery='x'><shared name='s'/><shared name='t'/></service>");
         ResourceConfiguration after = Agents.configuration(

@@ -64,7 +64,7 @@ class FailoverDomainsTest {
     }
 
     @Test
-    void ofASecondBlockOnlyWhatIsFurtherDownIsSeen() {
+    void secondBlockAddsOnlyEntriesBeyondTheFirst() {
         assertThat(FailoverDomains.read(Xml.parse("<cluster><clusternodes/><clusternodes>"
                 + "<clusternode name='x' nodeid='7'/></clusternodes><rm/>"
                 + "<rm><failoverdomains><failoverdomain name='d'/></failoverdomains></rm>"

@@ -57,13 +57,13 @@ class PartNamesTest {
           <vm name='guest'/>                                          | vm:guest
           <clusterfs name='a' mountpoint='/shared'/>                  | ''
         """)
-    void resourcesAreLockedByWhatTheyAre(String resource, String locks) {
+    void locksResourcesByTheirRealIdentity(String resource, String locks) {
         var parts = read("<service name='s'>" + resource + "</service>").parts(new ServiceName("service:s"));
         assertThat(parts.stream().map(Part::name).collect(Collectors.joining(", "))).isEqualTo(locks);
     }
 
     @Test
-    void whatSeveralServicesReferToIsShared() {
+    void sharesResourcesThatSeveralServicesReference() {
         var both = read("<resources><script name='x' file='/x'/></resources>"
                 + "<service name='a'><script ref='x'/></service>"
                 + "<service name='b'><script ref='x'/><ip address='10.0.0.2'/></service>");

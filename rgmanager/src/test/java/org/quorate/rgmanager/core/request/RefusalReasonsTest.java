@@ -83,7 +83,7 @@ class RefusalReasonsTest {
 
     @ParameterizedTest(name = "{1} while {0}: {2}, {3}")
     @CsvFileSource(resources = "refusals.txt", delimiter = '|', quoteCharacter = '`')
-    void refusalsSayWhatIsInTheWayAndWhatToDo(String situation, String request, int code, String why) {
+    void refusalsGiveCauseAndRemedy(String situation, String request, int code, String why) {
         arrange(situation);
         var answer = ask(request);
         assertThat(answer.result().code()).as(answer.why()).isEqualTo(code);

@@ -19,7 +19,7 @@ class SoftDependencyTest {
           soft | stopped 0 | stopped 0        | ''
           odd  | started 1 | stopped 0        | [1] QUEUE stop service:it target=1
         """)
-    void whatFollowsWhenWhatItNeedsComesOrGoes(String mode, String it, String needed, String wanted) {
+    void reactsWhenTheDependencyStartsOrStops(String mode, String it, String needed, String wanted) {
         var configuration = Fixture.configuration(2, "<service name=\"needed\"/><service name=\"it\""
                 + " depend=\"service:needed\" depend_mode=\"" + mode + "\"/>");
         var trace = TracedCommands.run(configuration, List.of("online 1 2", "set service:it " + it + " 0",
@@ -30,7 +30,7 @@ class SoftDependencyTest {
 
     @ParameterizedTest
     @CsvSource({"hard", "soft"})
-    void itIsNotStartedWithoutWhatItNeeds(String mode) {
+    void doesNotStartWithoutTheDependency(String mode) {
         var configuration = Fixture.configuration(2, "<service name=\"needed\"/><service name=\"it\""
                 + " depend=\"service:needed\" depend_mode=\"" + mode + "\"/>");
         assertThat(TracedCommands.run(configuration, List.of("online 1 2", "req 1 enable service:it")))

@@ -37,7 +37,7 @@ class AgentDurationTest {
           ''             | 0
           99999999999999 | 2147483647
         """)
-    void aNumberIsWhatStandsAtTheFront(String text, int number) {
+    void parsesTheLeadingNumber(String text, int number) {
         assertThat(LeadingNumber.of(text)).isEqualTo(number);
     }
 }

@@ -64,7 +64,7 @@ class MetaDataTest {
     @ParameterizedTest(name = "required=''{0}'' is {1}")
     @CsvSource({"1, true", "2, true", "-1, true", "yes, true", "y, true", "0, false", "no, false", "true, false",
             "'', false"})
-    void aFlagIsANumberOtherThanZeroOrAWordBeginningWithY(String value, boolean set) {
+    void flagIsANonZeroNumberOrBeginsWithY(String value, boolean set) {
         assertThat(parameters("<parameter name='a' required='" + value + "'/>").parameters().getFirst().required())
                 .isEqualTo(set);
     }
@@ -93,7 +93,7 @@ class MetaDataTest {
 
     @ParameterizedTest
     @CsvSource({"primary", "unique", "required"})
-    void whatIsInheritedCanNotBe(String flag) {
+    void refusesTraitsThatConflictWithInherit(String flag) {
         assertThat(read("<parameters><parameter name='a' inherit='b' " + flag + "='1'/></parameters>")).isEmpty();
         assertThat(messages).containsExactly(
                 Diagnostic.output("Can not inherit and be primary, unique, or required"));
@@ -148,7 +148,7 @@ class MetaDataTest {
     }
 
     @Test
-    void whatIsNoMetaDataIsNoType() {
+    void invalidMetadataDefinesNoType() {
         assertThat(MetaData.read(Xml.parse("<html name='t'/>"), "t.sh", messages)).isEmpty();
         assertThat(MetaData.read(Xml.parse("<resource-agent/>"), "t.sh", messages)).isEmpty();
     }

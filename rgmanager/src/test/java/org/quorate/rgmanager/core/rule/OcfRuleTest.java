@@ -41,7 +41,7 @@ class OcfRuleTest {
             """;
 
     @Test
-    void theAgentIsToldWhatItKnowsFromPacemaker() {
+    void passesPacemakersVariables() {
         RunAgent run = run("<ocf provider='heartbeat' type='IPaddr2' name='vip' ip='10.0.0.9' odd='1'>"
                 + "<action name='monitor' depth='10' timeout='30s' interval='60s'/></ocf>", "status", 10);
         assertThat(run.line()).isEqualTo("[monitor] ocf:vip");
@@ -60,7 +60,7 @@ class OcfRuleTest {
     }
 
     @Test
-    void aParameterMayBeCalledLikeWhatTheResourceHas() {
+    void parameterMayShareANameWithAResourceAttribute() {
         assertThat(run("<ocf provider='heartbeat' type='IPaddr2' name='vip' ip='10.0.0.9' parameter_type='A'"
                 + " parameter_name='other' parameter_ip='odd'/>", "start", 0).environment())
                 .contains(entry("OCF_RESOURCE_TYPE", "IPaddr2"), entry("OCF_RESOURCE_INSTANCE", "vip"),
@@ -101,7 +101,7 @@ class OcfRuleTest {
     }
 
     @Test
-    void oneDefinitionIsReferredToByItsName() {
+    void resolvesReferencesByName() {
         ResourceConfiguration configuration = read("<resources>"
                 + "<ocf provider='heartbeat' type='IPaddr2' name='vip' ip='10.0.0.9'/>"
                 + "<ocf provider='heartbeat' type='Stateful' name='other'/></resources>"
@@ -135,7 +135,7 @@ class OcfRuleTest {
 
     /** Left out of the tree its service would run without it, and nodes that have the agent or not would differ. */
     @Test
-    void whatTheAgentWantsToBeUniqueIsNotStartedTwice() {
+    void doesNotStartAUniqueResourceTwice() {
         ResourceConfiguration configuration = read("<resources>"
                 + "<ocf provider='heartbeat' type='IPaddr2' name='first' ip='10.0.0.9' nic='eth0'/>"
                 + "<ocf provider='other' type='IPaddr2' name='stranger' ip='10.0.0.9'/></resources>"
@@ -154,7 +154,7 @@ class OcfRuleTest {
     }
 
     @Test
-    void whatTheAgentWantsToBeUniqueIsNotStartedByASecondServiceThatRefersToIt() {
+    void secondServiceDoesNotStartAReferencedUniqueResource() {
         ResourceConfiguration configuration = read("<resources>"
                 + "<ocf provider='heartbeat' type='IPaddr2' name='vip' ip='10.0.0.9'/></resources>"
                 + "<service name='web'><ocf ref='vip'/></service><service name='mail'><ocf ref='vip'/></service>");
@@ -165,14 +165,14 @@ class OcfRuleTest {
     }
 
     @Test
-    void oneThatIsNotInstalledIsToldAllAndFailsWhenItIsStarted() {
+    void missingAgentGetsAllParametersAndFailsToStart() {
         RunAgent run = run("<ocf provider='acme' type='Gone' name='g' a='1'/>", "start", 0);
         assertThat(run.agent()).isEqualTo("/usr/lib/ocf/resource.d/acme/Gone");
         assertThat(run.environment()).containsEntry("OCF_RESKEY_a", "1");
     }
 
     @Test
-    void whatDoesNotRunIsStoppedAndWhatRunsBadlyRuns() {
+    void notRunningCountsAsStoppedAndDegradedAsRunning() {
         assertThat(AgentApi.OCF.meaning("stop", 7)).isZero();
         assertThat(AgentApi.OCF.meaning("status", 7)).isEqualTo(7);
         assertThat(AgentApi.OCF.meaning("status", 190)).isZero();

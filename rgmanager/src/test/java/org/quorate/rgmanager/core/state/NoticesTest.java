@@ -40,7 +40,7 @@ class NoticesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "central_processing=\"1\""})
-    void aFailoverIsToldOnceInOrder(String attributes) {
+    void notifiesOfAFailoverOnceAndInOrder(String attributes) {
         begin(attributes, "<notify program='/bin/told'/>");
         assertThat(world.notices).containsOnlyOnce("n1 joined", "n2 joined", "n3 joined",
                 "service:web is started on n2");
@@ -53,7 +53,7 @@ class NoticesTest {
     }
 
     @Test
-    void whoTellsMayGoAndTheNextOneDoes() {
+    void nextMemberTakesOverNotifying() {
         begin("", "<notify mail='root'/>");
         world.notices.clear();
         world.crash(world.node(1));

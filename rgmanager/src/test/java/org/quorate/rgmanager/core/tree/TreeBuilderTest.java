@@ -82,7 +82,7 @@ class TreeBuilderTest {
     }
 
     @Test
-    void ofASecondBlockOnlyEntriesBeyondTheFirstBlocksAreSeen() {
+    void secondBlockAddsOnlyEntriesBeyondTheFirst() {
         ResourceConfiguration configuration = Agents.configuration("<resources><shared name='a'/></resources>"
                 + "<resources><shared name='b'/><shared name='c'/><address address='1'/></resources>");
         assertThat(configuration.resources().all()).extracting(Resource::fullName)
@@ -110,7 +110,7 @@ class TreeBuilderTest {
     }
 
     @Test
-    void whatIsUsedTwiceIsCritical() {
+    void resourceUsedTwiceIsCritical() {
         ResourceConfiguration configuration = Agents.configuration("<resources><shared name='s'/></resources>"
                 + "<service name='a'><shared ref='s' __independent_subtree='2'/></service>"
                 + "<service name='b'><shared ref='s'/></service>");

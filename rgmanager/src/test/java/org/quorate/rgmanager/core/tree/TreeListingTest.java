@@ -31,7 +31,7 @@ class TreeListingTest {
     }
 
     @Test
-    void listsWhatAChangeStarts() {
+    void listsResourcesThatAChangeStarts() {
         ResourceConfiguration now = Agents.configuration(NEW);
         Delta.mark(Agents.configuration(OLD), now);
         assertThat(TreeListing.resources(now.resources()) + TreeListing.tree(now.tree()))

@@ -65,7 +65,7 @@ class EventTriggersTest {
     }
 
     @Test
-    void whatTheFirstBlockLacksTheSecondHas() {
+    void secondBlockSupplementsTheFirst() {
         assertThat(EventTriggers.read(Xml.parse("<cluster><rm/><rm><events><event name=\"e\" class=\"rg\""
                 + " service_state=\"odd\" file=\"/f\"/></events></rm></cluster>")).listing())
                 .contains("  Name: e\n    RG  State Unknown\n    File: /f\n");

@@ -35,7 +35,7 @@ class TreeWalkTest {
     }
 
     @Test
-    void anAgentIsToldItsResourceAndNothingElse() {
+    void agentGetsOnlyItsOwnParameters() {
         ResourceConfiguration configuration = Agents.configuration("<service name='web'><program name='p' file='/p'>"
                 + "<client name='c' target='*'/></program></service>");
         TreeNode client = configuration.tree().roots().getFirst().children().getFirst().children().getFirst();
@@ -85,7 +85,7 @@ class TreeWalkTest {
           status    | 0     | 10        | 30             | a busy machine may be slow to answer
           status    | 10    | 60        | 180            | three times as long as it should take
         """)
-    void whatTakesFarLongerThanItShouldHangs(String operation, int depth, int hint, int limit, String because) {
+    void detectsAHungAgent(String operation, int depth, int hint, int limit, String because) {
         ActionRule hinted = new ActionRule(operation, depth, Duration.ofSeconds(hint), Duration.ZERO, false);
         assertThat(hinted.limit(false)).as(because).isEqualTo(Duration.ofSeconds(limit));
         assertThat(hinted.limit(true)).isEqualTo(Duration.ofSeconds(hint));
@@ -101,7 +101,7 @@ class TreeWalkTest {
     }
 
     @Test
-    void onlyWhatIsDeclaredIsRun() {
+    void runsOnlyDeclaredActions() {
         TreeNode guest = Agents.configuration("<guest name='g'/>").tree().roots().getFirst();
         assertThat(RunAgent.of(guest, "migrate", 0, "node2")).get().extracting(RunAgent::arguments)
                 .isEqualTo(List.of("node2"));
@@ -152,7 +152,7 @@ class TreeWalkTest {
 
     /** Whatever a tree looks like and whatever agents answer, the promises of the operations hold. */
     @Test
-    void whatWasStartedIsStoppedAndParentsOutliveTheirChildren() {
+    void stopsAllStartedResourcesChildrenFirst() {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
             StringBuilder rm = new StringBuilder("<service name='web'>");

@@ -71,7 +71,7 @@ class AttributeEditsTest {
         unset         | /cluster/clusternodes/clusternode[@name="n1"]/@votes |         | ` votes="1"`        | ``
         unset         | /cluster/cman/@expected_votes                       |          | `   expected_votes='3'` | ``
         """)
-    void oneAttributeChangesAndAllElseStays(String command, String path, String value, String was, String is)
+    void changesOnlyOneAttribute(String command, String path, String value, String was, String is)
             throws Exception {
         assertThat(value == null ? run(command, path) : run(command, path, value)).as(err.text()).isZero();
         assertThat(file).content().isEqualTo(FILE.replace("\"6\"", "\"7\"").replace(bare(was), bare(is)));
@@ -162,7 +162,7 @@ class AttributeEditsTest {
         '/cluster/clusternodes/clusternode[@name="node1"]/@votes'`
         /cluster/@config_version                   | config_version is incremented automatically with each change
         """)
-    void aPathThatDoesNotNameOneAttributeIsRefusedWithWhatWould(String path, String told) throws Exception {
+    void refusesAnAmbiguousPathWithSuggestions(String path, String told) throws Exception {
         assertThat(run("set", path, "1")).isEqualTo(1);
         assertThat(err.text()).isEqualTo("ccs_tool: " + told.replaceFirst("^P ", path + " ")
                 .replace("N[", "/cluster/clusternodes/clusternode[") + "\n");
@@ -188,7 +188,7 @@ class AttributeEditsTest {
         maintenance n4 on                             | node n4 does not exist in F; it has n1, n2, n3
         maintenance n1 yes                            | maintenance must be on or off, not yes
         """)
-    void whatCannotBeIsRefusedAndLeavesTheFile(String command, String told) throws Exception {
+    void refusesInvalidEditsAndKeepsTheFile(String command, String told) throws Exception {
         var words = List.of(command.split(" "));
         assertThat(run(words.getFirst(), words.subList(1, words.size()).toArray(String[]::new))).isEqualTo(1);
         assertThat(err.text()).isEqualTo("ccs_tool: " + told.replace("in F", "in " + file) + "\n");
@@ -207,7 +207,7 @@ class AttributeEditsTest {
     }
 
     @Test
-    void aDraftMayHaveErrorsWhereSomebodyInsists() throws Exception {
+    void forceAllowsErrorsInADraft() throws Exception {
         assertThat(run("set", "-C", "//resources/ip[1]/@address", "10.0.0.7")).isEqualTo(1);
         assertThat(err.text()).contains("(--force writes it anyway, so that a later change can fix it)");
         assertThat(run("set", "-C", "--force", "//resources/ip[1]/@address", "10.0.0.7")).isZero();
@@ -218,7 +218,7 @@ class AttributeEditsTest {
 
     @ParameterizedTest
     @CsvSource({"REFUSED", "UNSAFE"})
-    void whatDoesNotComeIntoForceIsNotChanged(Edits.Outcome refusal) throws Exception {
+    void keepsTheFileIfTheUpdateFails(Edits.Outcome refusal) throws Exception {
         update.outcome = refusal;
         assertThat(run("set", "//cman/@expected_votes", "1")).isEqualTo(1);
         assertThat(run("maintenance", "--force", "n1", "on")).isEqualTo(1);
@@ -227,7 +227,7 @@ class AttributeEditsTest {
     }
 
     @Test
-    void aDryRunIsOfTheFileThatWouldComeIntoForce() throws Exception {
+    void dryRunChecksTheEditedFile() throws Exception {
         assertThat(run("set", "--dry-run", "//cman/@port", "5999")).isZero();
         assertThat(out.text()).isEqualTo(FILE.replace("\"6\"", "\"7\"").replace("5405", "5999"));
         assertThat(file).content().isEqualTo(FILE);
@@ -235,7 +235,7 @@ class AttributeEditsTest {
     }
 
     @Test
-    void whatIsSoAlreadyIsNotDoneAgainUnlessItIsNotInForce() throws Exception {
+    void skipsAnUnchangedValueUnlessItIsInactive() throws Exception {
         assertThat(run("set", "//cman/@expected_votes", "3")).isZero();
         assertThat(run("maintenance", "n1", "off")).isZero();
         assertThat(out.text()).isEqualTo((file + " already has this setting; nothing was changed\n").repeat(2));

@@ -98,7 +98,7 @@ class EditsTest {
         `    <service name="web" autostart="0" domain="amdomain" recovery="restart">~      <fs ref="amfs">~        \
         <script ref="am"/>~        <ip ref="10.0.0.9"/>~      </fs>~    </service>`
         """)
-    void whatIsAddedStandsWhereItBelongsAndNothingElseChanges(String command, String before, String lines)
+    void insertsInPlaceAndPreservesTheRest(String command, String before, String lines)
             throws Exception {
         assertThat(run(command.split(" "))).isZero();
         assertThat(file).content().isEqualTo(FILE.replace("\"6\"", "\"7\"").replace(before + "\n",
@@ -115,7 +115,7 @@ class EditsTest {
         delscript am        | `      <script file="/etc/init.d/am" name="am"/>`
         delservice amweb    | `    <service name="amweb"/>`
         """)
-    void whatIsRemovedGoesWithItsLine(String command, String line) throws Exception {
+    void removesAnElementWithItsLine(String command, String line) throws Exception {
         assertThat(run(command.split(" "))).isZero();
         assertThat(file).content().isEqualTo(FILE.replace("\"6\"", "\"7\"").replace(line + "\n", ""));
     }
@@ -162,7 +162,7 @@ class EditsTest {
         lsnode -c none                 | `ccs_tool: Error: unable to parse requested configuration file\u005cn\
         none:1:1: error: cannot read the file: no such file [unreadable]`
         """)
-    void whatCannotBeDoneIsToldAndLeavesTheFile(String command, String told) throws Exception {
+    void reportsInvalidEditsAndKeepsTheFile(String command, String told) throws Exception {
         assertThat(run(command.replace("-c F", "-c " + file).split(" "))).isEqualTo(1);
         assertThat(err.text()).isEqualTo(told.replace("in F", "in " + file).replace(": F ", ": " + file + " ")
                 .replace("\\n", "\n") + "\n");
@@ -220,7 +220,7 @@ class EditsTest {
     }
 
     @Test
-    void aChangedNodeComesIntoForceUnlessForbidden() {
+    void activatesNodeChangesUnlessDisabled() {
         assertThat(run("addnode", "-n", "3", "c")).isZero();
         assertThat(run("addnode", "-C", "-n", "4", "d")).isZero();
         assertThat(run("addip", "10.0.0.10")).isZero();
