@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * What the logs of many cmands tell together.
+ * The combined logs of many cmands.
  *
  * <p>{@code EpochLogs FOLDER SINCE NODES SIZE} waits until the nodes {@code n1} to {@code nNODES} below the folder have
  * one epoch of SIZE members; then it tells when the last of them had it, in seconds after SINCE (microseconds of the

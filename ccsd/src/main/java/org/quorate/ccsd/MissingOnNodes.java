@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a configuration needs that nodes do not have: found out on this one, and noted of the others while an update or
+ * Programs that a configuration needs and nodes lack: found out on this one, and noted of the others while an update or
  * a trial goes on. No update waits long for an agent that says nothing.
  */
 final class MissingOnNodes {

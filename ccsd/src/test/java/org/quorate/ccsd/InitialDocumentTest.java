@@ -24,7 +24,7 @@ import org.quorate.ccsd.file.VersionHistory;
 import org.quorate.daemon.StartFailure;
 import org.quorate.system.Paths;
 
-/** What a node starts with, from what stands on its disk alone. */
+/** The configuration that a node chooses from its own disk at start. */
 class InitialDocumentTest {
     private static final long EPOCH = 7;
     private static final Duration LIMIT = Duration.ofSeconds(20);

@@ -3,7 +3,7 @@ package org.quorate.cman;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** What programs are told, in order; some of it waits until something else is done. One thread uses it. */
+/** Ordered output to local clients, some of which waits for other work to finish. One thread uses it. */
 final class DeferredOutput {
     /** A number for each thing that is waited for; grows. */
     private long lastTicket;

@@ -6,8 +6,9 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 
 /**
- * What an agent printed, as elements. Agents may begin with a DOCTYPE; it is passed over, and nothing that it names is
- * ever loaded. An entity that it declares is unknown afterwards, which makes the text unusable, like any other fault.
+ * The parser for a resource agent's metadata. Agents may begin with a DOCTYPE; it is passed over, and nothing that it
+ * names is ever loaded. An entity that it declares is unknown afterwards, which makes the text unusable, like any other
+ * fault.
  */
 public final class MetaDataText {
     private MetaDataText() {}

@@ -16,7 +16,7 @@ import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
 
 /**
- * What a cluster.conf needs on a machine and is not there: resource agents, fence agents, the files of scripts, and
+ * Programs that a cluster.conf needs and this machine lacks: resource agents, fence agents, the files of scripts, and
  * devices. Only services that the node may run count, and of them only what no other resource brings with it.
  */
 public final class MissingPrograms {

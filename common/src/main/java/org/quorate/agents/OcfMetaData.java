@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import org.quorate.config.xml.Element;
 
 /**
- * What an OCF agent says that has to be known before it is used.
+ * The parts of an OCF agent's metadata that are needed to check its resources.
  *
  * @param parameters all that it knows
  * @param required   those of them that it cannot do without and has no default for

@@ -12,7 +12,7 @@ import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Problem.Severity;
 import org.quorate.config.xml.Spelling;
 
-/** What OCF agents that are installed here make of their parameters in a cluster.conf. Each agent is asked. */
+/** Checks OCF resources in cluster.conf against the installed agents' metadata. Each agent is asked. */
 public final class OcfProblems {
     private final OcfFolder folder;
     private final Map<String, List<Element>> references;

@@ -1,5 +1,5 @@
 /**
- * What resource agents say of themselves: asked for here, and read as elements.
+ * The metadata of resource agents: asked for here, and read as elements.
  *
  * <p>{@link org.quorate.agents.MetaDataQuery} runs an agent with {@code meta-data},
  * {@link org.quorate.agents.MetaDataText} reads what it printed; {@link org.quorate.agents.OcfName},

@@ -1,5 +1,5 @@
 /**
- * What one daemon may say to another, and to the tools: one sub-package a daemon, with its message records and a small
+ * The public messages of the daemons: one sub-package a daemon, with its message records and a small
  * client.
  */
 package org.quorate.api;

@@ -10,7 +10,7 @@ import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Problems;
 
 /**
- * What came of reading cluster.conf: everything that was found, and the configuration unless an error was among it.
+ * The result of reading cluster.conf: everything that was found, and the configuration unless an error was among it.
  *
  * @param config   absent exactly when a problem is an error
  * @param problems all of them, by place

@@ -10,7 +10,7 @@ import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Section;
 
-/** What must hold between the addresses of the rings. */
+/** Consistency rules for the addresses of the rings. */
 final class RingRules {
     private RingRules() {}
 

@@ -5,7 +5,7 @@ import java.util.OptionalInt;
 import org.quorate.config.xml.Range;
 import org.quorate.config.xml.Section;
 
-/** What must hold between the votes, the two-node mode, the addresses and the nodes. */
+/** Consistency rules for votes, two-node mode, addresses and nodes. */
 public final class VoteRules {
     private final Section cman;
     private final CmanConfig config;

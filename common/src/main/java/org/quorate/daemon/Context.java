@@ -5,7 +5,7 @@ import org.quorate.system.Paths;
 import org.quorate.system.SystemLog;
 
 /**
- * What a daemon gets from the harness.
+ * The facilities that {@link Daemon} provides to a daemon.
  *
  * @param name      of the daemon, such as {@code fenced}
  * @param paths     where its files are

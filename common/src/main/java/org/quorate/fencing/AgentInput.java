@@ -11,7 +11,7 @@ import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.xml.Setting;
 
 /**
- * What an agent is told on its standard input: one {@code name=value} a line. First what the node says of the device,
+ * A fence agent's standard input: one {@code name=value} a line. First what the node says of the device,
  * then {@code nodename}, then what the device says of itself; each argument once, the node's own before the shared one,
  * since agents disagree on which of two counts.
  *

@@ -9,7 +9,7 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 
 /**
- * What an agent says of itself.
+ * A fence agent's metadata.
  *
  * @param defaults the arguments that it understands, in its order, each with its default; empty where it has none
  * @param actions  what it can do

@@ -3,7 +3,7 @@ package org.quorate.wire;
 import java.nio.ByteBuffer;
 
 /**
- * What travels on every connection: {@code length:u32 kind:u8 flags:u8 type:u16 id:u64 payload}, big endian.
+ * The unit of transfer on every connection: {@code length:u32 kind:u8 flags:u8 type:u16 id:u64 payload}, big endian.
  *
  * @param kind    what the receiver is to do with it
  * @param type    number of the message record, 0..65535; its meaning depends on the protocol and the direction

@@ -20,7 +20,7 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
 import org.quorate.fencing.AgentCatalogue;
 
-/** What is said of programs that a cluster.conf names, by those that a machine has. */
+/** Findings about programs that cluster.conf names and a machine lacks. */
 class MissingProgramsTest {
     /** An agent of somebody's own, in a file that is not called like its type. */
     private static final String JOB_QUEUE = """

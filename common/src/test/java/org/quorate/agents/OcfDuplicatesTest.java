@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 
-/** What the API 1.1 of OCF agents means by {@code unique-group}, and what is left of the older {@code unique}. */
+/** {@code unique-group} of the OCF 1.1 API, and the older {@code unique}. */
 class OcfDuplicatesTest {
     private static final OcfName AGENT = new OcfName("acme", "Space");
 

@@ -13,7 +13,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import org.junit.jupiter.api.Test;
 
-/** What scripts that know RHCS's log files find in ours, and that nobody else finds it. */
+/** Log lines in RHCS's format, for monitoring scripts. */
 class ClassicLinesTest {
     private final LoggerContext context = new LoggerContext();
 

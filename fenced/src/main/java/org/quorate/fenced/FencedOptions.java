@@ -13,7 +13,7 @@ import org.quorate.daemon.StartFailure;
 import org.quorate.fenced.core.state.FencePolicy;
 
 /**
- * What the command line says; it wins over the configuration.
+ * The command-line options, which override cluster.conf.
  *
  * @param postJoinDelay {@code -j}; -1 waits for ever
  * @param postFailDelay {@code -F}; -1 waits for ever

@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What everything known is written into when somebody asks by SIGUSR1, rgmanager(8).
+ * The state dump that SIGUSR1 requests; see rgmanager(8).
  *
  * @param file {@code /var/lib/cluster/rgmanager-dump}
  */

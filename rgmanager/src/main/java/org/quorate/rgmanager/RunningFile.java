@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What runs on this node, written down so that a manager that is started again goes on with it. Gone after a reboot,
+ * The stored list of local services, from which a restarted rgmanager adopts them. Gone after a reboot,
  * as what ran is.
  *
  * <p>It changes with every state of a service; the cluster.conf that all this runs by, which may have megabytes, lies

@@ -15,7 +15,7 @@ import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.wire.Cbor;
 
-/** What a manager writes down for the next one. */
+/** The state that an rgmanager stores for its successor. */
 class RunningFileTest {
     private static final ServiceName WEB = ServiceName.parse("service:web");
     private static final VersionedRecord RUNS =

@@ -7,7 +7,7 @@ import org.quorate.cli.CommandLine;
 import org.quorate.cli.CommandLine.LongOption;
 
 /**
- * What {@code ccs_config_validate} is asked for.
+ * The options of {@code ccs_config_validate}.
  *
  * @param action    what to do
  * @param file      the file; the system's own where none is named

@@ -20,7 +20,7 @@ import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.FrameServer.Handler;
 import org.quorate.wire.server.LocalAcceptor;
 
-/** What scripts get that bring cluster.conf to the others by its old program. */
+/** The output and exit codes of ccs_sync. */
 class CcsSyncTest {
     private static final String FILE = """
             <cluster name="alpha" config_version="6">

@@ -20,7 +20,7 @@ import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.FrameServer.Handler;
 import org.quorate.wire.server.LocalAcceptor;
 
-/** What scripts see of the configuration in force, from a ccsd that has one. */
+/** Queries of the active configuration with ccs_test. */
 class CcsTestTest {
     private static final String FILE = """
             <cluster name="AMHA" config_version="6"><clusternodes>

@@ -22,7 +22,7 @@ import org.quorate.wire.server.FrameServer.Handler;
 import org.quorate.wire.server.LocalAcceptor;
 import org.quorate.wire.server.Session;
 
-/** What a person or a script sees, against a ccsd that answers as told. */
+/** The output and exit codes of ccs_tool, against a fake ccsd. */
 class CcsToolTest {
     @TempDir
     Path root;

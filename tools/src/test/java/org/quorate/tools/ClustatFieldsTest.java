@@ -25,7 +25,7 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 
-/** What clustat puts into each field, and how wide the fields are: scripts cut its lines by columns. */
+/** The content and width of clustat's fields: scripts cut its lines by columns. */
 class ClustatFieldsTest {
     private static final String LONG = "a-node-with-a-name-of-forty-six-letters-123456";
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.cman.CmanReply;
 
-/** What a person or a script is shown of a cluster. */
+/** The output of cman_tool's status commands. */
 @Timeout(20)
 class CmanToolShowTest {
     @AutoClose

@@ -23,7 +23,7 @@ import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.ValueBlock;
 
-/** What scripts and people read of {@code dlm_tool}. */
+/** The output of {@code dlm_tool}. */
 class DlmToolTest {
     private final Sheet out = new Sheet();
     private final Sheet err = new Sheet();

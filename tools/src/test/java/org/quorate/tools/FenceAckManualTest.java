@@ -17,7 +17,7 @@ import org.quorate.system.Paths;
 import org.quorate.tools.fence.Polling;
 import org.quorate.wire.Refused;
 
-/** What a person sees who vouches for a node. */
+/** The dialogue and exit codes of fence_ack_manual. */
 class FenceAckManualTest {
     private static final String QUESTION = """
             About to override fencing for node2.

@@ -18,7 +18,7 @@ import org.quorate.system.Paths;
 import org.quorate.tools.fence.LocalAgents;
 import org.quorate.wire.Refused;
 
-/** What {@code fence_check} says of real agents, and when it leaves them alone. */
+/** {@code fence_check} with real agents, and when it does not run them. */
 class FenceCheckTest {
     private static final String METADATA = """
             <resource-agent name="fence_x"><parameters>

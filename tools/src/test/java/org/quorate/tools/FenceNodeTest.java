@@ -21,7 +21,7 @@ import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
 import org.quorate.tools.fence.LocalAgents;
 
-/** What a person sees who cuts a node off by hand, with real agents. */
+/** The output and exit codes of fence_node, with real agents. */
 class FenceNodeTest {
     @TempDir
     private Path root;

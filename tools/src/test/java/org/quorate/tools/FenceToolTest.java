@@ -15,7 +15,7 @@ import org.quorate.system.Paths;
 import org.quorate.tools.fence.Polling;
 import org.quorate.wire.Refused;
 
-/** What a person or a script sees, against daemons that answer as told. */
+/** The output and exit codes of fence_tool, against fake daemons. */
 class FenceToolTest {
     private static final Refused OUTSIDE =
             new Refused("ENOENT", "this node is not in the fence domain", "run: fence_tool join");

@@ -18,7 +18,7 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.api.dlm.DlmReply.Lockspace;
 
-/** What scripts of RHEL 5 and 6 read of {@code group_tool}. */
+/** The output of {@code group_tool} that RHEL 5 and 6 scripts parse. */
 class GroupToolTest {
     private static final String HEAD = "type             level name       id       state       \n";
     private static final String FENCE = "fence            0     default    00010001 none        \n[1 2]\n";

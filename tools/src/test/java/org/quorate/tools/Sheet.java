@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/** What a tool prints on one of its outputs. */
+/** A command's captured output. */
 public final class Sheet extends PrintStream {
     private final ByteArrayOutputStream bytes;
 

@@ -1,8 +1,8 @@
 package org.quorate.ccsd.core;
 
 /**
- * What a configuration rests on: a quorate cluster agreed on it in this epoch, or somebody wrote it, while its node was
- * stopped, in the place of what had been agreed on in this epoch.
+ * The standing of a configuration in the cluster: a quorate cluster agreed on it in this epoch, or somebody wrote it,
+ * while its node was stopped, in the place of what had been agreed on in this epoch.
  *
  * @param epoch  larger than that of every agreement before it; 0 where it is not known
  * @param agreed whether a quorate cluster agreed on this very configuration

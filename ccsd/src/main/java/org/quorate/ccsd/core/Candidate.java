@@ -1,7 +1,7 @@
 package org.quorate.ccsd.core;
 
 /**
- * What must be known of a configuration to decide about it.
+ * The identity of a configuration: cluster name, version and digest.
  *
  * @param cluster the name of the cluster that it is for
  * @param version config_version

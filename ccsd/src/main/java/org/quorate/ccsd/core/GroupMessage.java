@@ -2,7 +2,7 @@ package org.quorate.ccsd.core;
 
 import java.util.Objects;
 
-/** What ccsds tell each other in order, as cman's group {@code ccs}. */
+/** An ordered message between ccsds, in cman's group {@code ccs}. */
 public sealed interface GroupMessage {
     /**
      * The sender has this in force; said at each epoch and after each change.

@@ -1,5 +1,5 @@
 /**
- * What ccsd decides: whether a newer configuration may be staged, when it comes into force on all members, and from
+ * The core of ccsd: whether a newer configuration may be staged, when it comes into force on all members, and from
  * whom a member that missed it fetches it. {@link org.quorate.ccsd.core.Distribution} is asked; behind it are the
  * initiator's part, a member's part, and what is taken over from others.
  *

@@ -16,8 +16,9 @@ import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
 
 /**
- * What a quorate cluster agreed on last while this node was in it: the whole configuration with the epoch, in one file,
- * so that neither is ever there without the other. cluster.conf itself may be in somebody's editor.
+ * The record of the last configuration that this node agreed on with a quorate cluster: the whole configuration with
+ * the epoch, in one file, so that neither is ever there without the other. cluster.conf itself may be in somebody's
+ * editor.
  *
  * <p>Three lines of text (the format's number, the epoch, an empty one) stand before the bytes of the configuration.
  */

@@ -8,8 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is in force, on the disk: in cluster.conf, where a person may be editing it, and with its agreement in a record
- * that only ccsd writes. The record goes first: a node that loses its power in between finds the later one there.
+ * The active configuration on disk: in cluster.conf, where a person may be editing it, and with its agreement in a
+ * record that only ccsd writes. The record goes first: a node that loses its power in between finds the later one
+ * there.
  */
 public final class InForceFiles implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(InForceFiles.class);

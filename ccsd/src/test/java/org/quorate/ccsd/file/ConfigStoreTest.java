@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.system.Paths;
 
-/** What becomes of the staged file when another way leads to the live one. */
+/** The staged file, when the live file is replaced by other means. */
 class ConfigStoreTest {
     @TempDir
     private Path folder;

@@ -16,7 +16,7 @@ import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.StartFailure;
 
 /**
- * What {@code cman_tool join} was told to take instead of cluster.conf, by environment.
+ * Options of {@code cman_tool join} that override cluster.conf, passed in the environment.
  *
  * @param nodeName      {@code CMAN_NODENAME}
  * @param votes         {@code CMAN_VOTES}

@@ -12,7 +12,7 @@ import org.quorate.cman.core.state.MembershipEvent.ClientAsked;
 import org.quorate.cman.core.state.MembershipEvent.DeviceOverdue;
 import org.quorate.time.Moment;
 
-/** What the daemon of the quorum device (quorum disk) of this node asks and tells. */
+/** Requests from this node's quorum device daemon. */
 final class DeviceRequests {
     private final LocalMember me;
     private final ClientRequests requests;

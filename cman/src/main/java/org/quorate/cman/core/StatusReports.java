@@ -16,7 +16,7 @@ import org.quorate.cman.core.message.NodeReport.Start;
 import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.LocalMember;
 
-/** What {@code cman_tool status} and {@code cman_tool nodes} show. */
+/** The data for {@code cman_tool status} and {@code cman_tool nodes}. */
 final class StatusReports {
     private static final int CMAN_PORT = 0;
     private static final int RGMANAGER_PORT = 177;

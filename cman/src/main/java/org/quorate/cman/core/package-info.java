@@ -1,5 +1,5 @@
 /**
- * What cmand decides: when a view is complete, which nodes are its members, whether they are quorate, who has failed
+ * The core of cmand: when a view is complete, which nodes are its members, whether they are quorate, who has failed
  * and is not fenced yet, who must die, and in which order group messages are delivered.
  *
  * <p>{@link org.quorate.cman.core.Membership} takes events and gives back effects. It asks little of what carries its

@@ -5,7 +5,7 @@ import java.util.List;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Peer;
 
-/** What carries messages to the other cmands. */
+/** The transport for messages to the other cmands. */
 public interface GroupTransport extends Closeable {
     /** How this peer is called. */
     Peer self();

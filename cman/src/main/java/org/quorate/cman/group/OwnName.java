@@ -7,7 +7,7 @@ import java.net.spi.InetAddressResolverProvider;
 import java.util.stream.Stream;
 
 /**
- * What this host is called is no question for a name server. JGroups asks it once, when it is loaded, and makes no use
+ * Resolves this host's own name without a name server. JGroups asks it once, when it is loaded, and makes no use
  * of the answer: with a name server that is dead that would hold up the start by seconds.
  *
  * <p>Found by the JDK in {@code META-INF/services}; outside of {@link #answeredBy} it is as if it were not there.

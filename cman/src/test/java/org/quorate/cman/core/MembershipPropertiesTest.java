@@ -22,7 +22,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.StoredCounters;
 
-/** What holds whatever happens: crashes, restarts, partitions, merges, lost messages, stopped nodes, by seed. */
+/** Invariants under random faults: crashes, restarts, partitions, merges, lost messages, stopped nodes, by seed. */
 class MembershipPropertiesTest {
     private static final int NODES = 5;
     private static final int STEPS = 120;

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a host says of a process there, on the loopback interface. */
+/** Checks for a remote process, on the loopback interface. */
 class ProcessCheckTest {
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
     private static final Duration LIMIT = Duration.ofSeconds(10);

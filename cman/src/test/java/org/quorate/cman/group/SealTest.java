@@ -14,7 +14,7 @@ import org.jgroups.util.UUID;
 import org.jgroups.util.Util;
 import org.junit.jupiter.api.Test;
 
-/** What a node takes of messages that others recorded or changed, and of neighbours that seal as before. */
+/** Replayed and altered messages, and messages of older nodes. */
 class SealTest {
     private static final SecretKeySpec KEY = new SecretKeySpec(new byte[32], "AES");
 

@@ -1,6 +1,6 @@
 package org.quorate.api.ccs;
 
-/** What ccsd tells those who subscribed. */
+/** An event that ccsd sends to subscribers. */
 public sealed interface CcsEvent {
     /**
      * Another version is in force on this node.

@@ -3,7 +3,7 @@ package org.quorate.api.ccs;
 import java.util.List;
 import java.util.Objects;
 
-/** What a ccsd answers the ccsd of another node. */
+/** A reply to another node's ccsd. */
 public sealed interface CcsPeerReply {
     /**
      * What it has in force.

@@ -2,7 +2,7 @@ package org.quorate.api.ccs;
 
 import java.util.Objects;
 
-/** What the ccsd of another node can be asked, over a link that proved the cluster key. */
+/** A request to another node's ccsd, over a connection authenticated by the cluster key. */
 public sealed interface CcsPeerRequest {
     /** Asks for {@link CcsPeerReply.Held}. */
     record Fetch() implements CcsPeerRequest {}

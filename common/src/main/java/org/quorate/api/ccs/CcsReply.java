@@ -2,7 +2,7 @@ package org.quorate.api.ccs;
 
 import java.util.List;
 
-/** What ccsd answers. */
+/** A reply from ccsd. */
 public sealed interface CcsReply {
     /**
      * The configuration in force.

@@ -2,7 +2,7 @@ package org.quorate.api.ccs;
 
 import java.util.Objects;
 
-/** What the programs of a node can ask their ccsd. */
+/** A request to the local ccsd. */
 public sealed interface CcsRequest {
     /** Asks for the configuration in force: {@link CcsReply.Document}. */
     record DocumentQuery() implements CcsRequest {}

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a node of the configuration has: what stands in its file, what is in force there, what its cluster agreed on.
+ * The configuration state of one node: what stands in its file, what is in force there, what its cluster agreed on.
  *
  * @param node        its name
  * @param silence     why its ccsd does not answer; empty when it does, and else nothing below counts

@@ -1,6 +1,6 @@
 package org.quorate.api.cman;
 
-/** What cmand tells those who subscribed, in one order on every node. */
+/** An event that cmand sends to subscribers, in the same order on every node. */
 public sealed interface CmanEvent {
     /**
      * A new epoch is in force; whatever belonged to the last one is void.

@@ -2,7 +2,7 @@ package org.quorate.api.cman;
 
 import java.util.List;
 
-/** What cmand answers. */
+/** A reply from cmand. */
 public sealed interface CmanReply {
     /** It is done, or accepted. */
     record Done() implements CmanReply {}

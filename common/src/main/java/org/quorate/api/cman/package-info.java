@@ -1,5 +1,5 @@
 /**
- * What {@code cmand} says to the other daemons and to the tools: epochs, victims, group messages, votes.
+ * The messages between {@code cmand} and other daemons and commands: epochs, victims, group messages, votes.
  *
  * <p>Epochs are the only view of membership that anybody outside {@code cmand} sees. Messages of a group carry the
  * epoch they were sent in, come in the same order everywhere, and are dropped by a receiver that has moved on: every

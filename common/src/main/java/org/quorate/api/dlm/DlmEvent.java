@@ -1,6 +1,6 @@
 package org.quorate.api.dlm;
 
-/** What dlmd tells a client unasked. */
+/** An unsolicited message from dlmd. */
 public sealed interface DlmEvent {
     /**
      * Somebody waits for what this client holds.

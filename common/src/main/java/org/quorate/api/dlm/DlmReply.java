@@ -3,7 +3,7 @@ package org.quorate.api.dlm;
 import java.util.List;
 import java.util.Optional;
 
-/** What dlmd answers. */
+/** A reply from dlmd. */
 public sealed interface DlmReply {
     /** It is done. */
     record Done() implements DlmReply {}

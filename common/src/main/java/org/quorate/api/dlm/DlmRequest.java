@@ -1,6 +1,6 @@
 package org.quorate.api.dlm;
 
-/** What a client asks of dlmd. Clients number their locks themselves, each within its own connection. */
+/** A request to dlmd. Clients number their locks themselves, each within its own connection. */
 public sealed interface DlmRequest {
     /**
      * Opens a lockspace, which is made if it is not there. Answered with {@link DlmReply.Done} once this node's locks

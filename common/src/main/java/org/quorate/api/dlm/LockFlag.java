@@ -1,6 +1,6 @@
 package org.quorate.api.dlm;
 
-/** What a request can ask for beside its mode. The bits are libdlm's. */
+/** An option of a lock request. The bits are libdlm's. */
 public enum LockFlag {
     /** Refuse with {@link LockStatus#EAGAIN} rather than wait. */
     NOQUEUE(1),

@@ -3,7 +3,7 @@ package org.quorate.api.dlm;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What locks are on: a name in a lockspace. Names are bytes; here each character stands for one of them.
+ * The object of a lock: a name in a lockspace. Names are bytes; here each character stands for one of them.
  *
  * @param lockspace 1 to 64 characters
  * @param name      1 to 64 characters, each below 256

@@ -1,5 +1,5 @@
 /**
- * What the lock daemon {@code dlmd} can be asked, and {@link org.quorate.api.dlm.DlmClient}, which asks it.
+ * The messages of the lock daemon {@code dlmd}, and its client, {@link org.quorate.api.dlm.DlmClient}.
  *
  * <p>A client opens a lockspace and asks for locks on resources of that name space, in one of six modes. It is told
  * when a lock is granted, when somebody else waits for what it holds, and what the resource's value block holds. Locks

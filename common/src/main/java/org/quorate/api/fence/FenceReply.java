@@ -2,7 +2,7 @@ package org.quorate.api.fence;
 
 import java.util.List;
 
-/** What fenced answers. */
+/** A reply from fenced. */
 public sealed interface FenceReply {
     /** It is done, or accepted. */
     record Done() implements FenceReply {}

@@ -1,6 +1,6 @@
 package org.quorate.api.fence;
 
-/** What fenced can be asked or told. All wants root, but {@link DomainQuery}. */
+/** A request to fenced. All wants root, but {@link DomainQuery}. */
 public sealed interface FenceRequest {
     /** Enter the fence domain ({@code fence_tool join}); answered at once, {@link DomainQuery} tells when it is so. */
     record Join() implements FenceRequest {}

@@ -1,5 +1,5 @@
 /**
- * What one may ask of fenced: the fence domain, acknowledgement by hand, and the right to cut a node off oneself.
+ * The requests that fenced accepts: the fence domain, acknowledgement by hand, and the right to cut a node off oneself.
  *
  * <p>{@link org.quorate.api.fence.FenceClient} is what fence_tool, fence_node, fence_ack_manual and rgmanager use.
  *

@@ -3,7 +3,7 @@ package org.quorate.api.rgmanager;
 import java.util.Locale;
 
 /**
- * What a new configuration does to one use of a resource.
+ * The effect of a new configuration on one use of a resource.
  *
  * @param resource where it is used, from the service down: {@code service:web/fs:data}
  * @param deed     what is done

@@ -1,6 +1,6 @@
 package org.quorate.api.rgmanager;
 
-/** What rgmanager tells those who subscribed. */
+/** An event that rgmanager sends to subscribers. */
 public sealed interface RgEvent {
     /** Something was written of a service. */
     record ServiceChanged(ServiceRecord record) implements RgEvent {}

@@ -2,7 +2,7 @@ package org.quorate.api.rgmanager;
 
 import java.util.List;
 
-/** What rgmanager answers. */
+/** A reply from rgmanager. */
 public sealed interface RgReply {
     /**
      * What is known of all services.

@@ -1,6 +1,6 @@
 package org.quorate.api.rgmanager;
 
-/** What rgmanager can be asked on its node. Everything but queries wants root. */
+/** A request to the local rgmanager. Everything but queries wants root. */
 public sealed interface RgRequest {
     /** Asks for {@link RgReply.Services}. */
     record ServicesQuery() implements RgRequest {}

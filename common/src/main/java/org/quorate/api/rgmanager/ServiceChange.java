@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * What a new configuration does to one service.
+ * The effect of a new configuration on one service.
  *
  * @param service   which
  * @param kind      what is done to it as a whole

@@ -3,7 +3,7 @@ package org.quorate.api.rgmanager;
 import java.util.Objects;
 
 /**
- * What all members know of one service.
+ * The replicated record of one service.
  *
  * @param name       which
  * @param owner      node id of the member that runs it, 0 for none

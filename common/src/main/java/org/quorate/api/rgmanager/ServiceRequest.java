@@ -1,6 +1,6 @@
 package org.quorate.api.rgmanager;
 
-/** What can be asked for a service, with RHCS's numbers and the words for log lines. */
+/** An operation on a service, with its RHCS number and its name in the log. */
 public enum ServiceRequest {
     /** Start it if this member is the best for it. */
     START(2, "start"),

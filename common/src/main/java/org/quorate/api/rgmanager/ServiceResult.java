@@ -1,6 +1,6 @@
 package org.quorate.api.rgmanager;
 
-/** What came out of a request; clusvcadm(8) shows the text and exits with the low byte of the code. */
+/** The result of a request. clusvcadm(8) prints the text and exits with the low byte of the code. */
 public enum ServiceResult {
     /** Done. */
     SUCCESS(0, "Success"),

@@ -2,7 +2,7 @@ package org.quorate.api.rgmanager;
 
 import java.util.Locale;
 
-/** What a service is doing. The numbers are those that clustat(8) shows and exits with. */
+/** The state of a service. The numbers are those that clustat(8) shows and exits with. */
 public enum ServiceState {
     /** Not running; the next change of members may start it. */
     STOPPED(110),

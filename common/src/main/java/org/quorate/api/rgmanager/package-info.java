@@ -1,5 +1,6 @@
 /**
- * What {@code rgmanager} says to the tools: services, their states, what may be done with them and what came out.
+ * The messages between {@code rgmanager} and the commands: services, their states, what may be done with them and what
+ * came out.
  *
  * <p><b>Knows:</b> {@code org.quorate.wire} (frames), nothing of how services are run.
  *

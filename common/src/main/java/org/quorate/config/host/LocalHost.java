@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a machine knows of itself: its name, its addresses, and what names mean to it.
+ * The identity of a machine: its name, its addresses, and what names mean to it.
  *
  * @param name      {@code uname -n}
  * @param addresses of all its interfaces

@@ -1,5 +1,5 @@
 /**
- * What cluster.conf may hold: every element and attribute with its type, default and meaning, and every resource type
+ * The schema of cluster.conf: every element and attribute with its type, default and meaning, and every resource type
  * with its parameters.
  *
  * <p>{@link org.quorate.config.schema.Schema} is the one table of them. The validator reads it, the reference page and

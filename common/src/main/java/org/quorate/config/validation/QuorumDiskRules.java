@@ -14,7 +14,7 @@ import org.quorate.config.xml.Problems;
 import org.quorate.config.xml.Range;
 import org.quorate.config.xml.Section;
 
-/** What must hold for the quorum disk: its place, its timing beside the token's, its votes and heuristics. */
+/** Validation rules for the quorum disk: its place, its timing beside the token's, its votes and heuristics. */
 public final class QuorumDiskRules {
     private static final int LEAST_TOKEN = 10000;
     private static final int MOST_HEURISTICS = 10;

@@ -12,7 +12,10 @@ import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Problems;
 import org.quorate.config.xml.Section;
 
-/** What a service or guest says of others: its failover domain, what it depends on, through which nodes it moves. */
+/**
+ * Validation rules for the references of a service or VM: its failover domain, what it depends on, through which nodes
+ * it moves.
+ */
 final class ServiceRules {
     private final Problems problems;
     private final List<String> domains;

@@ -16,7 +16,7 @@ import org.quorate.config.ClusterReading;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
 
-/** What is told of a file besides what stops the daemons. */
+/** Findings beyond those that stop the daemons. */
 class ClusterValidationTest {
     private static final String NODES = "<clusternodes><clusternode name='a' nodeid='1'/><clusternode name='b' "
             + "nodeid='2'/></clusternodes>";

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.quorate.dist.site.Blade;
 
-/** What the daemons of a blade have logged, as an administrator reads it: one line an event. */
+/** The logs of a blade's daemons: one line an event. */
 final class BladeLog {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
     private static final int TIME_LENGTH = 23;

@@ -2,7 +2,7 @@ package org.quorate.dist.fence;
 
 import java.util.List;
 
-/** What the agent says of itself: what it can be told, and what it does. */
+/** The agent's description of itself: what it can be told, and what it does. */
 final class Description {
     private static final List<Parameter> PARAMETERS = List.of(
             new Parameter("action", "o", "string", "reboot", true, "what to do"),

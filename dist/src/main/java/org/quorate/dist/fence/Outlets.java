@@ -2,7 +2,7 @@ package org.quorate.dist.fence;
 
 import java.util.SortedMap;
 
-/** What switches power: plugs by their names, as the device tells them. */
+/** A power controller: plugs by their names, as the device tells them. */
 interface Outlets {
     /** Whether a plug has power. */
     boolean isOn(String plug) throws FenceFailure;

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What the agent is asked to do: by lines {@code name=value} on its standard input, or by options.
+ * The agent's parameters: by lines {@code name=value} on its standard input, or by options.
  *
  * @param values by the current names; an old name stands for its successor
  */

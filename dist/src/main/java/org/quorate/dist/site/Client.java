@@ -12,7 +12,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
-/** What the client on the business network sees of the service. */
+/** A client on the business network that records the service's answers. */
 public final class Client implements AutoCloseable {
     private final Process probe;
     private final ReentrantLock lock = new ReentrantLock();

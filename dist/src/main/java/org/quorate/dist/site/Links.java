@@ -2,7 +2,7 @@ package org.quorate.dist.site;
 
 import java.util.Locale;
 
-/** What the switches pass between a blade and the rest of the world, seen from the blade. */
+/** The directions in which the switches pass a blade's traffic. */
 public enum Links {
     /** Everything: the cables are as they should be. */
     BOTH,

@@ -13,7 +13,7 @@ import org.quorate.dist.site.Blade;
 import org.quorate.dist.site.Web;
 
 /**
- * What a blade has of the service at a moment; a blade that is off has nothing.
+ * The service's resources that a blade holds at one moment; none if it is off.
  *
  * @param address whether the floating address is configured
  * @param servers the processes of its web server, as the blade numbers them

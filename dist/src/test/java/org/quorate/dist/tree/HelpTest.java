@@ -20,7 +20,7 @@ import org.quorate.dist.kit.Build;
 import org.quorate.dist.kit.Needs;
 import org.quorate.dist.site.Output;
 
-/** What a program's short help and its manual page say of its options: the same. */
+/** The options in each program's help and manual page: the same. */
 class HelpTest {
     private static final Path SOURCE = Build.HOME;
     private static final Path PAGES = SOURCE.resolve("docs/man");

@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** What happens when something fails, by the policies of cluster.conf. */
+/** Recovery from failures under the policies of cluster.conf. */
 interface PolicyCases extends Cases {
     @Test
     @Order(4)

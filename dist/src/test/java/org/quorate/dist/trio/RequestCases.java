@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.quorate.dist.site.Output;
 
-/** What clusvcadm answers, and what comes of it. */
+/** The replies and effects of clusvcadm. */
 interface RequestCases extends Cases {
     @Test
     @Order(1)

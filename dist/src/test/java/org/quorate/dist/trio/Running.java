@@ -11,7 +11,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.dist.site.Blade;
 
-/** What runs on a blade, by the kernel's own tables: processes that call themselves {@code work:} or {@code guest:}. */
+/**
+ * The resources that run on a blade, according to the kernel: processes that call themselves {@code work:} or {@code
+ * guest:}.
+ */
 final class Running {
     /** Behind the name of what runs a second time on the same blade. */
     static final String AGAIN = " again";

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.quorate.dist.site.Output;
 
-/** What may still run somewhere is started nowhere else, whatever becomes of its service. */
+/** A resource that may still run on one node never starts on another. */
 interface SafetyCases extends Cases {
     private void update(String from, String to) {
         trio().put(1, "/tmp/next.conf", trio().changed(1, from, to));

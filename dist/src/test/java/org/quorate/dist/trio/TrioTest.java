@@ -12,7 +12,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What rgmanager promises, case by case, and at no moment anything runs on two of the three nodes.
+ * The guarantees of rgmanager on three nodes. No resource ever runs on two.
  *
  * <p>One site for all cases, because booting it is the most of each. What the nodes logged is in {@code target/trio}.
  */

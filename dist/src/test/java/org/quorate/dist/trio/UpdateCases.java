@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.dist.kit.Build;
 import org.quorate.dist.site.Output;
 
-/** What an update of cluster.conf touches, what is told of the services, and a manager's end. */
+/** Updates of cluster.conf, service reports, and rgmanager's shutdown. */
 interface UpdateCases extends Cases {
     @Test
     @Order(13)

@@ -20,7 +20,7 @@ import org.quorate.dist.kit.Build;
 import org.quorate.dist.kit.Host;
 import org.quorate.dist.kit.NamespaceHosts;
 
-/** What the network between cmands does to them: firewalls, no multicast, a cable that is out, strangers. */
+/** Network trouble between cmands: firewalls, no multicast, a cable that is out, strangers. */
 class NetworkTroubleTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Path RULES = Build.HOME.resolve("docs/network.md");

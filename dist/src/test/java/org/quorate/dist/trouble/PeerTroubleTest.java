@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.dist.kit.Host;
 import org.quorate.dist.kit.NamespaceHosts;
 
-/** What a starting ccsd takes over from the other host's, and what it must not. */
+/** The configurations that a starting ccsd adopts from a peer, and those it refuses. */
 class PeerTroubleTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

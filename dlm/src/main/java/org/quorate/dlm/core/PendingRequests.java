@@ -14,7 +14,7 @@ import org.quorate.dlm.core.LocalLock.Phase;
 import org.quorate.dlm.core.message.Rendezvous;
 
 /**
- * What this node has asked other nodes in this epoch and they have not answered yet. A master answers each operation at
+ * This node's unanswered requests to other nodes in this epoch. A master answers each operation at
  * once, if only by saying that it waits in a queue, and in the order in which they were sent: so the last one tells of
  * all before it.
  */

@@ -25,7 +25,7 @@ import org.quorate.dlm.core.state.Outbox;
 import org.quorate.dlm.core.state.UnfencedNodes;
 
 /**
- * What the dlmds of a new epoch tell each other before a lock is granted in it: first of which epoch their knowledge
+ * The exchange between dlmds that precedes the first grant of an epoch: first of which epoch their knowledge
  * is, then what they know and hold, then that they have heard it all.
  *
  * <p>Nobody acts on what it was told before everybody has said that it was told everything. So if any dlmd acts in an

@@ -1,5 +1,5 @@
 /**
- * What dlmd decides: who is granted which lock, who masters which resource, and what nobody may have until a victim is
+ * The core of dlmd: who is granted which lock, who masters which resource, and what nobody may have until a victim is
  * fenced.
  *
  * <p>{@link org.quorate.dlm.core.LockDaemon} takes events and gives back effects. A resource is mastered by the node

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.core.message.GroupMessage.Present;
 
-/** Whom the others can do without, by what each says of itself: NODE@STAGE misses NODES; a newcomer has no locks. */
+/** The choice of the node to remove after a roll call: NODE@STAGE misses NODES; a newcomer has no locks. */
 class AbsenteesTest {
     @ParameterizedTest(name = "{4}")
     @CsvSource(delimiter = '|', textBlock = """

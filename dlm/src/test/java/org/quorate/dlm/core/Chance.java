@@ -3,7 +3,7 @@ package org.quorate.dlm.core;
 import java.util.Collection;
 import java.util.random.RandomGenerator;
 
-/** What a seed decides. */
+/** Seeded random choices. */
 record Chance(RandomGenerator random) {
     /** One of some; there must be any. */
     <T> T any(Collection<T> some) {

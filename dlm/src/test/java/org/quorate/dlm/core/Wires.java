@@ -8,7 +8,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
 
-/** What nodes have said and others have not heard yet: messages between two nodes keep their order. */
+/** Messages in transit: messages between two nodes keep their order. */
 final class Wires {
     private final Map<Wire, ArrayDeque<LockEvent.Heard>> underWay = new LinkedHashMap<>();
     /** To the step from which on they are heard again. */

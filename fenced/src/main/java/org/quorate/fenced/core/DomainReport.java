@@ -10,7 +10,7 @@ import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceMessage.Fenced;
 import org.quorate.fenced.core.state.FencePolicy;
 
-/** What {@code fence_tool ls -n} shows of the domain at one moment. */
+/** A snapshot of the fence domain for {@code fence_tool ls -n}. */
 record DomainReport(DomainView view, Claims claims, FenceHistory history) {
     FenceReply.Domain reply() {
         var epoch = view.epoch();

@@ -6,7 +6,7 @@ import org.quorate.fenced.core.state.Power;
 import org.quorate.time.Moment;
 
 /**
- * What a victim's fence device says of it, asked while the victim waits for its moment.
+ * A status query to a victim's fence device, made while fencing is delayed.
  *
  * <p>One that is off is settled at once. Where this start of the node has never heard the victim, it may well run the
  * services, and this node may be the one that was cut off: then it is left alone for long, unless it turns out off.

@@ -1,5 +1,5 @@
 /**
- * What fenced decides: who is a victim, when and by which method it is cut off, and when it counts as fenced.
+ * The core of fenced: who is a victim, when and by which method it is cut off, and when it counts as fenced.
  *
  * <p>{@link org.quorate.fenced.core.FenceDomain} takes events and gives back effects. Equal events at equal moments
  * give equal effects, so the daemon, the simulator and every test run the same code.

@@ -13,7 +13,7 @@ import org.quorate.wire.MalformedFrameException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What agents said of themselves, kept on the disk: asking a hundred shell scripts anew takes seconds. */
+/** An on-disk cache of agent metadata: asking a hundred shell scripts anew takes seconds. */
 public final class MetaDataCache {
     private static final Logger LOG = LoggerFactory.getLogger(MetaDataCache.class);
     private static final int MODE = 0644;

@@ -5,8 +5,8 @@ import java.io.Reader;
 import java.util.function.Consumer;
 
 /**
- * What an agent or a script says, for the log: its beginning, which tells where to look. Who says the same for ever
- * fills neither the memory nor the disk.
+ * An excerpt of an agent's or script's output, for the log: its beginning, which tells where to look. Who says the same
+ * for ever fills neither the memory nor the disk.
  */
 public final class OutputExcerpt {
     /** How many characters of a run are logged. */

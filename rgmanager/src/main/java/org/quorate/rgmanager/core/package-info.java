@@ -1,5 +1,5 @@
 /**
- * What the resource manager decides: which services run here, what is done when one fails, and what all managers agree
+ * The core of rgmanager: which services run here, what is done when one fails, and what all managers agree
  * on.
  *
  * <p>{@link org.quorate.rgmanager.core.Services} takes events and gives back effects. Equal events at equal moments

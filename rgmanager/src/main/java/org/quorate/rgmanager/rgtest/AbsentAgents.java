@@ -12,7 +12,7 @@ import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
 /**
- * What a service that is to be started has no agents for.
+ * The missing agents of a service that is to be started.
  *
  * @param name    of the service, as asked for
  * @param lacking its resources without an agent

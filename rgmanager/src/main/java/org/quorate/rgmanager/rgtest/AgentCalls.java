@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.quorate.rgmanager.agent.ResourceAgentProcess;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
-/** What becomes of a call of an agent. */
+/** The handling of agent calls in rg_test. */
 @FunctionalInterface
 interface AgentCalls {
     /** Carries it out and gives back the agent's exit code. */

@@ -9,7 +9,7 @@ import org.quorate.rgmanager.core.tree.TreeListing;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.Operation;
 
-/** What a change of the configuration would stop and start, in words. */
+/** Prints the stops and starts that a configuration change would cause. */
 final class DeltaTrial {
     private final ResourceConfiguration old;
     private final ResourceConfiguration now;

@@ -6,7 +6,7 @@ import java.util.Locale;
 import org.quorate.config.xml.Element;
 
 /**
- * What a service needs of another one.
+ * One service's requirement on another.
  *
  * @param service   {@code TYPE:NAME}
  * @param target    the other one, likewise

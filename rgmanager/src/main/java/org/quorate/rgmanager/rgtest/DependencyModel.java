@@ -16,7 +16,7 @@ import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
 /**
- * What does not change while dependencies are simulated.
+ * The fixed part of a dependency simulation.
  *
  * @param nodes        ids of all nodes
  * @param services     names of all services, in the order of the tree

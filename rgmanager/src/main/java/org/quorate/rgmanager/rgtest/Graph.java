@@ -1,6 +1,6 @@
 package org.quorate.rgmanager.rgtest;
 
-/** What runs where and what needs what, as dot(1) draws it. */
+/** Placement and dependencies as a graph for dot(1). */
 final class Graph {
     private Graph() {}
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.w3c.dom.Element;
 
-/** What the agents tell about themselves, against the published ones: configurations and trees depend on it. */
+/** The agents' metadata, compared with the published interface: configurations and trees depend on it. */
 class MetaDataTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """

@@ -19,7 +19,7 @@ import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.DecisionHistory;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
-/** What is told afterwards of why services are where they are: three nodes and their managers on virtual time. */
+/** The recorded reasons for placements: three nodes and their managers on virtual time. */
 class DecisionsTest {
     private static final ServiceName APP = ServiceName.parse("app");
     private static final ServiceName WEB = ServiceName.parse("web");

@@ -17,7 +17,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
-/** What happens to services that were busy, or were asked for twice, at the moment that counted. */
+/** Services that were busy, or requested twice, when they were to be placed. */
 class DeferredPlacementsTest {
     private static final String DOMAINS = """
             <failoverdomains><failoverdomain name="third" ordered="1"><failoverdomainnode name="n3" priority="1"/>

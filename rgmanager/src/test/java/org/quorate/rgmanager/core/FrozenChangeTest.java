@@ -13,7 +13,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceState;
 
-/** Who froze a service is told of a change, but the service does not notice it. */
+/** A change to a frozen service is logged but does not touch it. */
 class FrozenChangeTest {
     private static final ServiceName WEB = ServiceName.parse("web");
     private final World world = new World(new Random(1), 1, () -> Fixture.configuration(1, 1, text("10.0.0.1", "0")));

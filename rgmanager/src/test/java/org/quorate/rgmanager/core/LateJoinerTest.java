@@ -14,7 +14,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
-/** What an administrator has said while a member was away holds for it, too. */
+/** Commands given while a member was away also apply to that member. */
 class LateJoinerTest {
     private static final ServiceName WEB = ServiceName.parse("web");
     private final World world = new World(new Random(7), 3, () -> Fixture.configuration(3,

@@ -14,7 +14,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
-/** Whoever asks for something while members come or go is answered when all agree again. */
+/** Requests made during a membership change are answered once the members agree. */
 class SettlingTest {
     private static final ServiceName WEB = ServiceName.parse("web");
     private final World world = new World(new Random(11), 3, () -> Fixture.configuration(3, "<service name='web'/>"));

@@ -10,7 +10,7 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
-/** Who hears whom in a world, by epochs, and the fencing of who does not. */
+/** Simulated epochs and fencing. */
 final class SimulatedMembership {
     private final World world;
     private final VirtualTime time;

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What rg_test makes of agents and configurations: cases of a line or two each. At the margin what is given, indented
- * behind a question what has to come of it.
+ * The output of rg_test for agents and configurations: cases of a line or two each. At the margin what is given,
+ * indented behind a question what has to come of it.
  */
 class RgTestCasesTest {
     /** A course of one case: its name, and its lines. */

@@ -5,7 +5,7 @@ import java.util.List;
 import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
 
-/** What befalls a node, or all of them, at one step. All of it is over after {@link #LASTS}. */
+/** A fault injected into one node, or all, at one step of an update. All of it is over after {@link #LASTS}. */
 public enum UpdateFault {
     /** Its ccsd is killed, and started again as usual. */
     CCSD_KILLED,

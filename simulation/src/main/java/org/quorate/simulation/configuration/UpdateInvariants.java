@@ -8,9 +8,9 @@ import java.util.TreeMap;
 import org.quorate.ccsd.core.Candidate;
 
 /**
- * What must hold: no version is ever in force with two contents; nothing new takes force without quorum; a file is
- * never torn; in the end all have the same, in force and, where nobody has begun to edit it, on the disk, and nothing
- * that was said to be in force is lost.
+ * The invariants of an update: no version is ever in force with two contents; nothing new takes force without quorum; a
+ * file is never torn; in the end all have the same, in force and, where nobody has begun to edit it, on the disk, and
+ * nothing that was said to be in force is lost.
  */
 final class UpdateInvariants {
     private final ConfigurationCluster cluster;

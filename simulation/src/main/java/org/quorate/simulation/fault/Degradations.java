@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.quorate.simulation.daemon.Rgmanager;
 import org.quorate.simulation.daemon.SimulatedNode;
 
-/** What becomes of machines over the years: they are slow, hesitate, forget their files, and are walled in. */
+/** Gradual faults of machines: they are slow, hesitate, forget their files, and are walled in. */
 public final class Degradations {
     private static final List<String> PROGRAMS = List.of("dlmd");
 

@@ -8,8 +8,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.simulation.world.WorldEvent;
 
 /**
- * Who is said to be fenced has been without power since it was lost, and was cut off by a node that was quorate without
- * it.
+ * A node reported as fenced has lost power since it failed, and was fenced by a node that was quorate without it.
  */
 public final class FencedByRight implements Invariant {
     /** The start of each cmand that its machine's power has ended last. */

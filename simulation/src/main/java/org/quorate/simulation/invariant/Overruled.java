@@ -8,7 +8,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.simulation.world.WorldEvent;
 
-/** Who may be quorate by an administrator's word alone, and who has been together with them since. */
+/** Nodes that may be quorate only by an administrator's command, and those that have joined them since. */
 final class Overruled {
     private final Set<Start> starts = new HashSet<>();
     private final SortedMap<NodeId, Epoch> present = new TreeMap<>();

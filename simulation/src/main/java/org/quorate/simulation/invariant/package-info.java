@@ -1,5 +1,5 @@
 /**
- * What must never happen, judged after every step by what really happened, which nobody inside the cluster can see.
+ * Invariants, checked after every step against the real state of the simulated world.
  *
  * <p><b>Knows:</b> {@code org.quorate.simulation.world}, {@code org.quorate.api.cman}. <b>Must not know:</b> how
  * the daemons decide.

@@ -1,6 +1,5 @@
 /**
- * What breaks on a minority of the nodes and stays broken, and what the others have to manage all the same, with nobody
- * who reboots anything.
+ * Permanent faults on a minority of nodes, which the others must survive without an administrator.
  *
  * <p><b>Knows:</b> {@code org.quorate.simulation.daemon}, {@code .world}. <b>Must not know:</b> which daemon has to
  * notice a defect, and how.

@@ -9,7 +9,7 @@ import org.quorate.simulation.world.Chance;
 import org.quorate.simulation.world.World;
 import org.quorate.time.Moment;
 
-/** Who hears whom, in which direction, and how long it takes. */
+/** Connectivity and latency between nodes, per direction. */
 public final class Links {
     private static final Duration QUICKEST = Duration.ofNanos(60_000);
     private static final Duration SLOWEST = Duration.ofNanos(900_000);

@@ -4,7 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.quorate.time.Moment;
 
-/** What one member sends another within views that have both: in order, each once, however often it has to be sent. */
+/**
+ * The messages from one member to another while they share a view: in order, each once, however often it has to be
+ * sent.
+ */
 final class MessageStream {
     private final Group group;
     private final GroupMember from;

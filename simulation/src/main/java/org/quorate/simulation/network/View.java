@@ -3,7 +3,7 @@ package org.quorate.simulation.network;
 import java.util.List;
 
 /**
- * What a member of the group takes for the group.
+ * One member's view of the group.
  *
  * @param number  grows with each view of a member
  * @param creator the member who made it

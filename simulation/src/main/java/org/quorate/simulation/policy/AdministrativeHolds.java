@@ -14,8 +14,8 @@ import org.quorate.simulation.daemon.Site;
 import org.quorate.simulation.world.WorldEvent;
 
 /**
- * What an administrator holds back, starts or a service, until he lets it go: all members know that, and whoever joins
- * meanwhile learns it.
+ * An administrator's lock on starts, or freeze of a service, until it is released: all members know that, and whoever
+ * joins meanwhile learns it.
  */
 public final class AdministrativeHolds implements Eventually {
     private boolean locks;

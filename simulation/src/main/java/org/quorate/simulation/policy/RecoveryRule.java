@@ -6,7 +6,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 
-/** What becomes of a service one check of which has failed, while nothing else happened to it: what its policy says. */
+/** The expected recovery of a service after a single failed check: what its policy says. */
 record RecoveryRule(ServiceSnapshot present, ServiceHistory history) {
     private static final Duration MOVES_WAIT = Duration.ofSeconds(60);
 

@@ -14,7 +14,7 @@ import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 
-/** What happened to services, and when managers came and went: what explains where services are. */
+/** The history of services and of managers joining and leaving: what explains where services are. */
 final class ServiceHistory {
     private static final String MANAGERS = "rgmanager";
 

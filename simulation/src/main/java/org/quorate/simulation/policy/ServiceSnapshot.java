@@ -13,7 +13,7 @@ import org.quorate.simulation.daemon.Rgmanager;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
 
-/** What everybody is shown at this moment, and what really runs. */
+/** The services' reported and real state at one moment. */
 record ServiceSnapshot(Site site, Layout layout, TreeMap<String, ServiceRecord> records, boolean locked) {
     /** What is shown; a line instead while nodes are missing or do not show the same. */
     static Result of(Site site) {

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.api.cman.NodeId;
 
-/** What really runs where: resources begin to run when their agent begins to start them, and end when it has stopped
+/** The resources that really run on each node: resources begin to run when their agent begins to start them, and end when it has stopped
  * them, when they die, or with their machine. */
 public final class RunningResources {
     private final World world;

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import org.quorate.time.Moment;
 import org.quorate.time.Timeline;
 
-/** What happened, line by line, with a number that two equal courses of events share and no two others should. */
+/** The trace of a run, with a hash that identifies it. */
 public final class Trace {
     private static final int KEPT = 2000;
     private static final long FNV_PRIME = 0x100000001b3L;

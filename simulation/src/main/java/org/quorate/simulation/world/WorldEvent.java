@@ -8,7 +8,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.time.Moment;
 
-/** What really happened, as nobody inside the cluster can see it: what invariants are judged by. */
+/** An event of the simulated world, invisible to the cluster: what invariants are judged by. */
 public sealed interface WorldEvent {
     /** A machine has power again. */
     record PoweredOn(NodeId node, int boot) implements WorldEvent {}

@@ -14,7 +14,7 @@ import org.quorate.simulation.SimulationFailure;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
 
-/** What is held back is known to who joins later; and where it is not, that is seen. */
+/** Late members learn of locks and freezes, and the check notices if they do not. */
 class AdministrativeHoldsTest {
     private static final ServiceName WEB = new ServiceName("service:web");
 

@@ -12,7 +12,7 @@ import org.quorate.config.schema.Schema;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Setting;
 
-/** What differs between two configurations, and when it takes effect according to the schema. */
+/** The settings that differ between two configurations, and when each takes effect. */
 final class ChangedSettings {
     private static final List<String> KEYS = List.of("name", "nodeid", "ref", "device", "option", "addr", "ip");
 

@@ -12,8 +12,8 @@ import org.quorate.tools.service.EffectText;
 import org.quorate.wire.RefusedException;
 
 /**
- * What {@code --dry-run} says: who would take the configuration, what would change when, and what would become of the
- * services. Nothing is changed.
+ * The report of {@code --dry-run}: who would take the configuration, what would change when, and what would become of
+ * the services. Nothing is changed.
  */
 final class DryRun {
     private final Paths paths;

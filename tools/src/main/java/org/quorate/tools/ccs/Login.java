@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Who sits behind a command that runs as root: the login that the kernel keeps through su and sudo, and where there is
- * none what sudo says. For the history; root could say anything.
+ * The person behind a command that runs as root: the login that the kernel keeps through su and sudo, and where there
+ * is none what sudo says. For the history; root could say anything.
  */
 final class Login {
     /** What the kernel writes where nobody has logged in, as in a container or at boot. */

@@ -9,7 +9,7 @@ import org.quorate.system.Paths;
 import org.quorate.wire.Refused;
 import org.quorate.wire.RefusedException;
 
-/** What cman knows of the cluster that a change is for. */
+/** The running cluster that a change applies to, as cmand reports it. */
 final class RunningCluster {
     private static final String NOT_QUORATE = "Cluster is not quorate.";
 

@@ -7,7 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import org.quorate.wire.Refused;
 
-/** What goes wrong, in the words that administrators know from strerror(3) and scripts look for. */
+/** Error texts as in strerror(3), which administrators know and scripts match. */
 public enum Errno {
     /** No file, socket, node or service of that name. */
     ENOENT("No such file or directory"),

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.quorate.api.cman.CmanReply;
 
-/** What {@code cman_tool status} prints, to the blank at the end of a line: scripts read it. */
+/** The output of {@code cman_tool status}, exact to the trailing space: scripts read it. */
 public final class CmanStatusText {
     /** The level of the original that this suite speaks like. */
     public static final String PROTOCOL = "6.2.0";

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.quorate.api.cman.CmanReply;
 
-/** What {@code cman_tool nodes} prints, byte for byte. */
+/** The output of {@code cman_tool nodes}, exact to the byte. */
 public final class NodesText {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
     private static final String NO_TIME = " ".repeat(19);

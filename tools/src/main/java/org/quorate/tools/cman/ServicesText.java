@@ -10,7 +10,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmReply;
 
-/** What {@code cman_tool services} and {@code group_tool ls} print: the groups that this node's daemons are in. */
+/** The output of {@code cman_tool services} and {@code group_tool ls}: the groups that this node's daemons are in. */
 public final class ServicesText {
     private static final int NARROWEST_NAME = 5;
     private static final String WAITS_FOR_OTHERS = "FAIL_ALL_STOPPED";

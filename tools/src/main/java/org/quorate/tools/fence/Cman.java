@@ -11,7 +11,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 
-/** What the fencing commands ask of cmand. */
+/** The fencing commands' connection to cmand. */
 public final class Cman implements Closeable {
     private final CmanClient cmand;
 

@@ -14,7 +14,7 @@ import org.quorate.fencing.DeviceResult;
 import org.quorate.fencing.MethodRun;
 
 /**
- * What fence_node does to one node with its own hands.
+ * Runs one node's fence agents for fence_node.
  *
  * @param each is told what each device did, with the number of its method
  */

@@ -8,7 +8,7 @@ import org.quorate.system.SystemLog;
 import org.quorate.tools.ccs.query.InForce;
 
 /**
- * What a command needs that runs fence agents itself.
+ * The environment of a command that runs fence agents itself.
  *
  * @param program   its name
  * @param catalogue where it finds agents

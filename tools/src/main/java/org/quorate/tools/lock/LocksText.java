@@ -15,7 +15,7 @@ import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.ValueBlock;
 
 /**
- * What {@code dlm_tool lockdump} and {@code lockdebug} print of a lockspace's locks.
+ * The output of {@code dlm_tool lockdump} and {@code lockdebug}.
  *
  * @param self id of this node
  */

@@ -11,7 +11,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmReply;
 
 /**
- * What {@code dlm_tool ls} prints of lockspaces.
+ * The output of {@code dlm_tool ls}.
  *
  * @param epoch    as cmand tells it
  * @param allNodes whether each node is shown, too

@@ -1,5 +1,5 @@
 /**
- * What the commands show of this node's lock daemon.
+ * The commands' view of the local dlmd.
  *
  * <p>Source: dlm_tool(8).
  */

@@ -3,7 +3,7 @@ package org.quorate.tools.service;
 import java.util.Optional;
 
 /**
- * What clustat(8) is to show.
+ * The selection of members and services for clustat(8).
  *
  * @param member  only this member
  * @param service only this service, with its type

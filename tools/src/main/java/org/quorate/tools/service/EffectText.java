@@ -12,7 +12,7 @@ import org.quorate.config.NodeConfig;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 
-/** What another cluster.conf would do to the services that the cluster runs, told before it is done. */
+/** The preview of a new cluster.conf's effect on running services. */
 public final class EffectText {
     private static final String INDENT = "  ";
 

@@ -7,7 +7,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 
-/** What this node's rgmanager says of why a service is where it is. */
+/** Asks the local rgmanager why a service is where it is. */
 public sealed interface ExplanationQuery {
     /** It says why. */
     record Why(Explanation explanation) implements ExplanationQuery {}

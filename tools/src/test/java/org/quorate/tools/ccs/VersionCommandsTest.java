@@ -28,7 +28,7 @@ import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.FrameServer.Handler;
 import org.quorate.wire.server.LocalAcceptor;
 
-/** What is shown of versions, and what a rollback asks for, against a ccsd that has versions 5, 6 and 7. */
+/** History and rollback, against a ccsd that has versions 5, 6 and 7. */
 class VersionCommandsTest {
     private static final String SEVEN = "aaaaaaaaaaaaaaaa";
     private static final Change CHANGE = new Change(7, SEVEN, 300, 1_000, "node1", "root (alice)", "update");

@@ -3,7 +3,7 @@ package org.quorate.cman.core.message;
 import org.quorate.wire.Positional;
 
 /**
- * What a member finds wrong with another one, without which it wants to go on.
+ * A member's reason to continue without another member.
  *
  * @param of  that other one
  * @param why for the log

@@ -5,7 +5,7 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.wire.Positional;
 
 /**
- * What is known of a node's failures and departures. Every number in it only grows; merging two is taking the greater
+ * The record of a node's failures and departures. Every number in it only grows; merging two is taking the greater
  * of each, so that a lost message delays knowledge and never loses it.
  *
  * @param id       its number when it failed last

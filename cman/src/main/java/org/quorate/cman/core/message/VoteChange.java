@@ -6,7 +6,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.wire.Positional;
 
 /**
- * What an administrator changed about votes. It travels in the exchange, so that all who complete that apply it in the
+ * An administrator's change of votes. It travels in the exchange, so that all who complete that apply it in the
  * same epoch, also those whom it has not reached itself; and it lets quorum sink.
  *
  * @param epoch number of the epoch in which it was asked for; it counts in the one that follows, or not at all

@@ -9,7 +9,7 @@ import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.NodeReport.Start;
 
 /**
- * What all members that complete an exchange compute from it, and from nothing else.
+ * The result of an exchange. Every member computes it from the reports alone.
  *
  * @param number    of the epoch
  * @param nodes     the members as they said of themselves, in the order of their ids

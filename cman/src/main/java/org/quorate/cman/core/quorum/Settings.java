@@ -8,7 +8,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.QuorumDiskConfig;
 
 /**
- * What membership needs of one version of cluster.conf.
+ * The membership settings of one version of cluster.conf.
  *
  * @param version         config_version
  * @param nodes           all that are configured, in the order of their ids

@@ -16,7 +16,7 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.config.ClusterConfig;
 
-/** What another cluster.conf does to a cluster that runs. */
+/** The effect of a new cluster.conf on a running cluster. */
 class ClusterChangeTest {
     @ParameterizedTest(name = "{6}")
     @CsvSource(delimiter = '|', textBlock = """

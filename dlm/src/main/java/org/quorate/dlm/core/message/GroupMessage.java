@@ -4,7 +4,7 @@ import java.util.List;
 import org.quorate.api.cman.NodeId;
 
 /**
- * What dlmds say to each other through cmand, in one order for all: it reaches a node also where the connections
+ * An ordered message between dlmds, sent through cmand: it reaches a node also where the connections
  * between dlmds do not.
  */
 public sealed interface GroupMessage {

@@ -4,7 +4,7 @@ import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.dlm.core.message.StoredValue;
 
-/** What a resource's queues have for a holder. */
+/** A notification from a lock resource's queues to a holder. */
 public sealed interface QueueOutcome {
     /** Whom it concerns. */
     LockId lock();

@@ -11,7 +11,7 @@ import org.quorate.dlm.core.message.TransactionLock;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 
-/** What the lock daemon's core wants done: each once, in the order given. */
+/** An action for dlmd's shell: each once, in the order given. */
 public sealed interface LockEffect {
     /** The effect as one line, for traces and the log. */
     String line();

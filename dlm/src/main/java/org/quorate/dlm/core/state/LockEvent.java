@@ -7,7 +7,7 @@ import org.quorate.dlm.core.message.GroupMessage;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.time.Moment;
 
-/** What the lock daemon's core is told. */
+/** An input to dlmd's core. */
 public sealed interface LockEvent {
     /** cmand has installed an epoch. */
     record EpochInstalled(Epoch epoch) implements LockEvent {}

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 
-/** Who is a victim at this moment, as cmand tells. */
+/** The current victims, as reported by cmand. */
 public final class UnfencedNodes {
     /** Victims with the epoch of their failure; within an epoch it only shrinks. */
     private final SortedMap<NodeId, Long> failedAt = new TreeMap<>();

@@ -9,7 +9,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 
 /**
- * What the configuration says about fencing, as far as decisions need it.
+ * The fencing settings that the core needs.
  *
  * @param postJoinDelay how long a victim is waited for after a node joined or quorum was reached; negative: for ever
  * @param postFailDelay how long it is waited for otherwise; negative: for ever

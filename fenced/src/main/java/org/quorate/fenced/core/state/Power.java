@@ -1,6 +1,6 @@
 package org.quorate.fenced.core.state;
 
-/** What a victim's fence device says of it. */
+/** A node's power state according to its fence device. */
 public enum Power {
     /** It has power, or access to what nodes share: it may be alive. */
     ON,

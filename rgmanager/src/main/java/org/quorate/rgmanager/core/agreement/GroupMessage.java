@@ -10,7 +10,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 
-/** What managers tell each other, in one order for all, within one epoch. */
+/** An ordered message between rgmanagers, delivered within one epoch. */
 public sealed interface GroupMessage {
     /**
      * What a manager knows when an epoch begins.

@@ -1,5 +1,5 @@
 /**
- * What the managers of all members agree on: who takes part, and what is written of each service.
+ * The state that all rgmanagers share: who takes part, and what is written of each service.
  *
  * <p>At each epoch every manager tells the others what it knows
  * ({@link org.quorate.rgmanager.core.agreement.GroupMessage.Report}); once all have been heard, all hold the same

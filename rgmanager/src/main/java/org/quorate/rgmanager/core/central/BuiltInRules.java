@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.rule.LeadingNumber;
 
-/** What is done about an event unless a script says that nothing more is to be done: the default trigger. */
+/** The default handling of an event, unless a script stops processing: the default trigger. */
 public final class BuiltInRules {
     private final MasterView cluster;
     private final ServiceOperations orders;

@@ -5,7 +5,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceState;
 
-/** What the event master decides about. */
+/** An event for the event master. */
 public sealed interface CentralEvent {
     /** For the log. */
     String line();

@@ -5,7 +5,7 @@ import java.util.TreeMap;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 
-/** What an event script finds in its environment: the variables and constants of RHCS's event scripts. */
+/** The environment of an event script: the variables and constants of RHCS's event scripts. */
 public final class ScriptVariables {
     private static final int EVENT_NONE = 0;
     private static final int EVENT_CONFIG = 1;

@@ -13,7 +13,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.central.EventStep.Loudness;
 
-/** What the event master can have done with a service, by whichever member it takes. */
+/** The operations that the event master can request of any member. */
 final class ServiceOperations {
     /** How often a member is asked that cannot take a service yet, since a new configuration is being taken in. */
     private static final int PATIENCE = 8;

@@ -11,7 +11,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.central.CentralEvent.User;
 import org.quorate.rgmanager.core.central.EventStep.Loudness;
 
-/** What is done about what people ask for by clusvcadm(8). */
+/** The event master's handling of clusvcadm(8) requests. */
 final class UserRequests {
     private final MasterView cluster;
     private final ServiceOperations orders;

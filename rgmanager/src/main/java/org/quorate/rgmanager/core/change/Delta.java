@@ -12,7 +12,7 @@ import org.quorate.rgmanager.core.tree.ResourceTree;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
 /**
- * What changes from one configuration to the next. Marks are put on both: the old one is stopped by them, the new one
+ * The difference between two configurations. Marks are put on both: the old one is stopped by them, the new one
  * started.
  */
 public final class Delta {

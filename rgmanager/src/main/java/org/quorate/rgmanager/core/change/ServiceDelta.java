@@ -4,7 +4,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 
 /**
- * What a change of configuration does to each service as a whole.
+ * The effect of a configuration change on each service as a whole.
  *
  * <p>A service is new where its name is, also if a resource of that name was there before and no service; it is gone
  * likewise. rg_test(8) looks at resources alone there, and RHCS forgot to stop or to start such services.

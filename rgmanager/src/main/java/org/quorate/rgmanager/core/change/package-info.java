@@ -1,5 +1,5 @@
 /**
- * What a new configuration would do to the services, told before it is done.
+ * The preview of a new configuration's effect on the services.
  *
  * <p>{@link org.quorate.rgmanager.core.change.ChangePreview} goes through the change on copies of both trees, with the
  * same marks and the same walks as the change itself, and notes which agents would be called. Nothing that runs and

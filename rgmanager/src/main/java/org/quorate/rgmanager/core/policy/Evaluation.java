@@ -18,7 +18,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.domain.Score;
 
-/** What a member wants done about each service when a member or another service comes or goes. */
+/** A member's plan for each service after a member or another service comes or goes. */
 public final class Evaluation {
     private final ClusterState cluster;
     private final MemberChoice choice;

@@ -6,7 +6,7 @@ import org.quorate.rgmanager.core.rule.LeadingNumber;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
 /**
- * What cluster.conf says of a service as a whole.
+ * The service-level settings of cluster.conf.
  *
  * @param domain     name of its failover domain, if any
  * @param autostart  whether it is started by itself

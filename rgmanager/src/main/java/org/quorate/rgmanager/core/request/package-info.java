@@ -1,5 +1,5 @@
 /**
- * What is done about a request for one service: may it be, in which order, and what follows when something fails.
+ * The plans for requests about one service: may it be, in which order, and what follows when something fails.
  *
  * <p>A request is carried out step by step: {@link org.quorate.rgmanager.core.request.RequestPlans} gives the first
  * {@link org.quorate.rgmanager.core.request.RequestStep}, and each step knows what comes after it. Whoever carries out

@@ -3,7 +3,7 @@ package org.quorate.rgmanager.core.rule;
 import java.util.List;
 import org.quorate.agents.OcfName;
 
-/** What agents say by their exit code; 0 is success and everything else failure. */
+/** The exit codes of agents; anything but 0 is a failure. */
 public final class AgentExit {
     /** The program that the agent drives is not on this node. */
     public static final int NOT_INSTALLED = 5;

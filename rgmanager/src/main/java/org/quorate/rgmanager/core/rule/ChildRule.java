@@ -1,7 +1,7 @@
 package org.quorate.rgmanager.core.rule;
 
 /**
- * What a resource type says of a type of children.
+ * A resource type's rule for one type of child.
  *
  * @param type   of the children
  * @param start  level in which they are started, 1 to 100; 0 is none

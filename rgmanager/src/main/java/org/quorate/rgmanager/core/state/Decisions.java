@@ -18,7 +18,7 @@ import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 
-/** What is decided about services, for those who ask afterwards. Nothing is decided by it. */
+/** Records decisions about services for {@code clustat --why}. Nothing is decided by it. */
 public final class Decisions {
     private final CoreContext context;
 

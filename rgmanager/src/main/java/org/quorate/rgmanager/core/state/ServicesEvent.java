@@ -11,7 +11,7 @@ import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 
-/** What the resource manager is told. */
+/** An input to rgmanager's core. */
 public sealed interface ServicesEvent {
     /**
      * The lock service answers, and this is what was left behind by the manager before this one.

@@ -10,7 +10,7 @@ import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 
-/** What the log says when a record is written; with RHCS's words, since there are those who watch for them. */
+/** The log lines for changes of a service record. They keep RHCS's wording, because monitoring matches it. */
 public final class StateChangeLog {
     private final CoreContext context;
 

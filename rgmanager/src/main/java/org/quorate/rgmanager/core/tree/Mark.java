@@ -1,6 +1,6 @@
 package org.quorate.rgmanager.core.tree;
 
-/** What is to happen to a resource or to one use of it. */
+/** A pending action on a resource or on one use of it. */
 public enum Mark {
     /** It goes away or has failed: a conditional stop stops it with its subtree. */
     NEEDSTOP,

@@ -7,7 +7,7 @@ import org.quorate.rgmanager.core.rule.ConfigPath;
 import org.quorate.rgmanager.core.rule.LeadingNumber;
 
 /**
- * What the element of one use says besides which resource is used; read from references, too.
+ * The attributes of one use of a resource, which a reference can also set.
  *
  * @param independent     its failure is repaired without its siblings
  * @param nonCritical     the service goes on without it where repair does not help

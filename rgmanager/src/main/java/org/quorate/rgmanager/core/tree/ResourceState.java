@@ -1,6 +1,6 @@
 package org.quorate.rgmanager.core.tree;
 
-/** What is known of one use of a resource on this node. */
+/** The local state of one use of a resource. */
 public enum ResourceState {
     /** Not started here, or stopped. */
     STOPPED,

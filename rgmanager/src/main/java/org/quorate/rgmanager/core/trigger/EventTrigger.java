@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What runs a script.
+ * A condition that runs an event script.
  *
  * @param name     as configured
  * @param priority 1 to 100; lower ones run first

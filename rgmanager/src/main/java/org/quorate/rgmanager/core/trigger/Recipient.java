@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.quorate.rgmanager.core.trigger.EventTrigger.Subject;
 
 /**
- * Who is told of events, and does nothing about them: {@code notify}.
+ * A recipient of notifications: {@code notify}.
  *
  * @param subject which events
  * @param program run for each, if any

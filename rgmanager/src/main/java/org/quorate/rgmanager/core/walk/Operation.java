@@ -1,6 +1,6 @@
 package org.quorate.rgmanager.core.walk;
 
-/** What a walk does with a resource, wherever the tree uses it, and with everything below. */
+/** An operation on every use of a resource in the tree, and on its children. */
 public enum Operation {
     /** Starts: a node before its children, and the first failure ends it. */
     START,

@@ -11,7 +11,7 @@ import org.quorate.rgmanager.core.walk.VisitStep.Done;
 import org.quorate.rgmanager.core.walk.VisitStep.Say;
 import org.quorate.time.Moment;
 
-/** What an operation means for a node. */
+/** An operation in progress on one node of the resource tree. */
 final class Visit {
     private Visit() {}
 

@@ -1,7 +1,7 @@
 package org.quorate.rgmanager.core.walk;
 
 /**
- * What came out of a walk, or of a part of it.
+ * The result of a tree walk, or of a part of one.
  *
  * @param bits {@link #FAILURE}, {@link #RECOVERABLE} and {@link #PARTIAL}, or-ed; rg_test exits with them. After an
  *             inquiry also {@link #UNCERTAIN}

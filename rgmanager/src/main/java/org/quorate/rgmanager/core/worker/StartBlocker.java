@@ -12,7 +12,7 @@ import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.state.CoreContext;
 
-/** What the start of a service waits for, and what somebody can do about it. */
+/** The reason why a service's start waits, with the remedy. */
 public final class StartBlocker {
     private final CoreContext context;
     private final ServiceName service;

@@ -12,7 +12,7 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.rule.ResourceRules;
 
-/** What is locked is what a resource is on the machine, whatever it is called. */
+/** Locks name the real object, regardless of the resource's name. */
 class PartNamesTest {
     private static final String TYPES = """
             <agents>

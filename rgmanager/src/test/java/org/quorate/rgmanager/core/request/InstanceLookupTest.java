@@ -11,7 +11,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.Fixture;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 
-/** Who is asked whether a guest runs there, what counts as an answer, and what is believed when none comes. */
+/** Asking other members whether they run a VM, including missing answers. */
 class InstanceLookupTest {
     private static final ServiceName GUEST = new ServiceName("vm:guest");
 

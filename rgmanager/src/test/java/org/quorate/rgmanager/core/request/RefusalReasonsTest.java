@@ -16,7 +16,7 @@ import org.quorate.rgmanager.core.Fixture;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 
-/** What an administrator is told who is refused: member 1 is asked, 1 to 3 are online unless the row says otherwise. */
+/** The reasons given for refusals: member 1 is asked, 1 to 3 are online unless the row says otherwise. */
 class RefusalReasonsTest {
     private static final String RM = """
             <failoverdomains>

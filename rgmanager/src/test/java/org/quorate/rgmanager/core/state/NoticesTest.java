@@ -14,7 +14,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.Fixture;
 import org.quorate.rgmanager.core.World;
 
-/** What people are told of, once from the whole cluster: three nodes and their managers on virtual time. */
+/** Notifications, sent once for the whole cluster: three nodes and their managers on virtual time. */
 class NoticesTest {
     private static final String WEB = """
             <failoverdomains><failoverdomain name="d" ordered="1" nofailback="1">

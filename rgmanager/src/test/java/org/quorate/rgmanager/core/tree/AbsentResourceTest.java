@@ -16,7 +16,7 @@ import org.quorate.rgmanager.core.walk.WalkStep.OperationEnded;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.time.Moment;
 
-/** What becomes of resources whose type has no agent here. */
+/** Resources whose agent is not installed. */
 class AbsentResourceTest {
     private static ResourceConfiguration read(String service, Defaults defaults) {
         return ResourceConfiguration.read(Xml.parse("<cluster><rm><shared name='s'>" + service + "</shared></rm>"

@@ -9,7 +9,7 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
 import org.quorate.system.Paths;
 
-/** What a change makes wrong in a file. */
+/** The problems that an edit adds to a file. */
 final class Consequences {
     /** Who moves a resource to a new service removes it from the old one next. */
     private static final String IN_PASSING = "resource-reused";
