@@ -163,10 +163,10 @@ GUEST_GONE=6
 STILL_HERE=150
 
 validate() {
-    guest=${OCF_RESKEY_name:-}
-    case $guest in
+    vm=${OCF_RESKEY_name:-}
+    case $vm in
         '' | -* | */*)
-            ocf_log err "name=\"$guest\" is not a valid VM name"
+            ocf_log err "name=\"$vm\" is not a valid VM name"
             return "$OCF_ERR_ARGS"
             ;;
     esac
@@ -191,7 +191,7 @@ validate() {
     esac
     [ "${OCF_RESKEY_hypervisor_uri:-auto}" = auto ] || uri=$OCF_RESKEY_hypervisor_uri
     [ "${OCF_RESKEY_migration_uri:-auto}" = auto ] || to=$OCF_RESKEY_migration_uri
-    image=${OCF_RESKEY_snapshot:+$OCF_RESKEY_snapshot/$guest}
+    image=${OCF_RESKEY_snapshot:+$OCF_RESKEY_snapshot/$vm}
 }
 
 equipped() {
@@ -204,25 +204,25 @@ virsh_here() {
     LC_ALL=C virsh -c "$uri" "$@" < /dev/null
 }
 
-# find_state: sets state to the guest's, or to gone when libvirt does not know it, and id to what virsh knows it by.
-# Fails when libvirt does not answer: then nobody knows. It may be starting anew, while guests run on, so it is given
+# find_state: sets state to the VM's, or to gone when libvirt does not know it, and id to what virsh knows it by.
+# Fails when libvirt does not answer: then nobody knows. It may be starting anew, while VMs run on, so it is given
 # some seconds; for ever it must not hold up a service.
 find_state() {
     last=$(($(uptime) + ${OCF_RESKEY_answer_wait:-8}))
     until ask_state; do
         if [ "$(uptime)" -ge "$last" ]; then
-            ocf_log err "cannot get the state of $guest from libvirt: ${known:-no answer}"
+            ocf_log err "cannot get the state of $vm from libvirt: ${known:-no answer}"
             return 1
         fi
         sleep 1
     done
 }
 
-# virsh takes digits for the number of a guest rather than for a name, and calls a guest unknown also when the
+# virsh takes digits for the number of a VM rather than for a name, and calls a VM unknown also when the
 # connection breaks: only the list tells who is there.
 ask_state() {
     known=$(soon list --all --uuid --name 2>&1) || return
-    id=$(printf '%s\n' "$known" | while read -r uuid name; do [ "$name" != "$guest" ] || echo "$uuid"; done)
+    id=$(printf '%s\n' "$known" | while read -r uuid name; do [ "$name" != "$vm" ] || echo "$uuid"; done)
     known=''
     state=gone
     [ -z "$id" ] || state=$(soon domstate "$id" 2> /dev/null)
@@ -238,7 +238,7 @@ uptime() {
     cut -d. -f1 /proc/uptime
 }
 
-# Whatever else libvirt may call it, a guest that is not known to be off may write to its disks.
+# Whatever else libvirt may call it, a VM that is not known to be off may write to its disks.
 is_off() {
     [ "$state" = gone ] || [ "$state" = 'shut off' ]
 }
@@ -247,7 +247,7 @@ runs() {
     ! is_off && [ "$state" != crashed ]
 }
 
-# description: prints the file that describes the guest, if there is one.
+# description: prints the file that describes the VM, if there is one.
 description() {
     if [ -n "${OCF_RESKEY_xmlfile:-}" ]; then
         printf %s "$OCF_RESKEY_xmlfile"
@@ -255,7 +255,7 @@ description() {
     fi
     IFS=:
     for place in ${OCF_RESKEY_path:-}; do
-        for file in "$place/$guest" "$place/$guest.xml"; do
+        for file in "$place/$vm" "$place/$vm.xml"; do
             if [ -f "$file" ]; then
                 printf %s "$file"
                 return
@@ -264,19 +264,19 @@ description() {
     done
 }
 
-# describes FILE: whether it is about this guest. Another one would be started unseen, and perhaps run elsewhere.
+# describes FILE: whether it is about this VM. Another one would be started unseen, and perhaps run elsewhere.
 describes() {
     [ -r "$1" ] || {
-        ocf_log err "cannot read $1, the definition of $guest"
+        ocf_log err "cannot read $1, the definition of $vm"
         return 1
     }
-    written=$(printf %s "$guest" | sed 's/&/\&amp;/g; s/</\&lt;/g')
+    written=$(printf %s "$vm" | sed 's/&/\&amp;/g; s/</\&lt;/g')
     grep -qF "<name>$written</name>" "$1" && return
-    ocf_log err "$1 does not define a VM named $guest"
+    ocf_log err "$1 does not define a VM named $vm"
     return 1
 }
 
-# restore: goes on where the guest was saved. The image is put aside first: once the guest has run on, the disks do not
+# restore: goes on where the VM was saved. The image is put aside first: once the VM has run on, the disks do not
 # fit it any more, whatever becomes of this node meanwhile.
 restore() {
     mv -f "$image" "$image.used" || {
@@ -285,15 +285,15 @@ restore() {
     }
     if virsh_here restore --running "$image.used" > /dev/null; then
         rm -f "$image.used"
-        ocf_log info "restored $guest from $image"
+        ocf_log info "restored $vm from $image"
         return "$OCF_SUCCESS"
     fi
-    ocf_log warning "cannot restore $guest from $image; booting it instead"
+    ocf_log warning "cannot restore $vm from $image; booting it instead"
     mv -f "$image.used" "$image.broken"
     boot
 }
 
-# What libvirt itself saved on this node, as when it shut down, is forced aside: the guest may have run elsewhere since.
+# What libvirt itself saved on this node, as when it shut down, is forced aside: the VM may have run elsewhere since.
 boot() {
     file=$(description)
     if [ -n "$file" ]; then
@@ -302,21 +302,21 @@ boot() {
     elif [ -n "$id" ]; then
         set -- start --force-boot "$id"
     else
-        ocf_log err "VM $guest is not defined in libvirt, and neither xmlfile nor path has its definition"
+        ocf_log err "VM $vm is not defined in libvirt, and neither xmlfile nor path has its definition"
         return "$OCF_ERR_GENERIC"
     fi
     if ! complaint=$(virsh_here "$@" 2>&1); then
-        ocf_log err "cannot start $guest: $complaint"
+        ocf_log err "cannot start $vm: $complaint"
         return "$OCF_ERR_GENERIC"
     fi
-    ocf_log info "started $guest"
+    ocf_log info "started $vm"
 }
 
 start() {
     equipped || return "$OCF_ERR_INSTALLED"
     find_state || return "$OCF_ERR_GENERIC"
     if runs; then
-        ocf_log info "$guest is $state already"
+        ocf_log info "$vm is $state already"
         return "$OCF_SUCCESS"
     fi
     if [ -n "$image" ] && [ -f "$image" ]; then
@@ -326,11 +326,11 @@ start() {
     fi
 }
 
-# A node that boots would start the guest by itself, wherever it runs by then. Every node stops what it has before it
+# A node that boots would start the VM by itself, wherever it runs by then. Every node stops what it has before it
 # takes part, so this is seen to in time.
 leave_to_cluster() {
     [ -n "$id" ] && soon list --all --autostart --uuid | grep -qxF "$id" || return
-    ocf_log warning "libvirt would start $guest whenever this node boots; disabling that (virsh autostart --disable)"
+    ocf_log warning "libvirt would start $vm whenever this node boots; disabling that (virsh autostart --disable)"
     soon autostart --disable "$id" > /dev/null
 }
 
@@ -343,22 +343,22 @@ stop() {
     ! is_off || return "$OCF_SUCCESS"
     if runs; then
         if [ -n "$image" ] && mkdir -p "$OCF_RESKEY_snapshot" && virsh_here save "$id" "$image" > /dev/null; then
-            ocf_log info "saved $guest to $image"
+            ocf_log info "saved $vm to $image"
             return "$OCF_SUCCESS"
         fi
         shut_down && return
         if ocf_is_true "${OCF_RESKEY_no_kill:-}"; then
-            ocf_log err "$guest did not shut down, and no_kill prevents destroying it"
+            ocf_log err "$vm did not shut down, and no_kill prevents destroying it"
             return "$OCF_ERR_GENERIC"
         fi
-        ocf_log warning "$guest did not shut down; destroying it"
+        ocf_log warning "$vm did not shut down; destroying it"
     else
-        ocf_log warning "$guest is $state; cleaning up"
+        ocf_log warning "$vm is $state; cleaning up"
     fi
     # libvirt itself waits for half a minute until the process has let go of its disks.
     virsh_here destroy "$id" > /dev/null 2>&1
     find_state && is_off && return "$OCF_SUCCESS"
-    ocf_log err "$guest cannot be destroyed"
+    ocf_log err "$vm cannot be destroyed"
     return "$OCF_ERR_GENERIC"
 }
 
@@ -371,13 +371,13 @@ shut_down() {
     ask_at=$(uptime)
     end=$((ask_at + ${OCF_RESKEY_shutdown_wait:-90}))
     while now=$(uptime) && [ "$now" -lt "$end" ]; do
-        # Asked again now and then: a guest that is just booting does not listen.
+        # Asked again now and then: a VM that is just booting does not listen.
         if [ "$now" -ge "$ask_at" ]; then
             soon shutdown "$id" > /dev/null 2>&1
             ask_at=$((now + 15))
         fi
         sleep 1
-        find_state && is_off && { ocf_log info "shut $guest down"; return; }
+        find_state && is_off && { ocf_log info "shut $vm down"; return; }
     done
     return 1
 }
@@ -385,9 +385,9 @@ shut_down() {
 status() {
     equipped || return "$OCF_ERR_INSTALLED"
     find_state || return "$OCF_ERR_GENERIC"
-    # A guest that arrives is paused until all of it is here; it counts as running where it comes from.
+    # A VM that arrives is paused until all of it is here; it counts as running where it comes from.
     if ! runs; then
-        ocf_log err "$guest is $state"
+        ocf_log err "$vm is $state"
         # What has crashed may be kept, with its disks, for somebody to look at: only what is off may start elsewhere.
         is_off || return "$OCF_ERR_GENERIC"
         return "$OCF_NOT_RUNNING"
@@ -396,11 +396,11 @@ status() {
     # Before rgmanager ends this agent, which would not tell what hangs.
     timeout -k 5 "${OCF_RESKEY_answer_wait:-45}" sh -c "$OCF_RESKEY_status_program" < /dev/null && return "$OCF_SUCCESS"
     [ $? -eq 124 ] && what='does not end' || what=fails
-    ocf_log err "$guest runs, but $OCF_RESKEY_status_program $what"
+    ocf_log err "$vm runs, but $OCF_RESKEY_status_program $what"
     return "$OCF_ERR_GENERIC"
 }
 
-# host_of MEMBER: prints the name that guests are sent to, as a URI has it.
+# host_of MEMBER: prints the name that VMs are sent to, as a URI has it.
 host_of() {
     host=$1
     rest=$(printf %s "${OCF_RESKEY_migration_mapping:-}" | tr -d '[:space:]'),
@@ -435,7 +435,7 @@ migrate() {
     esac
     find_state || return "$OCF_ERR_GENERIC"
     if [ "$state" = gone ]; then
-        ocf_log err "cannot migrate $guest to $target: it is not here"
+        ocf_log err "cannot migrate $vm to $target: it is not here"
         return "$GUEST_GONE"
     fi
     sent=$id
@@ -443,15 +443,15 @@ migrate() {
     [ "${OCF_RESKEY_migrate:-live}" = pause ] || set -- "$@" --live ${OCF_RESKEY_migrate_options:-}
     [ -z "${OCF_RESKEY_tunnelled:-}" ] || set -- "$@" --p2p --tunnelled
     if complaint=$(virsh_here "$@" "$id" "$target" 2>&1); then
-        ocf_log info "$guest has migrated to $host"
+        ocf_log info "$vm has migrated to $host"
         return "$OCF_SUCCESS"
     fi
-    ocf_log err "cannot migrate $guest to $target: $complaint"
+    ocf_log err "cannot migrate $vm to $target: $complaint"
     find_state || return "$OCF_ERR_GENERIC"
     is_off || return "$STILL_HERE"
     # Perhaps only the answer was lost.
     if (uri=$target && find_state && [ "$id $state" = "$sent running" ]); then
-        ocf_log info "$guest runs on $host despite the error"
+        ocf_log info "$vm runs on $host despite the error"
         return "$OCF_SUCCESS"
     fi
     # The next check finds it off, looks for it on all nodes and starts it where it may run.

@@ -81,14 +81,14 @@ final class CcsdLoop implements Closeable {
      * What the threads of connections may see of the core's state.
      *
      * @param epoch       the present one
-     * @param maySettle   see {@link Distribution#maySettle}
+     * @param mayDecide   see {@link Distribution#mayDecide}
      * @param members     and what they have in force
      * @param basis       what rests that on which is in force here
      * @param agreed      see {@link Distribution#agreed}
      * @param interrupted see {@link Distribution#interrupted}
      * @param trouble     see {@link Distribution#trouble}
      */
-    record View(Epoch epoch, boolean maySettle, List<MemberVersion> members, Basis basis,
+    record View(Epoch epoch, boolean mayDecide, List<MemberVersion> members, Basis basis,
             Optional<Candidate> agreed, Optional<Candidate> interrupted, String trouble) {}
 
     private record Asker(Session<CcsReply, CcsEvent> session, long id) {}
@@ -151,12 +151,12 @@ final class CcsdLoop implements Closeable {
         subscribers.remove(session);
     }
 
-    /** A program wants this in force; or, as a trial, wants to know if it could be. */
-    void ask(Session<CcsReply, CcsEvent> session, long id, Given given, boolean trial) {
+    /** A program wants this in force; or, as a dry run, wants to know if it could be. */
+    void ask(Session<CcsReply, CcsEvent> session, long id, Given given, boolean dryRun) {
         long ticket = take(given);
         askers.put(ticket, new Asker(session, id));
         var candidate = given.document().candidate();
-        loop.tell(trial ? new CcsdEvent.TrialAsked(ticket, candidate) : new CcsdEvent.UpdateAsked(ticket, candidate));
+        loop.tell(dryRun ? new CcsdEvent.DryRunAsked(ticket, candidate) : new CcsdEvent.UpdateAsked(ticket, candidate));
     }
 
     /** A member wants this staged; {@code then} gets why not, or nothing. */
@@ -232,7 +232,7 @@ final class CcsdLoop implements Closeable {
                         members.stream().map(Object::toString).toList(), troubles, lacking.lines(ticket))));
             case CcsdEffect.RefuseUpdate(var ticket, var refused) ->
                 answer(ticket, asker -> asker.session().refuse(asker.id(), refused));
-            case CcsdEffect.AnswerTrial trial -> answerTrial(trial);
+            case CcsdEffect.AnswerDryRun dryRun -> answerDryRun(dryRun);
             case CcsdEffect.WakeAt(var when, var event) -> loop.wakeAt(when, event);
             case CcsdEffect.Conflict _, CcsdEffect.Trouble _ -> { /* the line above is all */ }
         }
@@ -265,7 +265,7 @@ final class CcsdLoop implements Closeable {
 
     private void stageAt(CcsdEffect.StageAt stage, Given given) {
         var request = new CcsPeerRequest.Stage(stage.epoch(), stage.update(), self.number(), given.document().bytes(),
-                stage.trial(), given.change(), stage.since());
+                stage.dryRun(), given.change(), stage.since());
         if (stage.member().equals(self)) {
             lacking.note(stage.ticket(), stage.name(), lacking.of(given.document()));
             stage(request, given, refusal -> loop.tell(new CcsdEvent.PeerStaged(stage.update(), self, refusal)));
@@ -345,13 +345,13 @@ final class CcsdLoop implements Closeable {
         }
     }
 
-    private void answerTrial(CcsdEffect.AnswerTrial trial) {
-        int to = inHand.get(trial.ticket()).document().candidate().version();
-        var verdicts = trial.members().stream().map(member -> new CcsReply.Verdict(member.name(),
-                Optional.ofNullable(trial.refusals().get(member)).map(Refused::line).orElse(""),
-                lacking.noted(trial.ticket(), member))).toList();
-        answer(trial.ticket(), asker -> asker.session().reply(asker.id(),
-                new CcsReply.Rehearsed(trial.from(), to, verdicts)));
+    private void answerDryRun(CcsdEffect.AnswerDryRun dryRun) {
+        int to = inHand.get(dryRun.ticket()).document().candidate().version();
+        var verdicts = dryRun.members().stream().map(member -> new CcsReply.Verdict(member.name(),
+                Optional.ofNullable(dryRun.refusals().get(member)).map(Refused::line).orElse(""),
+                lacking.noted(dryRun.ticket(), member))).toList();
+        answer(dryRun.ticket(), asker -> asker.session().reply(asker.id(),
+                new CcsReply.Rehearsed(dryRun.from(), to, verdicts)));
     }
 
     private void tellActive(Asker asker) {
@@ -375,7 +375,7 @@ final class CcsdLoop implements Closeable {
         for (var member : core.epoch().members()) {
             members.add(new MemberVersion(member.name().name(), core.versionOf(member.id())));
         }
-        view = new View(core.epoch(), core.maySettle(), List.copyOf(members), core.basis(), core.agreed(),
+        view = new View(core.epoch(), core.mayDecide(), List.copyOf(members), core.basis(), core.agreed(),
                 core.interrupted(), core.trouble());
     }
 

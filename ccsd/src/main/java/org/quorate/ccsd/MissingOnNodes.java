@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Programs that a configuration needs and nodes lack: found out on this one, and noted of the others while an update or
- * a trial goes on. No update waits long for an agent that says nothing.
+ * a dry run goes on. No update waits long for an agent that says nothing.
  */
 final class MissingOnNodes {
     private static final Logger LOG = LoggerFactory.getLogger(MissingOnNodes.class);
@@ -29,7 +29,7 @@ final class MissingOnNodes {
 
     private final MissingPrograms missing;
     private final String node;
-    /** By the ticket of an update or trial that is not answered yet, and the name of the member. */
+    /** By the ticket of an update or dry run that is not answered yet, and the name of the member. */
     private final Map<Long, SortedMap<NodeName, List<String>>> noted = new ConcurrentHashMap<>();
 
     MissingOnNodes(Paths paths, String node) {
@@ -75,7 +75,7 @@ final class MissingOnNodes {
                 .flatMap(one -> one.getValue().stream().map(what -> one.getKey() + " has no " + what)).toList();
     }
 
-    /** The update or trial is answered. */
+    /** The update or dry run is answered. */
     void forget(long ticket) {
         noted.remove(ticket);
     }

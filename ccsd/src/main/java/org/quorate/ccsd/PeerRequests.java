@@ -29,7 +29,7 @@ final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEve
             case CcsPeerRequest.Fetch() -> {
                 var now = loop.active();
                 var view = loop.view();
-                session.reply(id, new CcsPeerReply.Held(view.maySettle(), now.document().config().version(),
+                session.reply(id, new CcsPeerReply.Held(view.mayDecide(), now.document().config().version(),
                         now.document().bytes(), now.change(), view.basis().epoch(), view.basis().agreed(),
                         programs.ring()));
             }

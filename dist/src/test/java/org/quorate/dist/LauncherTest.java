@@ -144,11 +144,11 @@ class LauncherTest {
                 + "echo ready > " + ready() + " 2>/dev/null; while :; do sleep 0.1; done");
         assertThat(run("wild").status()).isZero();
         ProcessHandle first = daemon().orElseThrow();
-        ProcessHandle warden = first.parent().orElseThrow();
+        ProcessHandle supervisor = first.parent().orElseThrow();
         first.destroyForcibly();
         Awaitility.await().until(() -> daemon().filter(p -> p.pid() != first.pid()).isPresent());
         daemon().orElseThrow().destroy();
-        Awaitility.await().until(() -> !warden.isAlive());
+        Awaitility.await().until(() -> !supervisor.isAlive());
         assertThat(Files.readAllLines(folder.resolve("starts"))).hasSize(2);
     }
 
@@ -173,9 +173,9 @@ class LauncherTest {
         java("25.0.1", "echo $$ > " + folder + "/pid; trap 'sleep 0.2; echo orderly > " + folder + "/end; exit 0' TERM;"
                 + "echo ready > " + ready() + "; while :; do sleep 0.1; done");
         assertThat(run("wild").status()).isZero();
-        ProcessHandle warden = daemon().orElseThrow().parent().orElseThrow();
-        warden.destroy();
-        Awaitility.await().until(() -> !warden.isAlive());
+        ProcessHandle supervisor = daemon().orElseThrow().parent().orElseThrow();
+        supervisor.destroy();
+        Awaitility.await().until(() -> !supervisor.isAlive());
         assertThat(folder.resolve("end")).hasContent("orderly");
     }
 

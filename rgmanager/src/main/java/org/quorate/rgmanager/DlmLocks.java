@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * The locks of services in dlmd, in lockspace {@code rgmanager}. All outlive this process, so that what runs here stays
  * ours while no manager looks after it: {@code rg="service:NAME"}, exclusive; {@code is="KIND:VALUE"} for each thing
  * that services are made of, shared where cluster.conf gives it to several; and {@code to="vm:NAME"}, shared by all
- * nodes that a guest may have been sent to.
+ * nodes that a VM may have been sent to.
  */
 final class DlmLocks implements ServiceLocks {
     private static final Logger LOG = LoggerFactory.getLogger(DlmLocks.class);
@@ -54,7 +54,7 @@ final class DlmLocks implements ServiceLocks {
     private final Map<Part, Integer> parts = new TreeMap<>();
     private int lastLock;
 
-    /** What this node still holds: locks of services, second locks of guests, and parts, shared or not. */
+    /** What this node still holds: locks of services, second locks of VMs, and parts, shared or not. */
     record Held(List<ServiceName> services, List<ServiceName> arrivals, Map<Part, Boolean> parts) {}
 
     private DlmLocks(FrameClient<DlmRequest, DlmReply, DlmEvent> dlm, Consumer<ServicesEvent> eventQueue,
@@ -108,9 +108,9 @@ final class DlmLocks implements ServiceLocks {
                 if (service.isPresent() && orphan.mode() == LockMode.EX && adopt(PREFIX, service.get(), LockMode.EX)) {
                     held.services().add(service.get());
                 }
-                var guest = nameIn(orphan.resource(), ARRIVAL);
-                if (guest.isPresent() && orphan.mode() == LockMode.PR && adopt(ARRIVAL, guest.get(), LockMode.PR)) {
-                    held.arrivals().add(guest.get());
+                var vm = nameIn(orphan.resource(), ARRIVAL);
+                if (vm.isPresent() && orphan.mode() == LockMode.PR && adopt(ARRIVAL, vm.get(), LockMode.PR)) {
+                    held.arrivals().add(vm.get());
                 }
             }
             return held;
@@ -225,40 +225,40 @@ final class DlmLocks implements ServiceLocks {
     }
 
     @Override
-    public void takeArrival(ServiceName guest, long number) {
+    public void takeArrival(ServiceName vm, long number) {
         int lock = ++lastLock;
-        arrivals.put(guest, lock);
+        arrivals.put(vm, lock);
         var flags = LockFlags.of(LockFlag.PERSISTENT, LockFlag.NOQUEUE);
-        dlm.call(request(lock, ARRIVAL, guest, LockMode.PR, flags), answer -> arrivalAnswered(guest, number, answer),
-                refused -> arrivalRefused(guest, number, refused.getMessage()));
+        dlm.call(request(lock, ARRIVAL, vm, LockMode.PR, flags), answer -> arrivalAnswered(vm, number, answer),
+                refused -> arrivalRefused(vm, number, refused.getMessage()));
     }
 
     @Override
-    public void dropArrival(ServiceName guest) {
-        var lock = arrivals.remove(guest);
+    public void dropArrival(ServiceName vm) {
+        var lock = arrivals.remove(vm);
         if (lock != null) {
-            unlock(lock, ARRIVAL + guest);
+            unlock(lock, ARRIVAL + vm);
         }
     }
 
     /** Not persistent: nothing is left of it, whatever becomes of this process. */
     @Override
-    public void tryArrival(ServiceName guest, long number) {
+    public void tryArrival(ServiceName vm, long number) {
         int lock = ++lastLock;
-        dlm.call(request(lock, ARRIVAL, guest, LockMode.EX, LockFlags.of(LockFlag.NOQUEUE)), answer -> {
+        dlm.call(request(lock, ARRIVAL, vm, LockMode.EX, LockFlags.of(LockFlag.NOQUEUE)), answer -> {
             if (isGranted(answer)) {
-                unlock(lock, ARRIVAL + guest);
+                unlock(lock, ARRIVAL + vm);
             }
-            arrivalAnswered(guest, number, answer);
-        }, refused -> arrivalRefused(guest, number, refused.getMessage()));
+            arrivalAnswered(vm, number, answer);
+        }, refused -> arrivalRefused(vm, number, refused.getMessage()));
     }
 
-    private void arrivalAnswered(ServiceName guest, long number, DlmReply answer) {
-        eventQueue.accept(new ServicesEvent.ArrivalAnswered(guest, number, isGranted(answer), answer.toString()));
+    private void arrivalAnswered(ServiceName vm, long number, DlmReply answer) {
+        eventQueue.accept(new ServicesEvent.ArrivalAnswered(vm, number, isGranted(answer), answer.toString()));
     }
 
-    private void arrivalRefused(ServiceName guest, long number, String why) {
-        eventQueue.accept(new ServicesEvent.ArrivalAnswered(guest, number, false, why));
+    private void arrivalRefused(ServiceName vm, long number, String why) {
+        eventQueue.accept(new ServicesEvent.ArrivalAnswered(vm, number, false, why));
     }
 
     /** Nothing of it is used here any more: this node may leave the cluster. */

@@ -21,12 +21,12 @@ interface ServiceLocks extends Closeable {
     /** Gives the lock of a part up, granted or waited for. */
     void dropPart(Part part);
 
-    /** Takes the second lock of a guest, unless another node tries it just now. */
-    void takeArrival(ServiceName guest, long number);
+    /** Takes the second lock of a VM, unless another node tries it just now. */
+    void takeArrival(ServiceName vm, long number);
 
-    /** Gives the second lock of a guest up, granted or not. */
-    void dropArrival(ServiceName guest);
+    /** Gives the second lock of a VM up, granted or not. */
+    void dropArrival(ServiceName vm);
 
-    /** Looks whether any node holds the second lock of a guest. */
-    void tryArrival(ServiceName guest, long number);
+    /** Looks whether any node holds the second lock of a VM. */
+    void tryArrival(ServiceName vm, long number);
 }

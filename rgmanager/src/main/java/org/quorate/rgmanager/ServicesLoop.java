@@ -100,9 +100,9 @@ final class ServicesLoop implements Closeable {
                     links.locks().takePart(part, shared, number);
             case ServicesEffect.SharePart(var part) -> links.locks().sharePart(part);
             case ServicesEffect.DropPart(var part, _) -> links.locks().dropPart(part);
-            case ServicesEffect.TakeArrival(var guest, long number) -> links.locks().takeArrival(guest, number);
-            case ServicesEffect.DropArrival(var guest, _) -> links.locks().dropArrival(guest);
-            case ServicesEffect.TryArrival(var guest, long number) -> links.locks().tryArrival(guest, number);
+            case ServicesEffect.TakeArrival(var vm, long number) -> links.locks().takeArrival(vm, number);
+            case ServicesEffect.DropArrival(var vm, _) -> links.locks().dropArrival(vm);
+            case ServicesEffect.TryArrival(var vm, long number) -> links.locks().tryArrival(vm, number);
             case ServicesEffect.RunTheAgent(var service, var agent) -> links.agents().start(service.text(), agent,
                     (code, output) -> tell(new ServicesEvent.AgentEnded(service, agent.node(), code, output)));
             case ServicesEffect.Remember(var services, int version, var others) -> {

@@ -99,7 +99,7 @@ final class CatchUp {
     }
 
     private Optional<Aim> aim() {
-        if (!local.maySettle() || !announced.keySet().containsAll(local.members())) {
+        if (!local.mayDecide() || !announced.keySet().containsAll(local.members())) {
             return Optional.empty();
         }
         return choices().values().stream().reduce((best, other) -> isBefore(other, best) ? other : best)
@@ -175,7 +175,7 @@ final class CatchUp {
         var basis = wanted.get().basis();
         var adopted = adopt(came.ticket(), came.candidate(), local.name(came.from()), basis);
         if (basis.agreed()) {
-            local.settle(came.candidate(), basis);
+            local.recordAgreement(came.candidate(), basis);
         }
         return List.of(adopted);
     }
@@ -213,7 +213,7 @@ final class CatchUp {
         boolean later = offer.basis().agreed() && offer.basis().epoch() > local.basis().epoch()
                 && offer.candidate().version() > local.active().version();
         boolean wanted = local.epoch().quorate() ? later && local.basis().epoch() > 0 && !busy
-                : offer.asked() || before && (later || !local.isSettled());
+                : offer.asked() || before && (later || !local.hasAgreed());
         boolean welcome = wanted && offer.candidate().cluster().equals(local.active().cluster());
         return List.of(welcome ? adopt(offer.ticket(), offer.candidate(), offer.from(), offer.basis())
                 : new Release(offer.ticket()));

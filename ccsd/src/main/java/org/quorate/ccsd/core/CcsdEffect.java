@@ -21,7 +21,7 @@ public sealed interface CcsdEffect {
      *
      * @param since see {@link Basis#epoch}
      */
-    record StageAt(long ticket, String update, long epoch, NodeId member, NodeName name, boolean trial, long since)
+    record StageAt(long ticket, String update, long epoch, NodeId member, NodeName name, boolean dryRun, long since)
             implements CcsdEffect {}
 
     /**
@@ -137,7 +137,7 @@ public sealed interface CcsdEffect {
     }
 
     /** Answer who wanted to know: from which version, and why which member would not take it. */
-    record AnswerTrial(long ticket, int from, List<NodeName> members, SortedMap<NodeName, Refused> refusals)
+    record AnswerDryRun(long ticket, int from, List<NodeName> members, SortedMap<NodeName, Refused> refusals)
             implements CcsdEffect {}
 
     /**

@@ -28,15 +28,15 @@ public sealed interface CcsdEvent {
     record UpdateAsked(long ticket, Candidate candidate) implements CcsdEvent {}
 
     /** Somebody on this node wants to know what would become of a newer configuration; nothing is to change. */
-    record TrialAsked(long ticket, Candidate candidate) implements CcsdEvent {}
+    record DryRunAsked(long ticket, Candidate candidate) implements CcsdEvent {}
 
     /**
      * A member, perhaps this one, wants a configuration staged here.
      *
-     * @param trial whether it only wants to know if it could be
+     * @param dryRun whether it only wants to know if it could be
      * @param since the epoch of the agreement that this is to be; see {@link Basis#epoch}
      */
-    record StageAsked(long ticket, long epoch, String update, NodeId initiator, Candidate candidate, boolean trial,
+    record StageAsked(long ticket, long epoch, String update, NodeId initiator, Candidate candidate, boolean dryRun,
             long since) implements CcsdEvent {}
 
     /** The staging file is written, or could not be. */
@@ -61,7 +61,7 @@ public sealed interface CcsdEvent {
     record UpdateOverdue(long ticket) implements CcsdEvent {}
 
     /** Another node's update has had all the time that there is for one. */
-    record TurnOverdue(String update) implements CcsdEvent {}
+    record ClaimOverdue(String update) implements CcsdEvent {}
 
     /** Fetching from a member failed. */
     record FetchFailed(NodeId from, String why) implements CcsdEvent {}

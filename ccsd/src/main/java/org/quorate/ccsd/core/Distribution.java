@@ -12,7 +12,9 @@ import org.quorate.ccsd.core.CcsdEffect.TellChanged;
 import org.quorate.ccsd.core.CcsdEffect.Trouble;
 import org.quorate.ccsd.core.CcsdEffect.WakeAt;
 import org.quorate.ccsd.core.CcsdEvent.Activated;
+import org.quorate.ccsd.core.CcsdEvent.ClaimOverdue;
 import org.quorate.ccsd.core.CcsdEvent.CmanLost;
+import org.quorate.ccsd.core.CcsdEvent.DryRunAsked;
 import org.quorate.ccsd.core.CcsdEvent.EpochInstalled;
 import org.quorate.ccsd.core.CcsdEvent.FetchDue;
 import org.quorate.ccsd.core.CcsdEvent.FetchFailed;
@@ -24,9 +26,7 @@ import org.quorate.ccsd.core.CcsdEvent.SaveDue;
 import org.quorate.ccsd.core.CcsdEvent.StageAsked;
 import org.quorate.ccsd.core.CcsdEvent.Stored;
 import org.quorate.ccsd.core.CcsdEvent.Told;
-import org.quorate.ccsd.core.CcsdEvent.TrialAsked;
 import org.quorate.ccsd.core.CcsdEvent.Tried;
-import org.quorate.ccsd.core.CcsdEvent.TurnOverdue;
 import org.quorate.ccsd.core.CcsdEvent.UpdateAsked;
 import org.quorate.ccsd.core.CcsdEvent.UpdateOverdue;
 import org.quorate.ccsd.core.GroupMessage.Announce;
@@ -44,7 +44,7 @@ public final class Distribution {
     public static final Duration UPDATE_LIMIT = Duration.ofSeconds(30);
 
     /** Longer than {@link #UPDATE_LIMIT}: only a node that hangs has not given its update up by then. */
-    private static final Duration TURN_LIMIT = Duration.ofSeconds(40);
+    private static final Duration CLAIM_LIMIT = Duration.ofSeconds(40);
     private static final Duration SAVE_RETRY = Duration.ofSeconds(5);
 
     private final LocalState local;
@@ -79,9 +79,9 @@ public final class Distribution {
         return local.basis();
     }
 
-    /** Whether this node and those that it hears may settle what the cluster has in force. */
-    public boolean maySettle() {
-        return local.maySettle();
+    /** Whether this node and those that it hears may decide what the cluster has in force. */
+    public boolean mayDecide() {
+        return local.mayDecide();
     }
 
     /** What a quorate cluster agreed on when this node last was in one. */
@@ -116,7 +116,7 @@ public final class Distribution {
             case EpochInstalled(var installed) -> install(installed);
             case NodeFenced(var node, var through) -> {
                 local.settle(node, through);
-                yield initiator.settle(catchUp.announced());
+                yield initiator.resolveCommit(catchUp.announced());
             }
             case CmanLost() -> install(Epoch.NONE);
             case Told(var from, var message) -> told(from, message, now);
@@ -128,9 +128,9 @@ public final class Distribution {
                 yield effects;
             }
             case UpdateOverdue(var ticket) -> initiator.overdue(ticket, catchUp.announced());
-            case TurnOverdue(var update) -> staging.claim().filter(turn -> turn.update().equals(update))
+            case ClaimOverdue(var update) -> staging.claim().filter(claim -> claim.update().equals(update))
                     .<List<CcsdEffect>>map(_ -> List.of(new Broadcast(new Drop(update)))).orElse(List.of());
-            case TrialAsked(var ticket, var candidate) -> initiator.tryOut(ticket, candidate);
+            case DryRunAsked(var ticket, var candidate) -> initiator.tryOut(ticket, candidate);
             case StageAsked asked -> staging.stage(asked);
             case Stored written -> staging.stored(written);
             case Tried tried -> UpdateStaging.tried(tried);
@@ -165,20 +165,20 @@ public final class Distribution {
         switch (message) {
             case Announce said -> {
                 effects.addAll(catchUp.hear(from, said));
-                effects.addAll(initiator.settle(catchUp.announced()));
+                effects.addAll(initiator.resolveCommit(catchUp.announced()));
             }
             case Begin begin -> {
                 if (staging.claim().isEmpty() && !from.equals(local.self())) {
-                    effects.add(new WakeAt(now.plus(TURN_LIMIT), new TurnOverdue(begin.update())));
+                    effects.add(new WakeAt(now.plus(CLAIM_LIMIT), new ClaimOverdue(begin.update())));
                 }
                 effects.addAll(staging.begin(from, begin));
                 effects.addAll(initiator.begun(begin.update()));
             }
             case Commit commit -> effects.addAll(staging.commit(from, commit));
             case Drop(var update) -> {
-                var turn = staging.claim().filter(one -> one.update().equals(update));
+                var claim = staging.claim().filter(one -> one.update().equals(update));
                 effects.addAll(staging.drop(from, update));
-                effects.addAll(initiator.dropped(update, turn));
+                effects.addAll(initiator.dropped(update, claim));
             }
         }
         return effects;

@@ -20,7 +20,7 @@ final class LocalState {
     /** What a quorate cluster agreed on last while this node was in it, also before this start. */
     private Optional<Candidate> agreed;
     /** Whether a quorate cluster has agreed on something with this node since ccsd was started. */
-    private boolean settled;
+    private boolean hasAgreed;
     /** An update that may be in force on a node that is away; its version is higher than that of {@link #active}. */
     private Optional<Candidate> interrupted;
     /** The current epoch; NONE while there is no link to cmand. */
@@ -61,19 +61,19 @@ final class LocalState {
         return basis.agreed();
     }
 
-    boolean isSettled() {
-        return settled;
+    boolean hasAgreed() {
+        return hasAgreed;
     }
 
     /** All members of a quorate epoch have what this node has. */
     void agree(long since) {
-        settle(active, new Basis(since, true));
+        recordAgreement(active, new Basis(since, true));
     }
 
     /** Takes this as being in force in the quorate cluster that this node is in. */
-    void settle(Candidate candidate, Basis restsOn) {
+    void recordAgreement(Candidate candidate, Basis restsOn) {
         take(candidate, restsOn);
-        settled = true;
+        hasAgreed = true;
     }
 
     /** Takes this as being in force; what was interrupted before it is over. */
@@ -144,7 +144,7 @@ final class LocalState {
 
     Announce announcement() {
         return new Announce(active.version(), active.digest(), isAgreed(), trouble,
-                basis.epoch() > 0 ? basis.epoch() : Announce.NOT_KNOWN, settled);
+                basis.epoch() > 0 ? basis.epoch() : Announce.NOT_KNOWN, hasAgreed);
     }
 
     /** The members whose ccsd takes part, in the order of their ids. */
@@ -156,7 +156,7 @@ final class LocalState {
      * Whether the members whose ccsd takes part are quorate by themselves. One of them alone, while the others' are
      * started anew, must not decide what the cluster has agreed on.
      */
-    boolean maySettle() {
+    boolean mayDecide() {
         int all = epoch.members().stream().mapToInt(Member::votes).sum();
         int silent = epoch.members().stream().filter(member -> !member.isIn(Distribution.GROUP))
                 .mapToInt(Member::votes).sum();

@@ -15,7 +15,7 @@ public final class StartRule {
     /**
      * What a node of this cluster has.
      *
-     * @param quorate   whether it is a member of a quorate cluster that may settle what is in force
+     * @param quorate   whether it is a member of a quorate cluster that may decide what is in force
      * @param basis     what its configuration rests on
      * @param wasHere   whether that configuration was in force on the node that starts
      */

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
-import org.quorate.ccsd.core.CcsdEffect.AnswerTrial;
+import org.quorate.ccsd.core.CcsdEffect.AnswerDryRun;
 import org.quorate.ccsd.core.CcsdEffect.AnswerUpdate;
 import org.quorate.ccsd.core.CcsdEffect.Broadcast;
 import org.quorate.ccsd.core.CcsdEffect.RefuseUpdate;
@@ -39,7 +39,7 @@ final class UpdateInitiator {
     private final LocalState local;
     private final UpdateStaging staging;
     /** Unanswered dry runs by name; all are of the current epoch. */
-    private final SortedMap<String, UpdateProgress> trials = new TreeMap<>();
+    private final SortedMap<String, UpdateProgress> dryRuns = new TreeMap<>();
     /** The one update this node is making; present exactly until its client is answered. */
     private Optional<UpdateProgress> update = Optional.empty();
     /** Abandoned updates, oldest first; their Drop is repeated in new epochs until their version is reached. */
@@ -71,9 +71,9 @@ final class UpdateInitiator {
         if (refusal.isPresent()) {
             return List.of(new RefuseUpdate(ticket, refusal.get()));
         }
-        var trial = make(ticket, candidate, 1);
-        trials.put(trial.name(), trial);
-        return stageAtAll(trial, true);
+        var dryRun = make(ticket, candidate, 1);
+        dryRuns.put(dryRun.name(), dryRun);
+        return stageAtAll(dryRun, true);
     }
 
     private UpdateProgress make(long ticket, Candidate candidate, int attempt) {
@@ -100,9 +100,9 @@ final class UpdateInitiator {
                 + without, "start ccsd there, or take the node out of the cluster"));
     }
 
-    private List<CcsdEffect> stageAtAll(UpdateProgress one, boolean trial) {
+    private List<CcsdEffect> stageAtAll(UpdateProgress one, boolean dryRun) {
         return one.members().stream().map(member -> (CcsdEffect) new StageAt(one.ticket(), one.name(),
-                local.epoch().number(), member, local.name(member), trial,
+                local.epoch().number(), member, local.name(member), dryRun,
                 Math.max(local.epoch().number(), local.basis().epoch()))).toList();
     }
 
@@ -112,22 +112,22 @@ final class UpdateInitiator {
             return List.of();
         }
         var mine = update.get();
-        var turn = staging.claim().orElseThrow();
-        if (turn.update().equals(name)) {
+        var claim = staging.claim().orElseThrow();
+        if (claim.update().equals(name)) {
             mine.goOn(Stage.STAGING);
             return stageAtAll(mine, false);
         }
-        if (turn.is(mine.candidate())) {
+        if (claim.is(mine.candidate())) {
             mine.goOn(Stage.FOLLOWING);
             return List.of();
         }
-        return refuse(staging.busy(turn));
+        return refuse(staging.busy(claim));
     }
 
     List<CcsdEffect> collect(PeerStaged answer) {
-        var trial = trials.get(answer.update());
-        if (trial != null) {
-            return trial.answered(answer.member(), answer.refusal()) ? report(trial) : List.of();
+        var dryRun = dryRuns.get(answer.update());
+        if (dryRun != null) {
+            return dryRun.answered(answer.member(), answer.refusal()) ? report(dryRun) : List.of();
         }
         if (update.isEmpty() || !update.get().name().equals(answer.update())
                 || !update.get().answered(answer.member(), answer.refusal())) {
@@ -154,11 +154,11 @@ final class UpdateInitiator {
         return effects;
     }
 
-    private List<CcsdEffect> report(UpdateProgress trial) {
-        trials.remove(trial.name());
+    private List<CcsdEffect> report(UpdateProgress dryRun) {
+        dryRuns.remove(dryRun.name());
         var refusals = new TreeMap<NodeName, Refused>();
-        trial.refusals().forEach((node, refused) -> refusals.put(local.name(node), refused));
-        return List.of(new AnswerTrial(trial.ticket(), trial.from(), names(trial.members()), refusals));
+        dryRun.refusals().forEach((node, refused) -> refusals.put(local.name(node), refused));
+        return List.of(new AnswerDryRun(dryRun.ticket(), dryRun.from(), names(dryRun.members()), refusals));
     }
 
     /** Whether this is asked for and not answered yet. */
@@ -193,7 +193,7 @@ final class UpdateInitiator {
                 || !announced.get(member).has(mine.candidate())).toList();
         int votes = local.epoch().votes() - local.epoch().members().stream()
                 .filter(member -> without.contains(member.id())).mapToInt(Member::votes).sum();
-        if (!local.maySettle() || !local.active().equals(mine.candidate()) || local.rival().isPresent()
+        if (!local.mayDecide() || !local.active().equals(mine.candidate()) || local.rival().isPresent()
                 || votes < local.epoch().quorum()) {
             return refuse(doubtful(mine));
         }
@@ -207,19 +207,19 @@ final class UpdateInitiator {
     }
 
     /** Somebody gave an update up, its own or that of a node that hangs. */
-    List<CcsdEffect> dropped(String name, Optional<Claim> turn) {
+    List<CcsdEffect> dropped(String name, Optional<Claim> claim) {
         if (update.isPresent() && update.get().name().equals(name) && update.get().stage() != Stage.WAITING) {
             return refuse(new Refused("EAGAIN", "another node aborted the update because this node stalled",
                     "nothing was changed; try again"));
         }
-        return turn.isPresent() && update.isPresent() && update.get().stage() == Stage.FOLLOWING
-                ? refuse(new Refused("EAGAIN", "the same update by " + local.name(turn.get().initiator())
+        return claim.isPresent() && update.isPresent() && update.get().stage() == Stage.FOLLOWING
+                ? refuse(new Refused("EAGAIN", "the same update by " + local.name(claim.get().initiator())
                         + " was refused", "its log says why"))
                 : List.of();
     }
 
     /** Once all members have said what they have, a committing update is in force everywhere or nowhere. */
-    List<CcsdEffect> settle(SortedMap<NodeId, Announce> announced) {
+    List<CcsdEffect> resolveCommit(SortedMap<NodeId, Announce> announced) {
         if (update.isEmpty() || !announced.keySet().containsAll(local.members())) {
             return List.of();
         }
@@ -278,8 +278,8 @@ final class UpdateInitiator {
     /** The epoch is over: what has not been told to take force never will. */
     List<CcsdEffect> leave() {
         var effects = new ArrayList<CcsdEffect>();
-        trials.values().forEach(trial -> effects.add(new RefuseUpdate(trial.ticket(), CHANGED)));
-        trials.clear();
+        dryRuns.values().forEach(dryRun -> effects.add(new RefuseUpdate(dryRun.ticket(), CHANGED)));
+        dryRuns.clear();
         if (update.filter(one -> one.stage() != Stage.COMMITTING).isPresent()) {
             update.filter(one -> one.stage() == Stage.STAGING).ifPresent(givenUp::add);
             // cman makes an epoch for each change of the configuration too: updates in a row meet them.

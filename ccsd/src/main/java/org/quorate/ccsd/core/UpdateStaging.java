@@ -80,7 +80,7 @@ final class UpdateStaging {
             return refuse(asked, stale(asked));
         }
         boolean tooEarly = asked.epoch() > local.epoch().number()
-                || !asked.trial() && claim.filter(one -> one.update().equals(asked.update())).isEmpty();
+                || !asked.dryRun() && claim.filter(one -> one.update().equals(asked.update())).isEmpty();
         if (tooEarly) {
             // The link between two nodes may be quicker than the order of all; then the turn is still to be told.
             var effects = new ArrayList<CcsdEffect>();
@@ -92,7 +92,7 @@ final class UpdateStaging {
         if (refusal.isPresent()) {
             return refuse(asked, refusal.get());
         }
-        if (asked.trial()) {
+        if (asked.dryRun()) {
             return List.of(new Try(asked.ticket()));
         }
         // An older ccsd does not say it.
@@ -106,7 +106,7 @@ final class UpdateStaging {
             return Optional.of(new Refused("EPERM",
                     "epoch " + asked.epoch() + " is not quorate, or the initiator is not a member"));
         }
-        var other = claim.filter(one -> asked.trial() || !one.initiator().equals(asked.initiator()));
+        var other = claim.filter(one -> asked.dryRun() || !one.initiator().equals(asked.initiator()));
         return other.isPresent() ? other.map(this::busy) : local.whyNot(asked.candidate());
     }
 
@@ -153,7 +153,7 @@ final class UpdateStaging {
             return List.of(new Trouble("cannot commit update " + said.update() + ": it is not staged on this node"));
         }
         var candidate = there.get().candidate();
-        local.settle(candidate, new Basis(there.get().since(), true));
+        local.recordAgreement(candidate, new Basis(there.get().since(), true));
         return List.of(new Activate(said.update(), candidate, local.name(from), there.get().since()));
     }
 
@@ -191,7 +191,7 @@ final class UpdateStaging {
     /** Another epoch has begun: what came too early may be in time now, or too late. */
     List<CcsdEffect> arrive() {
         var due = early.filter(one -> one.epoch() < local.epoch().number()
-                || one.trial() && one.epoch() == local.epoch().number());
+                || one.dryRun() && one.epoch() == local.epoch().number());
         if (due.isEmpty()) {
             return List.of();
         }

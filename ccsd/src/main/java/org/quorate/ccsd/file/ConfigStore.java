@@ -28,13 +28,13 @@ public final class ConfigStore {
     private final Path live;
     private final Path staging;
     private final Path interrupted;
-    private final Path trial;
+    private final Path dryRun;
 
     public ConfigStore(Paths paths) {
         this.live = paths.clusterConf();
         this.staging = live.resolveSibling("cluster.conf-update");
         this.interrupted = live.resolveSibling("cluster.conf-interrupted");
-        this.trial = live.resolveSibling(".cluster.conf-trial");
+        this.dryRun = live.resolveSibling(".cluster.conf-trial");
     }
 
     /** The live file's path, for complaints. */
@@ -78,9 +78,9 @@ public final class ConfigStore {
     public void tryToStage(Document document) throws IOException {
         Files.createDirectories(live.getParent());
         try {
-            AtomicFile.write(trial, document.bytes(), MODE);
+            AtomicFile.write(dryRun, document.bytes(), MODE);
         } finally {
-            Files.deleteIfExists(trial);
+            Files.deleteIfExists(dryRun);
         }
     }
 

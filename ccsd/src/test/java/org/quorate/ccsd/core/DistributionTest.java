@@ -94,7 +94,7 @@ class DistributionTest {
         cluster.tryOut(1, TWO);
         cluster.deliverAll();
         assertThat(cluster.answers).containsExactly(
-                "trial: {n3=Refused[code=EIO, what=no space left on device, remedy=]}");
+                "dryRun: {n3=Refused[code=EIO, what=no space left on device, remedy=]}");
         assertThat(cluster.versions()).containsExactly(1, 1, 1);
         cluster.diskFull.clear();
         cluster.ask(2, TWO);

@@ -112,7 +112,7 @@ final class Wired {
     void tryOut(int node, Candidate candidate) {
         long ticket = ++tickets;
         inHand.put(ticket, candidate);
-        later(new NodeId(node), new CcsdEvent.TrialAsked(ticket, candidate));
+        later(new NodeId(node), new CcsdEvent.DryRunAsked(ticket, candidate));
     }
 
     List<Candidate> actives() {
@@ -166,11 +166,11 @@ final class Wired {
             lines.add(decision.line());
         }
         switch (effect) {
-            case StageAt(var ticket, var update, var epoch, var member, _, var trial, var since) -> {
+            case StageAt(var ticket, var update, var epoch, var member, _, var dryRun, var since) -> {
                 long there = ++tickets;
                 askers.put(there, node);
                 names.put(there, update);
-                later(member, new CcsdEvent.StageAsked(there, epoch, update, node, inHand.get(ticket), trial,
+                later(member, new CcsdEvent.StageAsked(there, epoch, update, node, inHand.get(ticket), dryRun,
                         since));
             }
             case Store(var ticket, var update, _) -> later(node, new CcsdEvent.Stored(ticket, update,
@@ -194,7 +194,7 @@ final class Wired {
             }
             case CcsdEffect.Try(var ticket) -> later(node, new CcsdEvent.Tried(ticket,
                     diskFull.contains(node.number()) ? Optional.of("no space left on device") : Optional.empty()));
-            case CcsdEffect.AnswerTrial trial -> answers.add("trial: " + trial.refusals());
+            case CcsdEffect.AnswerDryRun dryRun -> answers.add("dryRun: " + dryRun.refusals());
             case AnswerUpdate done -> {
                 answers.add(done.line());
                 succeeded.add(done.to());

@@ -52,9 +52,9 @@ public enum ServiceRequest {
     STATUS_ELSEWHERE(25, "out of band service status inquiry"),
     /** Start what is not critical and failed. */
     CONVALESCE(26, "convalesce"),
-    /** Make ready for a guest that may be sent there at any moment. Not of RHCS. */
+    /** Make ready for a VM that may be sent there at any moment. Not of RHCS. */
     EXPECT(101, "migration preparation"),
-    /** Look whether a guest has arrived; whoever asks holds its lock, and sends it no more. Not of RHCS. */
+    /** Look whether a VM has arrived; whoever asks holds its lock, and sends it no more. Not of RHCS. */
     ARRIVED(102, "migration result inquiry");
 
     private final int number;

@@ -2,7 +2,7 @@ package org.quorate.config.schema;
 
 import java.util.List;
 
-/** Services, guests, addresses, scripts and storage: the resource types that the system itself provides. */
+/** Services, VMs, addresses, scripts and storage: the resource types that the system itself provides. */
 final class SystemResources {
     private SystemResources() {}
 

@@ -35,7 +35,7 @@ final class ServiceRules {
         this.nodes = config.nodeNames();
     }
 
-    /** Judges a service or guest of the top level. */
+    /** Judges a service or VM of the top level. */
     void check(Element service) {
         Section section = Section.of(service, problems);
         section.text("domain").filter(name -> !domainNames.contains(name)).ifPresent(name -> section.warning(

@@ -13,7 +13,7 @@ import org.quorate.dist.site.Blade;
 
 /**
  * The resources that run on a blade, according to the kernel: processes that call themselves {@code work:} or {@code
- * guest:}.
+ * VM:}.
  */
 final class Running {
     /** Behind the name of what runs a second time on the same blade. */
@@ -43,7 +43,7 @@ final class Running {
     private static Optional<String> name(Path process) {
         try {
             String name = Files.readString(process.resolve("cmdline"), StandardCharsets.ISO_8859_1).split("\0", 2)[0];
-            // A guest that is paused, or not all there yet, is none that does anything.
+            // A VM that is paused, or not all there yet, is none that does anything.
             return Optional.of(name)
                     .filter(n -> n.startsWith("work:") || n.startsWith("guest:") && !isStopped(process));
         } catch (IOException ended) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>One site for all cases, because booting it is the most of each. What the nodes logged is in {@code target/trio}.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class TrioTest implements RequestCases, PolicyCases, GuestCases, SafetyCases, UpdateCases,
+class TrioTest implements RequestCases, PolicyCases, VmCases, SafetyCases, UpdateCases,
         CentralCases {
     @TempDir
     private static Path folder;

@@ -68,7 +68,7 @@ class DaemonTroubleTest {
             assertThat(host.lives(daemon)).as(daemon).isTrue();
         }
         assertThat(host.lives("cmand")).isTrue();
-        // Their wardens do it; and fenced joins where it was.
+        // Their supervisors do it; and fenced joins where it was.
         // It says so where it has to wait.
         assertThat(host.run("fence_tool", "join", "-w", "-t", "30").status()).isZero();
         var fenced = killed("fenced");

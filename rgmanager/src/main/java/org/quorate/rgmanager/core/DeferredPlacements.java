@@ -59,7 +59,7 @@ final class DeferredPlacements {
 
     /** A member may have services again: all look at everything, as when one came. */
     void welcome(int node, String why) {
-        if (context.picture().locked()) {
+        if (context.records().locked()) {
             holdBack();
             return;
         }
@@ -111,7 +111,7 @@ final class DeferredPlacements {
 
     /** With central processing what happens while starts are locked is decided about when they are not. */
     private boolean staysAsItIs(ServiceName service) {
-        return context.record(service).frozen() || context.picture().locked() && !context.central();
+        return context.record(service).frozen() || context.records().locked() && !context.central();
     }
 
     /** What a change stopped may be started: by whom is seen to elsewhere, unless one decides for all. */
@@ -119,7 +119,7 @@ final class DeferredPlacements {
         if (context.record(service).frozen()) {
             heldBack.add(service);
         } else if (context.central()) {
-            events.settled(service);
+            events.becameIdle(service);
         }
     }
 
@@ -134,7 +134,7 @@ final class DeferredPlacements {
      */
     void ended(ServiceName service, ServiceRequest asked, ServiceResult result) {
         boolean runsOn = asked == STATUS && result == FAILURE || asked == RESTART || asked == RELOCATE;
-        if (runsOn && context.agreed() && context.picture().locked() && context.record(service).is(STOPPED)) {
+        if (runsOn && context.agreed() && context.records().locked() && context.record(service).is(STOPPED)) {
             leftStopped.add(service);
         }
     }
@@ -153,12 +153,12 @@ final class DeferredPlacements {
     }
 
     private void release(Collection<ServiceName> services, String why) {
-        if (context.picture().locked()) {
+        if (context.records().locked()) {
             return;
         }
         var free = services.stream().filter(s -> !context.record(s).frozen()).filter(heldBack::remove).toList();
         if (context.central()) {
-            free.forEach(events::settled);
+            free.forEach(events::becameIdle);
             return;
         }
         // All members plan the same: not less for what is busy here, and before anything of it is begun.
@@ -192,7 +192,7 @@ final class DeferredPlacements {
 
     /** Something happened: perhaps what was passed over is at rest now. */
     void look() {
-        if (context.agreed() && !context.holding()) {
+        if (context.agreed() && !context.reconfiguring()) {
             passedOver.keySet().stream().filter(s -> workers.of(s).isIdle()).toList()
                     .forEach(s -> look(s, passedOver.remove(s)));
         }

@@ -49,7 +49,7 @@ final class Emergency {
         lifecycle.enter(Phase.EMERGENCY);
         peerCalls.forget();
         reconfiguration.giveUp();
-        context.picture().all().stream().map(VersionedRecord::record).filter(r -> r.owner() == context.self())
+        context.records().all().stream().map(VersionedRecord::record).filter(r -> r.owner() == context.self())
                 .forEach(r ->
                 new Decisions(context).tell(r.name(), "stop on " + context.nameOf(context.self()), why));
         sync.forget();

@@ -84,8 +84,8 @@ public final class EpochSync {
         }
         if (lifecycle.is(Phase.MEMBER) || lifecycle.is(Phase.LEAVING)) {
             exchange = Optional.of(new ReportExchange(context.members().managers()));
-            context.tell(new GroupMessage.Report(fresh, known, context.picture().all(), List.copyOf(adopted),
-                    workers.busy(), context.picture().locked(), context.picture().lockings(), context.wallSeconds(),
+            context.tell(new GroupMessage.Report(fresh, known, context.records().all(), List.copyOf(adopted),
+                    workers.busy(), context.records().locked(), context.records().lockings(), context.wallSeconds(),
                     events.unhandled(), context.history().numbers(), GroupMessage.Report.MAINTENANCE,
                     context.configuration().maintained().contains(context.self())));
             context.members().managers().keySet().forEach(node -> awaitedSince.putIfAbsent(node, context.now()));
@@ -150,9 +150,9 @@ public final class EpochSync {
     }
 
     private void agree(ReportExchange complete) {
-        var before = context.picture().all().stream()
+        var before = context.records().all().stream()
                 .collect(Collectors.toMap(v -> v.record().name(), VersionedRecord::record, (a, b) -> a, TreeMap::new));
-        var concluded = complete.conclude(context.picture(), context.members()::wasOff, context.central());
+        var concluded = complete.conclude(context.records(), context.members()::wasOff, context.central());
         context.agreed(true);
         fresh = false;
         maintenance.agreed(complete);
@@ -164,7 +164,7 @@ public final class EpochSync {
         concluded.forEach(c -> conclude(complete, c.service(), c.what(), c.why()));
         var assignments = new Assignments(context);
         for (var service : assignments.notAutomatic()) {
-            context.picture().conclude(service, r -> r.in(DISABLED, complete.wallSeconds()));
+            context.records().conclude(service, r -> r.in(DISABLED, complete.wallSeconds()));
             conclude(complete, service, "disabled", "it was never started, and autostart is off");
         }
         records.remember();
@@ -229,7 +229,7 @@ public final class EpochSync {
         newcomers.removeIf(m -> complete.managers().get(m).equals(known.get(m)));
         context.say(Weight.DETAIL, "epoch " + context.members().epoch() + ": managers on nodes "
                 + complete.managers().keySet() + (newcomers.isEmpty() ? "" : ", new ones " + newcomers));
-        if (context.picture().locked()) {
+        if (context.records().locked()) {
             context.say(Weight.EVENT, "starts are locked: services stay as they are");
             return;
         }
@@ -247,6 +247,6 @@ public final class EpochSync {
         adopted.clear();
         deferred.forget();
         events.forget("the cluster may not act");
-        context.picture().forget();
+        context.records().forget();
     }
 }

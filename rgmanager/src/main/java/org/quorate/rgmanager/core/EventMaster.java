@@ -68,7 +68,7 @@ final class EventMaster {
     EventMaster(CoreContext context, PeerCalls peerCalls) {
         this.context = context;
         this.peerCalls = peerCalls;
-        rules = new BuiltInRules(context, this::isToRecover, this::settled);
+        rules = new BuiltInRules(context, this::isToRecover, this::becameIdle);
         matching = new TriggerMatching(context);
         version = context.configuration().version();
     }
@@ -115,9 +115,9 @@ final class EventMaster {
     }
 
     /** Something of a service could not be decided about when it happened, and can be now. */
-    void settled(ServiceName service) {
+    void becameIdle(ServiceName service) {
         if (context.master() == context.self()) {
-            own(new CentralEvent.Settled(service));
+            own(new CentralEvent.BecameIdle(service));
         }
     }
 
@@ -190,7 +190,7 @@ final class EventMaster {
                 handOver();
             }
         }
-        if (master && !context.holding()) {
+        if (master && !context.reconfiguring()) {
             configured();
             goOn();
         }
@@ -215,13 +215,13 @@ final class EventMaster {
     }
 
     private boolean isReady(Item waiting) {
-        if (context.picture().locked() && !(waiting instanceof Item.Asked)) {
+        if (context.records().locked() && !(waiting instanceof Item.Asked)) {
             return false;
         }
         return switch (waiting) {
             // What a failed node ran may be started elsewhere once it is fenced.
             case Item.Occurred(var what) -> what.node() == 0 || what.up() || !context.members().isVictim(what.node());
-            case Item.Own(CentralEvent.Settled(ServiceName service)) -> !context.isUnderWay(service)
+            case Item.Own(CentralEvent.BecameIdle(ServiceName service)) -> !context.isUnderWay(service)
                     && !context.record(service).frozen();
             case Item.Own _, Item.Asked _ -> true;
         };
@@ -275,7 +275,7 @@ final class EventMaster {
             case Item.Asked(var question, var user) -> {
                 peerCalls.answer(question, answer(user, run));
                 if (isLeftStopped(user)) {
-                    settled(user.service());
+                    becameIdle(user.service());
                 }
             }
             case Item.Own _ -> { /* nobody waits for it */ }
@@ -286,7 +286,7 @@ final class EventMaster {
     /** It was only stopped to be started again, which has to wait until starts are not locked. */
     private boolean isLeftStopped(CentralEvent.User user) {
         boolean runsOn = user.request() == ServiceRequest.RESTART || user.request() == ServiceRequest.RELOCATE;
-        return runsOn && context.picture().locked() && context.record(user.service()).is(STOPPED);
+        return runsOn && context.records().locked() && context.record(user.service()).is(STOPPED);
     }
 
     private Answer answer(CentralEvent.User user, EventRun run) {

@@ -38,7 +38,7 @@ final class Explanations {
     Explanation explanation() {
         var nodes = Suitability.ofAll(service, List.copyOf(context.configuration().nodes().keySet()), context).stream()
                 .map(Explanations::node).toList();
-        return new Explanation(record, context.agreed(), context.picture().locked(), policy(), nodes,
+        return new Explanation(record, context.agreed(), context.records().locked(), policy(), nodes,
                 context.history().of(service), waitsFor());
     }
 

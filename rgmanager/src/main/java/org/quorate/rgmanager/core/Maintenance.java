@@ -96,7 +96,7 @@ final class Maintenance {
         }
         sayWhatHasNoEffect();
         if (context.isMaintained(context.self()) && wanted && !context.central() && !context.locked()
-                && !context.holding()) {
+                && !context.reconfiguring()) {
             sendAway();
         }
     }
@@ -116,7 +116,7 @@ final class Maintenance {
         }
     }
 
-    /** A guest that cannot be migrated is stopped and started; what stays after that does so until members change. */
+    /** A VM that cannot be migrated is stopped and started; what stays after that does so until members change. */
     private boolean isToLeave(ServiceName service) {
         var record = context.record(service);
         return record.owner() == context.self() && record.is(STARTED) && !record.frozen()

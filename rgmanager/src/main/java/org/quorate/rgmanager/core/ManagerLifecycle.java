@@ -59,7 +59,7 @@ final class ManagerLifecycle {
         isToEnd(why);
     }
 
-    /** What still ran here when the manager was started is settled: it could take part. */
+    /** Start-up recovery is complete, so this manager can join. */
     void waits() {
         phase = Phase.WAITING;
         if (endWhy.isPresent()) {

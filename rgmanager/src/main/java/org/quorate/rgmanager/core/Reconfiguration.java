@@ -92,7 +92,7 @@ final class Reconfiguration {
             return;
         }
         wanted = Optional.of(configuration);
-        context.hold(true);
+        context.reconfiguring(true);
     }
 
     private int latest() {
@@ -104,7 +104,7 @@ final class Reconfiguration {
     /** Something happened: perhaps nothing is under way any more that a change would disturb. */
     void look() {
         follow();
-        if (phase == Phase.NONE && wanted.isPresent() && context.holding() && workers.isAtRest()) {
+        if (phase == Phase.NONE && wanted.isPresent() && context.reconfiguring() && workers.isAtRest()) {
             down();
         }
     }
@@ -259,7 +259,7 @@ final class Reconfiguration {
         followUp = true;
         follow();
         if (wanted.isEmpty()) {
-            context.hold(false);
+            context.reconfiguring(false);
             workers.each(Worker::goOn);
             growing.forEach(service -> workers.of(service).growLater());
             growing.clear();
@@ -298,7 +298,7 @@ final class Reconfiguration {
             services.stream().map(context::record).filter(r -> r.is(STOPPED) && r.lastOwner() == context.self())
                     .forEach(r -> write(r.name(), r, false, true,
                             "it changed and was stopped with its old definition"));
-        } else if (!context.picture().locked() && !services.isEmpty()) {
+        } else if (!context.records().locked() && !services.isEmpty()) {
             workers.entrust(Assignments.alone(context).places(services, "it is new in the configuration"));
         }
     }
@@ -337,7 +337,7 @@ final class Reconfiguration {
     }
 
     private void write(ServiceName service, ServiceRecord record, boolean event, boolean forChange, String why) {
-        context.tell(new GroupMessage.Write(record, context.picture().version(service) + 1, event, forChange,
+        context.tell(new GroupMessage.Write(record, context.records().version(service) + 1, event, forChange,
                 new Decisions(context).of(context.record(service), record, STOP, why)));
     }
 
@@ -353,7 +353,7 @@ final class Reconfiguration {
         growing.clear();
         followUp = false;
         phase = Phase.NONE;
-        context.hold(false);
+        context.reconfiguring(false);
     }
 
     /** Nothing runs: a configuration that waits takes effect as it is. */

@@ -56,7 +56,7 @@ final class RecordUpdates {
     void written(int from, GroupMessage.Write write) {
         var service = write.record().name();
         var before = context.record(service);
-        boolean accepted = context.agreed() && context.picture().write(write.record(), write.version());
+        boolean accepted = context.agreed() && context.records().write(write.record(), write.version());
         if (accepted) {
             context.history().add(service, write.decided());
             stateLog.of(before, write, from == context.self()).forEach(context::put);
@@ -103,7 +103,7 @@ final class RecordUpdates {
             return;
         }
         boolean exiting = record.is(STOPPED) && context.members().isExiting(record.lastOwner());
-        if (context.picture().locked()) {
+        if (context.records().locked()) {
             if (exiting) {
                 deferred.holdBack(record.name());
             }
@@ -127,7 +127,7 @@ final class RecordUpdates {
 
     /** Has written down what runs here, if that is something else now. */
     void remember() {
-        var mine = context.picture().all().stream().filter(v -> v.record().owner() == context.self()).toList();
+        var mine = context.records().all().stream().filter(v -> v.record().owner() == context.self()).toList();
         int version = context.configuration().edition();
         var kept = kept();
         if (!mine.equals(remembered) || version != rememberedVersion || !kept.equals(rememberedKept)) {
@@ -161,8 +161,8 @@ final class RecordUpdates {
 
     /** Starts are locked or unlocked by somebody. */
     void lockStarts(boolean locked) {
-        if (context.picture().locked() != locked) {
-            context.picture().lock(locked);
+        if (context.records().locked() != locked) {
+            context.records().lock(locked);
             context.say(Weight.EVENT, locked ? "Resource groups locked" : "Resource groups unlocked");
             deferred.release();
         }
@@ -190,9 +190,9 @@ final class RecordUpdates {
         if (!first || context.presence(node) != Presence.GONE) {
             return;
         }
-        for (var written : context.picture().all()) {
+        for (var written : context.records().all()) {
             var record = written.record();
-            boolean takenOver = !context.picture().locked() && !context.central()
+            boolean takenOver = !context.records().locked() && !context.central()
                     && !new Assignments(context).starts(List.of(record.name()), "").isEmpty();
             if (Evaluation.wentDown(record, node) && !takenOver) {
                 var stopped = Evaluation.stopped(record, context.wallSeconds());

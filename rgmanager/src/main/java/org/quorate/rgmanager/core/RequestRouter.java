@@ -67,13 +67,13 @@ final class RequestRouter {
     void clientAsks(long client, RgRequest request) {
         boolean ready = context.agreed() && !context.ending();
         switch (request) {
-            case RgRequest.Act _, RgRequest.SetLock _ when isSettling() -> await(client, request, 0);
+            case RgRequest.Act _, RgRequest.SetLock _ when isSyncing() -> await(client, request, 0);
             case RgRequest.ServicesQuery(), RgRequest.Subscribe() ->
                     answer(client, new RgReply.Services(context.agreed(), context.agreed() ? records() : List.of()));
             case RgRequest.ManagersQuery() ->
                     answer(client, new RgReply.Managers(List.copyOf(context.members().managers().keySet()),
                             context.master(), maintained()));
-            case RgRequest.LockQuery() -> answer(client, new RgReply.Locked(context.picture().locked()));
+            case RgRequest.LockQuery() -> answer(client, new RgReply.Locked(context.records().locked()));
             case RgRequest.ExplainQuery(var service) -> answer(client, context.configuration().has(service)
                     ? new RgReply.Explained(new Explanations(context, service).explanation())
                     : new RgReply.Ended(ServiceResult.NO_SERVICE, 0, unknown(service)));
@@ -119,7 +119,7 @@ final class RequestRouter {
 
     /** Goes on with the clients that wait, unless it is still for the same. */
     void look() {
-        if (waiting.isEmpty() || isSettling()) {
+        if (waiting.isEmpty() || isSyncing()) {
             return;
         }
         var stillWaiting = List.copyOf(waiting);
@@ -145,7 +145,7 @@ final class RequestRouter {
     }
 
     /** Whether members come or go at this moment, and all will agree again at once. */
-    private boolean isSettling() {
+    private boolean isSyncing() {
         return context.quorate() && context.members().takesPart() && !context.agreed() && !context.ending();
     }
 
@@ -156,7 +156,7 @@ final class RequestRouter {
             return;
         }
         var remarks = new ArrayList<>(other.problems());
-        if (context.holding()) {
+        if (context.reconfiguring()) {
             remarks.addFirst("configuration version " + context.configuration().version() + " is being replaced right"
                     + " now; this preview compares with that version");
         }

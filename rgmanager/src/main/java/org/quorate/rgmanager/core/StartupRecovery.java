@@ -67,7 +67,7 @@ final class StartupRecovery {
         var running = orphans.stream().filter(o -> adopted.contains(o) || left.kept().containsKey(o)).toList();
         running.forEach(this::holdOrphan);
         orphans.stream().filter(o -> !running.contains(o)).forEach(this::holdOrphan);
-        left.arrivals().forEach(guest -> expect(guest, orphans.contains(guest)));
+        left.arrivals().forEach(vm -> expect(vm, orphans.contains(vm)));
         toClean.removeAll(adopted);
         toClean.removeIf(service -> context.parts().isTaken(service, context.configuration()));
         if (toClean.isEmpty()) {
@@ -87,7 +87,7 @@ final class StartupRecovery {
     private void adopt(VersionedRecord written) {
         var service = written.record().name();
         context.say(Weight.EVENT, "Service " + service + " still runs here; adopting it");
-        context.picture().merge(written);
+        context.records().merge(written);
         context.configuration().root(service).ifPresent(context.configuration().resources().tree()::adopt);
         workers.of(service).sending().mayHaveBegun();
         sync.stillRuns(service);
@@ -104,14 +104,14 @@ final class StartupRecovery {
     }
 
     /** It may run here unattended. Then nobody else starts it, and it is found here and looked after. */
-    private void expect(ServiceName guest, boolean locked) {
-        if (!context.configuration().has(guest)) {
-            sayUnknown(guest);
+    private void expect(ServiceName vm, boolean locked) {
+        if (!context.configuration().has(vm)) {
+            sayUnknown(vm);
             return;
         }
-        workers.of(guest).arrival().adopt();
+        workers.of(vm).arrival().adopt();
         if (!locked) {
-            toClean.remove(guest);
+            toClean.remove(vm);
         }
     }
 
@@ -138,7 +138,7 @@ final class StartupRecovery {
 
     private void cleaned() {
         context.say(Weight.EVENT, "Services Initialized");
-        context.parts().settle(unknown);
+        context.parts().finishAdoption(unknown);
         // Before the first epoch nothing is known of quorum: it is there in a moment, and decides.
         boolean unprotected = context.members().isKnown() && !context.quorate();
         if (workers.holdsAny() && (lifecycle.endWhy().isPresent() || unprotected)) {

@@ -146,7 +146,7 @@ final class DTestSession {
             if (!isAmong(situation.online(), node)) {
                 out.println("Error: Node '" + node + "' not online");
             } else if (words.size() > 2 && words.get(2).equals("test")) {
-                trial(situation.with(Dependency.fullName(words.getFirst()), Integer.parseInt(node)));
+                transitionTo(situation.with(Dependency.fullName(words.getFirst()), Integer.parseInt(node)));
             } else {
                 place(words.getFirst(), Integer.parseInt(node), "started on " + node);
             }
@@ -154,7 +154,7 @@ final class DTestSession {
     }
 
     /** Shows what a start would take, unless it cannot be had without breaking a rule. */
-    private void trial(DependencyState wanted) {
+    private void transitionTo(DependencyState wanted) {
         Plan needed = Plan.from(wanted);
         out.print(needed.result().score() < 0 ? "No, thanks.\n" : needed.description());
     }

@@ -122,7 +122,7 @@ public final class RgTest {
         if (AbsentAgents.of(cluster.get(), rules, words).refuses(out, err)) {
             return FAILURE;
         }
-        Optional<Integer> status = new Trial(configuration, calls, out, err).run(words.subList(1, words.size()));
+        Optional<Integer> status = new TestMode(configuration, calls, out, err).run(words.subList(1, words.size()));
         if (status.isEmpty()) {
             out.print(HELP);
         }
@@ -143,7 +143,7 @@ public final class RgTest {
             return UNREADABLE;
         }
         ResourceRules rules = withOcf(reader.get(), old.get(), now.get());
-        new DeltaTrial(read(old.get(), rules), read(now.get(), rules), out).run();
+        new DeltaMode(read(old.get(), rules), read(now.get(), rules), out).run();
         return SUCCESS;
     }
 

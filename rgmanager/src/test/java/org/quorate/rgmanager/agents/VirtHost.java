@@ -15,7 +15,7 @@ import org.awaitility.Awaitility;
 import org.quorate.rgmanager.agents.Program.Outcome;
 
 /**
- * A host for guests: namespaces of its own with a libvirt that knows nothing of the machine's. Its guests are processes
+ * A host for VMs: namespaces of its own with a libvirt that knows nothing of the machine's. Its VMs are processes
  * of its own, which end with it.
  */
 final class VirtHost implements AutoCloseable {
@@ -105,14 +105,14 @@ final class VirtHost implements AutoCloseable {
         }
     }
 
-    /** Until it answers; guests that run are found again. */
+    /** Until it answers; VMs that run are found again. */
     void startLibvirt() {
         sh("libvirtd --daemon --listen --pid-file /run/libvirtd.pid < /dev/null > /dev/null 2>&1");
         Awaitility.await("libvirt of host " + number).atMost(PATIENCE).until(() ->
                 run(PATH, List.of("virsh", "-q", "list")).status() == 0);
     }
 
-    /** Its guests go on. */
+    /** Its VMs go on. */
     void killLibvirt() {
         sh("pid=$(cat /run/libvirtd.pid); kill -9 $pid; while kill -0 $pid 2> /dev/null"
                 + " && ! grep -q zombie /proc/$pid/status; do sleep 0.01; done");

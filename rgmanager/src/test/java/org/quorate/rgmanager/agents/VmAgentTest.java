@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.rgmanager.agents.Program.Outcome;
 
 /**
- * The guest agent over a stand-in for virsh: the state of a guest is a file, of one on the target another, and each
+ * The VM agent over a stand-in for virsh: the state of a VM is a file, of one on the target another, and each
  * call is written down.
  */
 class VmAgentTest {

@@ -22,13 +22,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.rgmanager.agents.Program.Outcome;
 
 /**
- * The guest agent with a real libvirt on each of two hosts, and a guest without a disk, which stays in its firmware: it
+ * The VM agent with a real libvirt on each of two hosts, and a VM without a disk, which stays in its firmware: it
  * can be sent to and fro, and listens to no shutdown.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("libvirt")
 class VmOnLibvirtTest {
-    private static final String GUEST = """
+    private static final String VM = """
             <domain type='qemu'><name>tiny</name><memory unit='MiB'>32</memory><vcpu>1</vcpu>
             <os><type arch='x86_64' machine='pc'>hvm</type></os><features><acpi/></features>
             <on_crash>preserve</on_crash><devices><emulator>/usr/bin/qemu-system-x86_64</emulator>
@@ -42,7 +42,7 @@ class VmOnLibvirtTest {
 
     @BeforeAll
     static void open() throws IOException {
-        Files.writeString(folder.resolve("tiny.xml"), GUEST);
+        Files.writeString(folder.resolve("tiny.xml"), VM);
         first = VirtHost.open(1, folder);
         second = VirtHost.open(2, folder);
         first.layCableTo(second);
@@ -91,7 +91,7 @@ class VmOnLibvirtTest {
         assertThat(vm(second, "migrate", "am1").status()).as("there is no such guest").isEqualTo(6);
     }
 
-    /** A guest that its host knows also when it does not run leaves its description behind, and that runs nothing. */
+    /** A VM that its host knows also when it does not run leaves its description behind, and that runs nothing. */
     @Test
     void definedVmIsShutOffOnTheSource() {
         first.sh("virsh -q define " + folder.resolve("tiny.xml"));
@@ -110,7 +110,7 @@ class VmOnLibvirtTest {
         assertThat(vm(first, "migrate", "am2").status()).isEqualTo(150);
         second.startLibvirt();
         assertThat(vm(first, "status")).isEqualTo(new Outcome(0, ""));
-        // A guest of that name is there already: not this one.
+        // A VM of that name is there already: not this one.
         assertSuccess(vm(second, "start"));
         assertThat(vm(first, "migrate", "am2").status()).isEqualTo(150);
         assertThat(vm(first, "status")).isEqualTo(new Outcome(0, ""));
@@ -135,7 +135,7 @@ class VmOnLibvirtTest {
         assertThat(first.sh("pgrep -c qemu-system")).isEqualTo("1\n");
     }
 
-    /** virsh takes digits for the number of a guest that runs. */
+    /** virsh takes digits for the number of a VM that runs. */
     @Test
     void identifiesAVmOnlyByName() {
         assertSuccess(vm(first, "start"));

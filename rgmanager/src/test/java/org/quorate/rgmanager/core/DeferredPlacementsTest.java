@@ -282,9 +282,9 @@ class DeferredPlacementsTest {
             }
             world.runUntil(world.now().plus(Duration.ofMillis(1 + seed % 35)));
             act(world, owner, ServiceRequest.DISABLE, "vm:guest", 0, 1000);
-            var guest = record(world, "vm:guest");
-            assertThat(world.node(owner).running.containsKey(guest.name())).as("seed %d: %s", seed, guest)
-                    .isEqualTo(guest.owner() == owner);
+            var vm = record(world, "vm:guest");
+            assertThat(world.node(owner).running.containsKey(vm.name())).as("seed %d: %s", seed, vm)
+                    .isEqualTo(vm.owner() == owner);
         }
     }
 

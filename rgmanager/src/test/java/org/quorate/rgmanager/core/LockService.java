@@ -12,13 +12,13 @@ import java.util.function.BooleanSupplier;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
-/** The locks of a world: one a service, which one node holds, and a guest's second one, which many may hold. */
+/** The locks of a world: one a service, which one node holds, and a VM's second one, which many may hold. */
 final class LockService {
     private final World world;
     private final VirtualTime time;
     private final PartService parts;
     private final SortedMap<ServiceName, LockState> locks = new TreeMap<>();
-    /** By guest, the nodes that hold its second lock. */
+    /** By VM, the nodes that hold its second lock. */
     private final SortedMap<ServiceName, SortedSet<Integer>> arrivals = new TreeMap<>();
 
     /** A lock and those who want it. */
@@ -45,9 +45,9 @@ final class LockService {
         return lock(service).holder;
     }
 
-    /** Nodes that hold the second lock of a guest. */
-    SortedSet<Integer> expecting(ServiceName guest) {
-        return arrivals.getOrDefault(guest, new TreeSet<>());
+    /** Nodes that hold the second lock of a VM. */
+    SortedSet<Integer> expecting(ServiceName vm) {
+        return arrivals.getOrDefault(vm, new TreeSet<>());
     }
 
     List<ServiceName> heldBy(Node node) {
@@ -129,33 +129,33 @@ final class LockService {
         });
     }
 
-    // The second lock of a guest.
+    // The second lock of a VM.
 
-    void takeArrival(Node node, ServiceName guest, long number) {
-        ask(node, guest, number, () -> {
-            arrivals.computeIfAbsent(guest, _ -> new TreeSet<>()).add(node.id);
+    void takeArrival(Node node, ServiceName vm, long number) {
+        ask(node, vm, number, () -> {
+            arrivals.computeIfAbsent(vm, _ -> new TreeSet<>()).add(node.id);
             return true;
         });
     }
 
-    void dropArrival(Node node, ServiceName guest) {
-        message(node, () -> expecting(guest).remove(node.id));
+    void dropArrival(Node node, ServiceName vm) {
+        message(node, () -> expecting(vm).remove(node.id));
     }
 
-    void tryArrival(Node node, ServiceName guest, long number) {
-        ask(node, guest, number, () -> world.arrivalsAreForgotten || expecting(guest).isEmpty());
+    void tryArrival(Node node, ServiceName vm, long number) {
+        ask(node, vm, number, () -> world.arrivalsAreForgotten || expecting(vm).isEmpty());
     }
 
     /** What is asked of the lock service is done and answered once the cluster is quorate. */
-    private void ask(Node node, ServiceName guest, long number, BooleanSupplier action) {
+    private void ask(Node node, ServiceName vm, long number, BooleanSupplier action) {
         message(node, () -> {
             if (!world.membership.quorate()) {
-                node.at(Duration.ofMillis(20), () -> ask(node, guest, number, action));
+                node.at(Duration.ofMillis(20), () -> ask(node, vm, number, action));
                 return;
             }
             boolean granted = action.getAsBoolean();
             node.at(time.soon(3), () ->
-                    node.tell(new ServicesEvent.ArrivalAnswered(guest, number, granted, "refused")));
+                    node.tell(new ServicesEvent.ArrivalAnswered(vm, number, granted, "refused")));
         });
     }
 

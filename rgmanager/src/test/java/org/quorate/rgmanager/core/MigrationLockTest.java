@@ -19,9 +19,9 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 
-/** A guest was on its way, and nobody is left who knows. Its second lock tells where it may be. */
+/** A VM was on its way, and nobody is left who knows. Its second lock tells where it may be. */
 class MigrationLockTest {
-    private static final ServiceName GUEST = new ServiceName("vm:guest");
+    private static final ServiceName VM = new ServiceName("vm:guest");
     private static final int STAYED = 150;
 
     private World world = new World(new Random(1), 3, () -> Fixture.configuration(3, "<vm name='guest'/>"));
@@ -30,7 +30,7 @@ class MigrationLockTest {
     private int third;
 
     @BeforeEach
-    void theGuestRuns() {
+    void theVmRuns() {
         pass(10);
         source = record(1).owner();
         target = source % 3 + 1;
@@ -47,16 +47,16 @@ class MigrationLockTest {
     }
 
     private List<Integer> runsOn() {
-        return world.nodes().stream().filter(n -> n.running.containsKey(GUEST)).map(n -> n.id).toList();
+        return world.nodes().stream().filter(n -> n.running.containsKey(VM)).map(n -> n.id).toList();
     }
 
     private RgReply act(int node, ServiceRequest request, int to) {
-        long client = world.ask(world.node(node), new RgRequest.Act(request, GUEST, to, false));
+        long client = world.ask(world.node(node), new RgRequest.Act(request, VM, to, false));
         pass(5);
         return world.answers.get(client);
     }
 
-    /** The source's machine dies when the guest has gone, and so do all managers; the third member's is back. */
+    /** The source's machine dies when the VM has gone, and so do all managers; the third member's is back. */
     private void loseAllWhoKnow() {
         world.sent = _ -> {
             world.crash(world.node(source));
@@ -74,7 +74,7 @@ class MigrationLockTest {
     void doesNotStartAVmThatASilentTargetMayRun() {
         loseAllWhoKnow();
         assertThat(runsOn()).containsExactly(target);
-        assertThat(world.expecting(GUEST)).containsExactly(target);
+        assertThat(world.expecting(VM)).containsExactly(target);
         assertThat(world.story).anyMatch(line -> line.endsWith(
                 "vm:guest may have migrated to n" + target + ", where rgmanager has not joined; start it there"));
         assertThat(act(third, ServiceRequest.ENABLE, 0)).isEqualTo(new RgReply.Ended(ServiceResult.TRY_AGAIN, 0,
@@ -96,8 +96,8 @@ class MigrationLockTest {
         assertThat(runsOn()).containsExactly(target);
         assertThat(record(third).owner()).isEqualTo(target);
         assertThat(record(third).state()).isEqualTo(ServiceState.STARTED);
-        assertThat(world.holder(GUEST)).isEqualTo(target);
-        assertThat(world.expecting(GUEST)).as("its own lock is there").isEmpty();
+        assertThat(world.holder(VM)).isEqualTo(target);
+        assertThat(world.expecting(VM)).as("its own lock is there").isEmpty();
         assertThat(world.calls).filteredOn(c -> world.node(target).running.containsKey(c.service()))
                 .extracting(c -> c.agent().operation()).doesNotContain("stop");
     }
@@ -110,7 +110,7 @@ class MigrationLockTest {
         world.startManager(world.node(target));
         pass(20);
         assertThat(runsOn()).isEmpty();
-        assertThat(world.expecting(GUEST)).isEmpty();
+        assertThat(world.expecting(VM)).isEmpty();
         assertThat(record(third).state()).isEqualTo(ServiceState.DISABLED);
     }
 
@@ -121,7 +121,7 @@ class MigrationLockTest {
         pass(20);
         assertThat(runsOn()).hasSize(1);
         assertThat(record(third).state()).isEqualTo(ServiceState.STARTED);
-        assertThat(world.holder(GUEST)).isEqualTo(record(third).owner());
+        assertThat(world.holder(VM)).isEqualTo(record(third).owner());
     }
 
     @Test
@@ -129,21 +129,21 @@ class MigrationLockTest {
         world.migration = STAYED;
         loseAllWhoKnow();
         assertThat(runsOn()).as("it died with its node").isEmpty();
-        assertThat(world.expecting(GUEST)).containsExactly(target);
+        assertThat(world.expecting(VM)).containsExactly(target);
         world.startManager(world.node(target));
         pass(20);
         assertThat(runsOn()).hasSize(1).containsExactly(record(third).owner());
-        assertThat(world.expecting(GUEST)).isEmpty();
+        assertThat(world.expecting(VM)).isEmpty();
     }
 
     @Test
     void centralProcessingAlsoRetries() {
         world = new World(new Random(1), 3, () -> Fixture.configuration(1, 3, "central_processing='1'",
                 "<vm name='guest'/>"));
-        theGuestRuns();
+        theVmRuns();
         world.migration = STAYED;
         loseAllWhoKnow();
-        assertThat(world.expecting(GUEST)).containsExactly(target);
+        assertThat(world.expecting(VM)).containsExactly(target);
         long before = starts();
         pass(30);
         assertThat(starts()).as("it may have been sent to a silent member").isGreaterThan(before + 1);
@@ -170,7 +170,7 @@ class MigrationLockTest {
         world.migration = code;
         act(source, ServiceRequest.MIGRATE, target);
         assertThat(world.calls).extracting(c -> c.agent().operation()).contains("migrate");
-        assertThat(world.expecting(GUEST)).isEmpty();
+        assertThat(world.expecting(VM)).isEmpty();
     }
 
     @Test
@@ -178,10 +178,10 @@ class MigrationLockTest {
         world.migration = STAYED;
         world.sent = _ -> world.crashManager(world.node(target));
         act(source, ServiceRequest.MIGRATE, target);
-        assertThat(world.expecting(GUEST)).containsExactly(target);
+        assertThat(world.expecting(VM)).containsExactly(target);
         world.startManager(world.node(target));
         pass(60);
-        assertThat(world.expecting(GUEST)).isEmpty();
+        assertThat(world.expecting(VM)).isEmpty();
         assertThat(runsOn()).containsExactly(source);
     }
 
@@ -189,13 +189,13 @@ class MigrationLockTest {
     @Test
     void releasesTheLockOnceTheVmIsFound() {
         world.sent = _ -> world.crash(world.node(source));
-        world.ask(world.node(source), new RgRequest.Act(ServiceRequest.MIGRATE, GUEST, target, false));
+        world.ask(world.node(source), new RgRequest.Act(ServiceRequest.MIGRATE, VM, target, false));
         var late = world.now().plus(Duration.ofSeconds(5));
         while (world.now().isBefore(late) && world.story.stream().noneMatch(
                 line -> line.contains("Service vm:guest is now running on member " + target))) {
             world.runUntil(world.now().plus(Duration.ofMillis(1)));
         }
-        assertThat(world.holder(GUEST)).as("its lock waits for fencing").isNotEqualTo(target);
+        assertThat(world.holder(VM)).as("its lock waits for fencing").isNotEqualTo(target);
         world.sent = _ -> {
             world.crashManager(world.node(target));
             world.crashManager(world.node(third));
@@ -205,7 +205,7 @@ class MigrationLockTest {
         act(target, ServiceRequest.MIGRATE, third);
         pass(20);
         assertThat(runsOn()).containsExactly(third);
-        assertThat(world.expecting(GUEST)).isEmpty();
+        assertThat(world.expecting(VM)).isEmpty();
     }
 
     @ParameterizedTest(name = "central_processing={0}, recovery={1}")
@@ -213,7 +213,7 @@ class MigrationLockTest {
     void restartsAFailedVmOnceTheTargetAnswers(int central, String recovery) {
         world = new World(new Random(1), 3, () -> Fixture.configuration(1, 3, "central_processing='" + central + "'",
                 "<vm name='guest' recovery='" + recovery + "'/>"));
-        theGuestRuns();
+        theVmRuns();
         world.migration = STAYED;
         world.sent = _ -> world.crashManager(world.node(target));
         act(source, ServiceRequest.MIGRATE, target);
@@ -239,9 +239,9 @@ class MigrationLockTest {
         assertThat(runsOn()).containsExactly(target);
         world.startManager(world.node(target));
         pass(20);
-        assertThat(record(third)).satisfies(guest -> {
-            assertThat(guest.state()).isEqualTo(ServiceState.STARTED);
-            assertThat(guest.owner()).isEqualTo(target);
+        assertThat(record(third)).satisfies(vm -> {
+            assertThat(vm.state()).isEqualTo(ServiceState.STARTED);
+            assertThat(vm.owner()).isEqualTo(target);
         });
         assertThat(world.calls).extracting(c -> c.agent().operation()).doesNotContainSubsequence("migrate", "stop");
     }
@@ -262,12 +262,12 @@ class MigrationLockTest {
             world.crash(world.node(source));
             world.crash(world.node(third));
             assertThat(runsOn()).containsExactly(target);
-            assertThat(world.holder(GUEST)).isEqualTo(source);
+            assertThat(world.holder(VM)).isEqualTo(source);
         };
-        world.ask(world.node(source), new RgRequest.Act(ServiceRequest.MIGRATE, GUEST, target, false));
+        world.ask(world.node(source), new RgRequest.Act(ServiceRequest.MIGRATE, VM, target, false));
         pass(1);
         assertThat(runsOn()).isEmpty();
-        assertThat(world.expecting(GUEST)).as("it may be on its way still").containsExactly(target);
+        assertThat(world.expecting(VM)).as("it may be on its way still").containsExactly(target);
     }
 
     @Test
@@ -279,11 +279,11 @@ class MigrationLockTest {
         };
         act(source, ServiceRequest.MIGRATE, target);
         pass(10);
-        assertThat(world.expecting(GUEST)).isEmpty();
+        assertThat(world.expecting(VM)).isEmpty();
         assertThat(runsOn()).containsExactly(source);
     }
 
-    /** Its libvirt does not answer, while the guest runs on. */
+    /** Its libvirt does not answer, while the VM runs on. */
     @Test
     void doesNotStartWhileTheStateOnTheTargetIsUnknown() {
         world.sent = _ -> {
@@ -293,23 +293,23 @@ class MigrationLockTest {
         act(source, ServiceRequest.MIGRATE, target);
         pass(20);
         assertThat(runsOn()).containsExactly(target);
-        assertThat(world.expecting(GUEST)).containsExactly(target);
+        assertThat(world.expecting(VM)).containsExactly(target);
         assertThat(world.calls).filteredOn(c -> world.node(third).running.containsKey(c.service())).isEmpty();
         world.agentFailures = 0;
         pass(20);
         assertThat(runsOn()).containsExactly(target);
         assertThat(record(third).owner()).isEqualTo(target);
         assertThat(record(third).state()).isEqualTo(ServiceState.STARTED);
-        assertThat(world.expecting(GUEST)).as("its own lock is there").isEmpty();
+        assertThat(world.expecting(VM)).as("its own lock is there").isEmpty();
     }
 
-    /** Whoever could not be asked can be, and nobody comes or goes: no other member would think of the guest again. */
+    /** Whoever could not be asked can be, and nobody comes or goes: no other member would think of the VM again. */
     @ParameterizedTest(name = "central_processing={0}, frozen={1}")
     @CsvSource({"0, false", "0, true", "1, false", "1, true"})
     void deferredStartSurvivesAPeriodWithoutStarts(int central, boolean frozen) {
         world = new World(new Random(1), 3, () -> Fixture.configuration(1, 3, "central_processing='" + central + "'",
                 "<vm name='guest'/>"));
-        theGuestRuns();
+        theVmRuns();
         world.migration = STAYED;
         world.sent = _ -> {
             world.crash(world.node(source));
@@ -327,7 +327,7 @@ class MigrationLockTest {
 
     private void holdBack(boolean frozen, boolean now) {
         world.ask(world.node(third), frozen
-                ? new RgRequest.Act(now ? ServiceRequest.FREEZE : ServiceRequest.UNFREEZE, GUEST, 0, false)
+                ? new RgRequest.Act(now ? ServiceRequest.FREEZE : ServiceRequest.UNFREEZE, VM, 0, false)
                 : new RgRequest.SetLock(now));
         pass(20);
     }
@@ -339,7 +339,7 @@ class MigrationLockTest {
                 "n" + target + " is not ready for it (the agent on n" + target + " cannot tell whether vm:guest runs"
                 + " there: status on vm \"guest\" returned 1 (generic error))"));
         assertThat(world.calls).extracting(c -> c.agent().operation()).doesNotContain("migrate");
-        assertThat(world.expecting(GUEST)).isEmpty();
+        assertThat(world.expecting(VM)).isEmpty();
     }
 
     @Test

@@ -16,9 +16,9 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 
-/** A guest moves while it runs: its lock follows, and whoever dies meanwhile, it runs once. */
+/** A VM moves while it runs: its lock follows, and whoever dies meanwhile, it runs once. */
 class MigrationTest {
-    private static final ServiceName GUEST = new ServiceName("vm:guest");
+    private static final ServiceName VM = new ServiceName("vm:guest");
     private static final Duration A_WHILE = Duration.ofSeconds(30);
 
     private static World world(long seed) {
@@ -33,7 +33,7 @@ class MigrationTest {
     }
 
     private static List<Integer> runsOn(World world) {
-        return world.nodes().stream().filter(n -> n.running.containsKey(GUEST)).map(n -> n.id).toList();
+        return world.nodes().stream().filter(n -> n.running.containsKey(VM)).map(n -> n.id).toList();
     }
 
     private static int other(int node) {
@@ -41,7 +41,7 @@ class MigrationTest {
     }
 
     private static RgReply migrate(World world, int from, int to) {
-        long client = world.ask(world.node(from), new RgRequest.Act(ServiceRequest.MIGRATE, GUEST, to, false));
+        long client = world.ask(world.node(from), new RgRequest.Act(ServiceRequest.MIGRATE, VM, to, false));
         world.runUntil(world.now().plus(A_WHILE));
         return world.answers.get(client);
     }
@@ -58,11 +58,11 @@ class MigrationTest {
         assertThat(record(world, target).owner()).isEqualTo(target);
         assertThat(record(world, target).lastOwner()).isEqualTo(owner);
         assertThat(runsOn(world)).containsExactly(target);
-        assertThat(world.holder(GUEST)).isEqualTo(target);
+        assertThat(world.holder(VM)).isEqualTo(target);
         assertThat(world.calls).extracting(c -> c.agent().operation()).doesNotContain("start", "stop");
         assertThat(migrate(world, target, owner)).as("and back").isEqualTo(
                 new RgReply.Ended(ServiceResult.SUCCESS, owner, ""));
-        assertThat(world.holder(GUEST)).isEqualTo(owner);
+        assertThat(world.holder(VM)).isEqualTo(owner);
     }
 
     @ParameterizedTest(name = "the agent answers {0}")
@@ -82,7 +82,7 @@ class MigrationTest {
         assertThat(answer.result()).isEqualTo(result);
         assertThat(record(world, other(owner)).state()).isEqualTo(state);
         assertThat(record(world, other(owner)).owner()).isEqualTo(stays ? owner : 0);
-        assertThat(world.holder(GUEST)).as("nobody else may start what may still be here").isEqualTo(owner);
+        assertThat(world.holder(VM)).as("nobody else may start what may still be here").isEqualTo(owner);
     }
 
     @Test
@@ -94,14 +94,14 @@ class MigrationTest {
         world.migration = 150;
         world.underWay = () -> world.crashManager(world.node(away));
         migrate(world, owner, away);
-        assertThat(world.expecting(GUEST)).as("its manager could not be told").containsExactly(away);
+        assertThat(world.expecting(VM)).as("its manager could not be told").containsExactly(away);
         world.migration = 0;
         world.underWay = () -> { };
         migrate(world, owner, target);
         assertThat(record(world, owner).owner()).isEqualTo(target);
         world.startManager(world.node(away));
         world.runUntil(world.now().plus(A_WHILE));
-        assertThat(world.expecting(GUEST)).isEmpty();
+        assertThat(world.expecting(VM)).isEmpty();
         assertThat(runsOn(world)).containsExactly(target);
     }
 
@@ -120,13 +120,13 @@ class MigrationTest {
             };
             long delay = seed;
             world.underWay = () -> world.at(Duration.ofMillis(delay), () -> world.crash(world.node(dies)));
-            world.ask(world.node(owner), new RgRequest.Act(ServiceRequest.MIGRATE, GUEST, target, false));
+            world.ask(world.node(owner), new RgRequest.Act(ServiceRequest.MIGRATE, VM, target, false));
             world.runUntil(world.now().plus(A_WHILE));
             int alive = dies == target ? owner : target;
             assertThat(runsOn(world)).as("seed %d\n%s", seed, String.join("\n", world.story)).hasSize(1);
             assertThat(record(world, alive).state()).as("seed %d", seed).isEqualTo(ServiceState.STARTED);
             assertThat(runsOn(world)).as("seed %d", seed).containsExactly(record(world, alive).owner());
-            assertThat(world.holder(GUEST)).as("seed %d", seed).isEqualTo(record(world, alive).owner());
+            assertThat(world.holder(VM)).as("seed %d", seed).isEqualTo(record(world, alive).owner());
         }
     }
 }

@@ -10,7 +10,7 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** The resource agents and event scripts of a world. What a start has begun runs, until a stop has ended. */
 final class SimulatedAgents {
-    /** The vm agent's word for a guest that did not get away. */
+    /** The vm agent's word for a VM that did not get away. */
     private static final int STAYED = 150;
 
     private static final int NOT_RUNNING = 7;
@@ -81,15 +81,15 @@ final class SimulatedAgents {
         }
     }
 
-    private int migrate(Node source, Node target, ServiceName guest, String resource) {
+    private int migrate(Node source, Node target, ServiceName vm, String resource) {
         if (world.migration != 0) {
             return world.migration;
         }
         if (!target.up) {
             return STAYED;
         }
-        source.running.remove(guest);
-        running(target, guest).add(resource);
+        source.running.remove(vm);
+        running(target, vm).add(resource);
         return 0;
     }
 

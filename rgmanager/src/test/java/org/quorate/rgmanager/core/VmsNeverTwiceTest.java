@@ -16,10 +16,10 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 
-/** Guests on the way while members die, are cut off and lose their quorum: none runs twice. */
+/** VMs on the way while members die, are cut off and lose their quorum: none runs twice. */
 class VmsNeverTwiceTest {
     private static final int SEEDS = Integer.getInteger("quorate.seeds", 60);
-    private static final List<ServiceName> GUESTS = List.of(new ServiceName("vm:g"), new ServiceName("vm:h"));
+    private static final List<ServiceName> VMS = List.of(new ServiceName("vm:g"), new ServiceName("vm:h"));
     private static final List<ServiceRequest> REQUESTS = List.of(ServiceRequest.MIGRATE, ServiceRequest.MIGRATE,
             ServiceRequest.MIGRATE, ServiceRequest.ENABLE, ServiceRequest.ENABLE, ServiceRequest.RELOCATE,
             ServiceRequest.RESTART, ServiceRequest.DISABLE);
@@ -66,8 +66,8 @@ class VmsNeverTwiceTest {
             try {
                 trouble(world, chance);
                 world.runUntil(world.now().plus(Duration.ofSeconds(60)));
-                for (var guest : GUESTS) {
-                    assertThat(world.nodes()).filteredOn(n -> n.running.containsKey(guest)).as("%s", guest)
+                for (var vm : VMS) {
+                    assertThat(world.nodes()).filteredOn(n -> n.running.containsKey(vm)).as("%s", vm)
                             .hasSizeLessThan(2);
                 }
                 calm(world);
@@ -78,7 +78,7 @@ class VmsNeverTwiceTest {
         }
     }
 
-    /** Where all nodes and managers are there, each guest runs or is off, and nobody expects it any more. */
+    /** Where all nodes and managers are there, each VM runs or is off, and nobody expects it any more. */
     private static void calm(World world) {
         if (world.nodes().stream().anyMatch(n -> !n.up || n.cutOff)) {
             return;
@@ -88,27 +88,27 @@ class VmsNeverTwiceTest {
             // What did not start anywhere is stopped, by its policy.
             world.agentFailures = 0;
             world.runUntil(world.now().plus(Duration.ofSeconds(60)));
-            GUESTS.forEach(guest -> world.ask(world.node(1),
-                    new RgRequest.Act(ServiceRequest.ENABLE, guest, 0, false)));
+            VMS.forEach(vm -> world.ask(world.node(1),
+                    new RgRequest.Act(ServiceRequest.ENABLE, vm, 0, false)));
         }
         world.runUntil(world.now().plus(Duration.ofSeconds(60)));
         var seen = (RgReply.Services) world.answers.get(world.ask(world.node(1), new RgRequest.ServicesQuery()));
-        assertThat(seen.services()).hasSameSizeAs(GUESTS).allSatisfy(guest -> {
-            var runsOn = world.nodes().stream().filter(n -> n.running.containsKey(guest.name())).map(n -> n.id)
+        assertThat(seen.services()).hasSameSizeAs(VMS).allSatisfy(vm -> {
+            var runsOn = world.nodes().stream().filter(n -> n.running.containsKey(vm.name())).map(n -> n.id)
                     .toList();
-            if (guest.is(FAILED)) {
+            if (vm.is(FAILED)) {
                 // Its agent said that it did not stop, or did not get away: it is for the administrator to look.
-                assertThat(runsOn).as("%s", guest).hasSizeLessThan(2);
+                assertThat(runsOn).as("%s", vm).hasSizeLessThan(2);
                 return;
             }
-            if (guest.is(DISABLED)) {
-                assertThat(runsOn).as("%s", guest).isEmpty();
+            if (vm.is(DISABLED)) {
+                assertThat(runsOn).as("%s", vm).isEmpty();
             } else {
-                assertThat(guest.state()).isEqualTo(STARTED);
-                assertThat(runsOn).as("%s", guest).containsExactly(guest.owner());
-                assertThat(world.holder(guest.name())).as("%s", guest).isEqualTo(guest.owner());
+                assertThat(vm.state()).isEqualTo(STARTED);
+                assertThat(runsOn).as("%s", vm).containsExactly(vm.owner());
+                assertThat(world.holder(vm.name())).as("%s", vm).isEqualTo(vm.owner());
             }
-            assertThat(world.expecting(guest.name())).as("who expects %s", guest).isEmpty();
+            assertThat(world.expecting(vm.name())).as("who expects %s", vm).isEmpty();
         });
     }
 
@@ -127,7 +127,7 @@ class VmsNeverTwiceTest {
                     world.at(Duration.ofMillis(chance.nextInt(3000)), () -> world.startManager(node));
                 }
                 default -> world.ask(node, new RgRequest.Act(REQUESTS.get(chance.nextInt(REQUESTS.size())),
-                        GUESTS.get(chance.nextInt(2)), chance.nextInt(4), false));
+                        VMS.get(chance.nextInt(2)), chance.nextInt(4), false));
             }
         }
     }

@@ -47,13 +47,13 @@ public final class World {
     /** Hears what nodes log in the words of RHCS. */
     BiConsumer<Integer, String> known = (node, line) -> { };
     boolean scriptsAreIdle;
-    /** What a migration answers instead of 0; the guest stays where it is then. */
+    /** What a migration answers instead of 0; the VM stays where it is then. */
     int migration;
-    /** Whether the second locks of guests are never in anybody's way. */
+    /** Whether the second locks of VMs are never in anybody's way. */
     boolean arrivalsAreForgotten;
-    /** What happens while a guest is on its way. */
+    /** What happens while a VM is on its way. */
     Runnable underWay = () -> { };
-    /** What happens to its node as soon as a guest has gone, or has not; nobody has heard of it yet. */
+    /** What happens to its node as soon as a VM has gone, or has not; nobody has heard of it yet. */
     Consumer<Node> sent = _ -> { };
 
     public World(RandomGenerator chance, int size, Supplier<ServiceConfiguration> configurations) {
@@ -148,8 +148,8 @@ public final class World {
         return locks.holder(service);
     }
 
-    SortedSet<Integer> expecting(ServiceName guest) {
-        return locks.expecting(guest);
+    SortedSet<Integer> expecting(ServiceName vm) {
+        return locks.expecting(vm);
     }
 
     // What managers want done.
@@ -168,9 +168,9 @@ public final class World {
             case ServicesEffect.TakePart taken -> locks.parts().take(node, taken);
             case ServicesEffect.SharePart(var part) -> locks.parts().share(node, part);
             case ServicesEffect.DropPart(var part, _) -> locks.parts().drop(node, part);
-            case ServicesEffect.TakeArrival(var guest, long number) -> locks.takeArrival(node, guest, number);
-            case ServicesEffect.DropArrival(var guest, _) -> locks.dropArrival(node, guest);
-            case ServicesEffect.TryArrival(var guest, long number) -> locks.tryArrival(node, guest, number);
+            case ServicesEffect.TakeArrival(var vm, long number) -> locks.takeArrival(node, vm, number);
+            case ServicesEffect.DropArrival(var vm, _) -> locks.dropArrival(node, vm);
+            case ServicesEffect.TryArrival(var vm, long number) -> locks.tryArrival(node, vm, number);
             case ServicesEffect.RunTheAgent run -> agents.run(node, run);
             case ServicesEffect.Remember(var running, int version, var kept) -> {
                 node.rememberedKept = kept;

@@ -173,7 +173,7 @@ final class Bench {
 
     private List<String> delta(String from) throws InterruptedException {
         var out = new ByteArrayOutputStream();
-        new DeltaTrial(read(old), read(now), new PrintStream(out, true, StandardCharsets.UTF_8)).run();
+        new DeltaMode(read(old), read(now), new PrintStream(out, true, StandardCharsets.UTF_8)).run();
         return out.toString(StandardCharsets.UTF_8).lines().dropWhile(l -> !l.equals(from)).skip(1)
                 .map(String::strip).filter(l -> !l.endsWith(";")).toList();
     }

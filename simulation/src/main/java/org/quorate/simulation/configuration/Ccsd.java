@@ -105,7 +105,7 @@ final class Ccsd {
         for (var other : node.cluster().nodes()) {
             if (other != node) {
                 links.ask(other, there -> there.core.map(core -> new Heard(other.machine().name(),
-                        core.maySettle(), there.written, core.basis(), node.hadInForce(there.written))),
+                        core.mayDecide(), there.written, core.basis(), node.hadInForce(there.written))),
                         answer -> answer.ifPresent(heard::add));
             }
         }
@@ -236,7 +236,7 @@ final class Ccsd {
             case CcsdEffect.AnswerUpdate done -> askers.remove(done.ticket()).accept(done.line());
             case CcsdEffect.RefuseUpdate refused -> askers.remove(refused.ticket()).accept(refused.line());
             case CcsdEffect.WakeAt(var when, var event) -> process.at(when, () -> guarded(() -> on(event)));
-            case CcsdEffect.Release _, CcsdEffect.AnswerTrial _, CcsdEffect.TellChanged _, CcsdEffect.Conflict _,
+            case CcsdEffect.Release _, CcsdEffect.AnswerDryRun _, CcsdEffect.TellChanged _, CcsdEffect.Conflict _,
                     CcsdEffect.Trouble _ -> { }
         }
     }

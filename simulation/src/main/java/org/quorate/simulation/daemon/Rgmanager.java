@@ -64,8 +64,8 @@ public final class Rgmanager {
                     }
 
                     @Override
-                    public void arrival(ServiceName guest, long number, boolean granted) {
-                        on(new ServicesEvent.ArrivalAnswered(guest, number, granted, "another node holds it"));
+                    public void arrival(ServiceName vm, long number, boolean granted) {
+                        on(new ServicesEvent.ArrivalAnswered(vm, number, granted, "another node holds it"));
                     }
                 });
         cman = node.cmand().orElseThrow().connect(process, this::heard,
@@ -189,9 +189,9 @@ public final class Rgmanager {
                 requireStopped(part);
                 locks.dropPart(part);
             }
-            case ServicesEffect.TakeArrival(var guest, var number) -> locks.takeArrival(guest, number);
-            case ServicesEffect.DropArrival(var guest, _) -> locks.dropArrival(guest);
-            case ServicesEffect.TryArrival(var guest, var number) -> locks.tryArrival(guest, number);
+            case ServicesEffect.TakeArrival(var vm, var number) -> locks.takeArrival(vm, number);
+            case ServicesEffect.DropArrival(var vm, _) -> locks.dropArrival(vm);
+            case ServicesEffect.TryArrival(var vm, var number) -> locks.tryArrival(vm, number);
             case ServicesEffect.RunTheAgent(var service, var call) -> {
                 if (!quorate && !call.operation().equals("stop")) {
                     throw new AssertionError(node.machine() + " goes on with " + service + " without quorum: ["

@@ -19,7 +19,7 @@ import org.quorate.simulation.world.WorldEvent;
 
 /**
  * The locks of services as rgmanager takes and drops them: one a service, exclusive, one for each thing that services
- * are made of, and a second one a guest, shared; all outlive rgmanager.
+ * are made of, and a second one a VM, shared; all outlive rgmanager.
  */
 public final class ServiceLocks {
     private static final String LOCKSPACE = "rgmanager";
@@ -34,7 +34,7 @@ public final class ServiceLocks {
 
         void refused(ServiceName service, long number, String why);
 
-        void arrival(ServiceName guest, long number, boolean granted);
+        void arrival(ServiceName vm, long number, boolean granted);
 
         void part(Part part, long number);
     }
@@ -64,9 +64,9 @@ public final class ServiceLocks {
                     var found = new TreeMap<Part, Boolean>();
                     all.stream().filter(one -> one.resource().text().startsWith(PART)).forEach(one ->
                             found.put(Part.named(inside(one.resource())), one.mode() != LockMode.EX));
-                    adopt(named(all, "rg="), 0, services -> adoptArrivals(named(all, "to="), 0, guests ->
+                    adopt(named(all, "rg="), 0, services -> adoptArrivals(named(all, "to="), 0, vms ->
                             adoptParts(found, List.copyOf(found.keySet()), () ->
-                                    orphans.accept(new Left(services, guests, found)))));
+                                    orphans.accept(new Left(services, vms, found)))));
                 }));
     }
 
@@ -116,37 +116,37 @@ public final class ServiceLocks {
             then.accept(left);
             return;
         }
-        var guest = left.get(next);
+        var vm = left.get(next);
         int lock = ++lastLock;
-        arrivals.put(guest, lock);
-        dlm.accept(new DlmRequest.Lock(lock, arrivalOf(guest), LockMode.PR, ADOPTING, 0, ValueBlock.ZERO), reply -> {
-            assert isGranted(reply) : "orphan of " + guest + ": " + reply;
+        arrivals.put(vm, lock);
+        dlm.accept(new DlmRequest.Lock(lock, arrivalOf(vm), LockMode.PR, ADOPTING, 0, ValueBlock.ZERO), reply -> {
+            assert isGranted(reply) : "orphan of " + vm + ": " + reply;
             adoptArrivals(left, next + 1, then);
         });
     }
 
-    void takeArrival(ServiceName guest, long number) {
-        arrivals.put(guest, ++lastLock);
+    void takeArrival(ServiceName vm, long number) {
+        arrivals.put(vm, ++lastLock);
         var flags = LockFlags.of(LockFlag.PERSISTENT, LockFlag.NOQUEUE);
-        dlm.accept(new DlmRequest.Lock(lastLock, arrivalOf(guest), LockMode.PR, flags, 0, ValueBlock.ZERO),
-                reply -> outcome.arrival(guest, number, isGranted(reply)));
+        dlm.accept(new DlmRequest.Lock(lastLock, arrivalOf(vm), LockMode.PR, flags, 0, ValueBlock.ZERO),
+                reply -> outcome.arrival(vm, number, isGranted(reply)));
     }
 
-    void dropArrival(ServiceName guest) {
-        var lock = arrivals.remove(guest);
+    void dropArrival(ServiceName vm) {
+        var lock = arrivals.remove(vm);
         if (lock != null) {
             unlock(lock);
         }
     }
 
-    void tryArrival(ServiceName guest, long number) {
+    void tryArrival(ServiceName vm, long number) {
         int lock = ++lastLock;
         var flags = LockFlags.of(LockFlag.NOQUEUE);
-        dlm.accept(new DlmRequest.Lock(lock, arrivalOf(guest), LockMode.EX, flags, 0, ValueBlock.ZERO), reply -> {
+        dlm.accept(new DlmRequest.Lock(lock, arrivalOf(vm), LockMode.EX, flags, 0, ValueBlock.ZERO), reply -> {
             if (isGranted(reply)) {
                 unlock(lock);
             }
-            outcome.arrival(guest, number, isGranted(reply));
+            outcome.arrival(vm, number, isGranted(reply));
         });
     }
 
@@ -216,8 +216,8 @@ public final class ServiceLocks {
         return LockResource.of(LOCKSPACE, "rg=\"" + service + "\"");
     }
 
-    private static LockResource arrivalOf(ServiceName guest) {
-        return LockResource.of(LOCKSPACE, "to=\"" + guest + "\"");
+    private static LockResource arrivalOf(ServiceName vm) {
+        return LockResource.of(LOCKSPACE, "to=\"" + vm + "\"");
     }
 
     private static LockResource partOf(Part part) {

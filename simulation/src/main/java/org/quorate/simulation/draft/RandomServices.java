@@ -20,11 +20,11 @@ final class RandomServices {
         this.chance = chance;
     }
 
-    /** A service, or now and then a guest, which can be moved while it runs. */
+    /** A service, or now and then a VM, which can be moved while it runs. */
     Tag service(List<Tag> domains, List<Tag> shared, List<Tag> others) {
         int number = ++drawn;
-        boolean guest = chance.permille(120);
-        var attributes = new TreeMap<>(Map.of("name", (guest ? "guest" : "service") + number));
+        boolean vm = chance.permille(120);
+        var attributes = new TreeMap<>(Map.of("name", (vm ? "guest" : "service") + number));
         if (chance.permille(650) && !domains.isEmpty()) {
             attributes.put("domain", chance.oneOf(domains).attribute("name"));
         }
@@ -40,7 +40,7 @@ final class RandomServices {
             attributes.put("depend", other.name() + ":" + other.attribute("name"));
             attributes.put("depend_mode", chance.permille(300) ? "soft" : "hard");
         }
-        return guest ? Tag.of("vm", attributes) : new Tag("service", attributes, parts(shared, 1));
+        return vm ? Tag.of("vm", attributes) : new Tag("service", attributes, parts(shared, 1));
     }
 
     private void recovery(Map<String, String> attributes) {

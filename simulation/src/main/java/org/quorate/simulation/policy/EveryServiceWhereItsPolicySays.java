@@ -133,13 +133,13 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
                 && !isExplained(service) && !isExplained(depend)) {
             return Optional.of(depend + ", on which it depends, is not started");
         }
-        // A guest may have been on its way to a member on which something that wants to be alone began to start.
+        // A VM may have been on its way to a member on which something that wants to be alone began to start.
         var others = present.besides(service, node);
-        boolean guests = service.startsWith("vm:")
+        boolean vms = service.startsWith("vm:")
                 || others.stream().allMatch(one -> one.startsWith("vm:"))
                 || !present.layout().isExclusive(service) && others.stream().filter(present.layout()::isExclusive)
                 .allMatch(one -> one.startsWith("vm:"));
-        if (!guests && !present.leavesRoom(service, node)) {
+        if (!vms && !present.leavesRoom(service, node)) {
             return Optional.of("exclusive services are not alone on " + node + ": " + others);
         }
         var resources = present.site().resources();

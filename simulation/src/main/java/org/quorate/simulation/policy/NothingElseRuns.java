@@ -33,9 +33,9 @@ public final class NothingElseRuns implements Eventually {
                 var record = present.record(service);
                 boolean here = record.is(ServiceState.STARTED) && record.owner() == id.number();
                 boolean wanted = here && present.layout().resources(service).contains(resource);
-                // A guest that leaves the configuration is left running, and so is what the administrator froze.
-                boolean guest = service.startsWith("vm:") && !present.layout().has(service);
-                boolean left = guest || history.wasFrozen(service);
+                // A VM that leaves the configuration is left running, and so is what the administrator froze.
+                boolean vm = service.startsWith("vm:") && !present.layout().has(service);
+                boolean left = vm || history.wasFrozen(service);
                 if (!wanted && !left && !history.failedToStop(id, service, resource)) {
                     return Optional.of(resource + " of " + service + " runs on " + node.machine() + ", and that is "
                             + (present.layout().has(service) ? record.state().text() + " on node " + record.owner()

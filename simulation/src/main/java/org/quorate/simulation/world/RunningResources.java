@@ -7,8 +7,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.api.cman.NodeId;
 
-/** The resources that really run on each node: resources begin to run when their agent begins to start them, and end when it has stopped
- * them, when they die, or with their machine. */
+/**
+ * The resources that really run on each node: resources begin to run when their agent begins to start them, and end
+ * when it has stopped them, when they die, or with their machine. */
 public final class RunningResources {
     private final World world;
     private final SortedMap<NodeId, SortedMap<String, SortedSet<String>>> running = new TreeMap<>();

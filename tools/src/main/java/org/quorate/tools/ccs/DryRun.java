@@ -30,9 +30,9 @@ final class DryRun {
      * @throws RefusedException when the members cannot be asked
      */
     int run(CcsClient client, CcsReply.Document current, byte[] bytes) throws IOException, RefusedException {
-        var rehearsed = client.rehearse(bytes);
-        out.println("Version " + rehearsed.from() + " to " + rehearsed.to() + ":");
-        rehearsed.verdicts().forEach(one -> {
+        var result = client.rehearse(bytes);
+        out.println("Version " + result.from() + " to " + result.to() + ":");
+        result.verdicts().forEach(one -> {
             out.println("  " + one.node() + ": " + (one.refusal().isEmpty() ? "would accept it" : one.refusal()));
             one.lacks().forEach(what -> out.println("    it has no " + what));
         });
@@ -49,6 +49,6 @@ final class DryRun {
         var dangers = change.map(ClusterChange::dangers).orElse(List.of());
         dangers.forEach(danger -> out.println("Refused without --force: " + danger));
         out.println("Nothing was changed.");
-        return dangers.isEmpty() && rehearsed.verdicts().stream().allMatch(one -> one.refusal().isEmpty()) ? 0 : 1;
+        return dangers.isEmpty() && result.verdicts().stream().allMatch(one -> one.refusal().isEmpty()) ? 0 : 1;
     }
 }

@@ -67,7 +67,7 @@ public final class Updates implements Edits.Update {
     }
 
     @Override
-    public int rehearse(Path file, byte[] changed) {
+    public int dryRun(Path file, byte[] changed) {
         return update(changed, file, false, true, false);
     }
 
@@ -104,15 +104,15 @@ public final class Updates implements Edits.Update {
         if (words.getFirst().startsWith("-")) {
             return fail("Unknown option, " + words.getFirst() + ".\nTry 'ccs_tool help' for help.");
         }
-        boolean rehearsed = arguments.contains(DRY_RUN);
-        int status = update(Path.of(words.getFirst()), verbose, rehearsed, arguments.contains(FORCE));
-        if (status != SUCCESS && !rehearsed) {
+        boolean dryRun = arguments.contains(DRY_RUN);
+        int status = update(Path.of(words.getFirst()), verbose, dryRun, arguments.contains(FORCE));
+        if (status != SUCCESS && !dryRun) {
             err.println("\nFailed to update config file.");
         }
         return status;
     }
 
-    private int update(Path file, boolean verbose, boolean rehearsed, boolean forced) {
+    private int update(Path file, boolean verbose, boolean dryRun, boolean forced) {
         byte[] bytes;
         try {
             bytes = ClusterFile.bytes(file);
@@ -120,13 +120,13 @@ public final class Updates implements Edits.Update {
             IOException why = unreadable.getCause() instanceof IOException cause ? cause : unreadable;
             return fail("Unable to parse " + file.toAbsolutePath() + ": " + Errno.inWords(why));
         }
-        return update(bytes, file, verbose, rehearsed, forced);
+        return update(bytes, file, verbose, dryRun, forced);
     }
 
-    private int update(byte[] bytes, Path file, boolean verbose, boolean rehearsed, boolean forced) {
+    private int update(byte[] bytes, Path file, boolean verbose, boolean dryRun, boolean forced) {
         var validation = FileFindings.of(ClusterFile.parse(bytes), paths);
         validation.problems().stream().filter(problem -> problem.severity() != Problem.Severity.NOTICE)
-                .forEach(problem -> (rehearsed ? out : err).println(problem.line(file.toString())));
+                .forEach(problem -> (dryRun ? out : err).println(problem.line(file.toString())));
         if (validation.config().isEmpty()) {
             return fail("Unable to parse " + file.toAbsolutePath());
         }
@@ -143,7 +143,7 @@ public final class Updates implements Edits.Update {
                 }
                 return FAILURE;
             }
-            return rehearsed ? new DryRun(paths, out).run(client, current, bytes)
+            return dryRun ? new DryRun(paths, out).run(client, current, bytes)
                     : bringIntoForce(client, current, bytes, verbose, new How("update", forced));
         });
     }

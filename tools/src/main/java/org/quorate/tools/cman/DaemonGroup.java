@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record DaemonGroup(String type, int level, String name, int id, List<Integer> members, String state) {
     /** Nothing is under way. */
-    static final String SETTLED = "none";
+    static final String STABLE = "none";
 
     public DaemonGroup {
         members = List.copyOf(members);

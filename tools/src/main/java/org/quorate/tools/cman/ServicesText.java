@@ -29,7 +29,7 @@ public final class ServicesText {
         if (here.filter(member -> member.isIn("fence")).isPresent()) {
             var members = members(epoch, "fence");
             groups.add(new DaemonGroup("fence", 0, "default", id(groups, members), members, !epoch.quorate()
-                    ? WAITS_FOR_OTHERS : epoch.victims().isEmpty() ? DaemonGroup.SETTLED : "FAIL_START_WAIT"));
+                    ? WAITS_FOR_OTHERS : epoch.victims().isEmpty() ? DaemonGroup.STABLE : "FAIL_START_WAIT"));
         }
         if (lockspaces.isPresent()) {
             for (var space : lockspaces.get()) {
@@ -41,14 +41,14 @@ public final class ServicesText {
             var members = members(epoch, "dlm");
             groups.add(new DaemonGroup("dlm", 1, here.get().isIn("rgmanager")
                     ? "rgmanager" : "dlm", id(groups, members),
-                    members, epoch.quorate() ? DaemonGroup.SETTLED : WAITS_FOR_OTHERS));
+                    members, epoch.quorate() ? DaemonGroup.STABLE : WAITS_FOR_OTHERS));
         }
         return groups;
     }
 
     private static String state(Epoch epoch, DlmReply.Lockspace space) {
         boolean fencing = !space.waitsFor().isEmpty() || !epoch.quorate();
-        return fencing ? WAITS_FOR_OTHERS : space.granting() ? DaemonGroup.SETTLED : "JOIN_START_WAIT";
+        return fencing ? WAITS_FOR_OTHERS : space.granting() ? DaemonGroup.STABLE : "JOIN_START_WAIT";
     }
 
     /** As the original counts: groups in the upper half, the node that made them in the lower. */
@@ -63,16 +63,16 @@ public final class ServicesText {
     /**
      * The table.
      *
-     * @param event what {@code -v} shows of a group that is not settled: node, number of the event, progress
+     * @param event what {@code -v} shows of a group that is not stable: node, number of the event, progress
      */
     public static String of(List<DaemonGroup> groups, Optional<String> event) {
         int width = Math.max(NARROWEST_NAME, groups.stream().mapToInt(row -> row.name().length() + 1).max().orElse(0));
         var text = new StringBuilder(String.format(Locale.ROOT, "%-16s %-5s %-" + width + "s %-8s %-12s\n",
                 "type", "level", "name", "id", event.isPresent() ? "state node id local_done" : "state"));
         for (var group : groups) {
-            boolean settled = group.state().equals(DaemonGroup.SETTLED);
+            boolean stable = group.state().equals(DaemonGroup.STABLE);
             text.append(String.format(Locale.ROOT, "%-16s %-5d %-" + width + "s %08x %-12s\n", group.type(),
-                    group.level(), group.name(), group.id(), group.state() + (settled ? "" : event.orElse(""))));
+                    group.level(), group.name(), group.id(), group.state() + (stable ? "" : event.orElse(""))));
             text.append(group.members().stream().map(String::valueOf).collect(Collectors.joining(" ", "[", "]\n")));
         }
         return text.toString();

@@ -91,32 +91,32 @@ public final class ReportExchange {
     }
 
     /**
-     * Makes the picture of all reports, and puts right what they contradict.
+     * Merges all reports into the records, and resolves contradictions.
      *
      * @param isOff whether a node is no member and was known to run nothing when the epoch began
      * @param decided whether somebody decides about what is recovering, though nobody is busy with it
      * @return what was put right
      */
-    public List<Conclusion> conclude(ReplicatedRecords picture, IntPredicate isOff, boolean decided) {
-        picture.learn(reports.values());
+    public List<Conclusion> conclude(ReplicatedRecords records, IntPredicate isOff, boolean decided) {
+        records.learn(reports.values());
         long wallSeconds = wallSeconds();
         var lines = new ArrayList<Conclusion>();
         reports.forEach((node, report) -> {
             if (report.fresh()) {
-                believe(node, report, picture, wallSeconds, lines);
+                believe(node, report, records, wallSeconds, lines);
             }
         });
         var busy = busy();
-        for (var written : picture.all()) {
+        for (var written : records.all()) {
             var record = written.record();
-            if (picture.isOver(written) && !record.is(FAILED)) {
+            if (records.isOver(written) && !record.is(FAILED)) {
                 lines.add(new Conclusion(record.name(), "stopped",
                         "it ended when node " + record.owner() + " restarted"));
-                picture.conclude(record.name(), r -> stopped(r, wallSeconds));
+                records.conclude(record.name(), r -> stopped(r, wallSeconds));
             } else if (isOrphaned(record, isOff, decided) && !busy.contains(record.name())) {
                 lines.add(new Conclusion(record.name(), "stopped",
                         "it was " + record.state().text() + " and no member was handling it"));
-                picture.conclude(record.name(), r -> stopped(r, wallSeconds));
+                records.conclude(record.name(), r -> stopped(r, wallSeconds));
             }
         }
         return lines;
@@ -165,21 +165,21 @@ public final class ReportExchange {
     }
 
     /** A manager that has just started knows best what runs on its node. */
-    private static void believe(int node, Report report, ReplicatedRecords picture, long wallSeconds,
+    private static void believe(int node, Report report, ReplicatedRecords records, long wallSeconds,
             List<Conclusion> lines) {
-        for (var written : picture.all()) {
+        for (var written : records.all()) {
             var record = written.record();
             if (record.owner() == node && !report.running().contains(record.name())) {
                 lines.add(new Conclusion(record.name(), "stopped", "it does not run on node " + node
                         + " any more"));
-                picture.conclude(record.name(), r -> stopped(r, wallSeconds));
+                records.conclude(record.name(), r -> stopped(r, wallSeconds));
             }
         }
         for (var service : report.running()) {
-            var record = picture.record(service);
+            var record = records.record(service);
             if (record.owner() != node || !record.is(STARTED)) {
                 lines.add(new Conclusion(service, "started", "it runs on node " + node));
-                picture.conclude(service, r -> r.released().ownedBy(node).in(STARTED, wallSeconds));
+                records.conclude(service, r -> r.released().ownedBy(node).in(STARTED, wallSeconds));
             }
         }
     }

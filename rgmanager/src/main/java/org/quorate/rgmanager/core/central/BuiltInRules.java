@@ -23,7 +23,7 @@ public final class BuiltInRules {
     private final Placing placing;
     private final Candidates candidates;
     private final UserRequests requests;
-    private final Predicate<ServiceName> hasItsTurn;
+    private final Predicate<ServiceName> recoveryQueued;
     private final Consumer<ServiceName> later;
     /** Exclusive services that could not be placed; changes of other services do not retry them. */
     private final SortedSet<ServiceName> foundNoRoom = new TreeSet<>();
@@ -31,13 +31,13 @@ public final class BuiltInRules {
     /**
      * Rules over these surroundings.
      *
-     * @param hasItsTurn whether it will be decided yet how a service is to recover
+     * @param recoveryQueued whether it will be decided yet how a service is to recover
      * @param later      given services that cannot be decided about now, since something is going on with them or they
      *                   are frozen
      */
-    public BuiltInRules(MasterView cluster, Predicate<ServiceName> hasItsTurn, Consumer<ServiceName> later) {
+    public BuiltInRules(MasterView cluster, Predicate<ServiceName> recoveryQueued, Consumer<ServiceName> later) {
         this.cluster = cluster;
-        this.hasItsTurn = hasItsTurn;
+        this.recoveryQueued = recoveryQueued;
         this.later = later;
         orders = new ServiceOperations(cluster);
         placing = new Placing(cluster, orders);
@@ -51,13 +51,13 @@ public final class BuiltInRules {
         return switch (event) {
             case CentralEvent.Node _, CentralEvent.Maintenance _ -> {
                 foundNoRoom.clear();
-                yield each(byPriority(), this::settleOrPlace, over);
+                yield each(byPriority(), this::deferOrPlace, over);
             }
             case CentralEvent.Configuration _, CentralEvent.Review _ -> {
                 foundNoRoom.clear();
                 yield each(byPriority(), this::startIfNobodyRunsIt, over);
             }
-            case CentralEvent.Settled(var service) -> isLeftAlone(service) ? orders.stop(service, false, over)
+            case CentralEvent.BecameIdle(var service) -> isLeftAlone(service) ? orders.stop(service, false, over)
                     : startIfNobodyRunsIt(service, over);
             case CentralEvent.Service service -> recover(service, _ -> follow(service, over));
             case CentralEvent.User user -> {
@@ -83,20 +83,20 @@ public final class BuiltInRules {
                 _ -> new EventStep.Then(() -> each(services, index + 1, one, then)));
     }
 
-    private EventStep settleOrPlace(ServiceName service, IntFunction<EventStep> then) {
+    private EventStep deferOrPlace(ServiceName service, IntFunction<EventStep> then) {
         if (cluster.isUnderWay(service) || cluster.record(service).frozen()) {
             later.accept(service);
             return then.apply(ScriptCodes.SUCCESS);
         }
         // Its policy may be to disable it, or to take it elsewhere: that is not to be forestalled.
-        boolean leftToItsPolicy = cluster.record(service).is(RECOVERING) && hasItsTurn.test(service);
+        boolean leftToItsPolicy = cluster.record(service).is(RECOVERING) && recoveryQueued.test(service);
         return leftToItsPolicy ? then.apply(ScriptCodes.SUCCESS) : place(service, then);
     }
 
     private EventStep startIfNobodyRunsIt(ServiceName service, IntFunction<EventStep> then) {
         int owner = cluster.ownerOf(service);
         boolean runs = cluster.isOnline(owner) && !cluster.isMaintained(owner);
-        return runs && !cluster.isUnderWay(service) ? then.apply(ScriptCodes.SUCCESS) : settleOrPlace(service, then);
+        return runs && !cluster.isUnderWay(service) ? then.apply(ScriptCodes.SUCCESS) : deferOrPlace(service, then);
     }
 
     private EventStep place(ServiceName service, IntFunction<EventStep> then) {

@@ -78,11 +78,11 @@ public sealed interface CentralEvent {
         }
     }
 
-    /** What was going on with a service while another event was decided about is over. */
-    record Settled(ServiceName service) implements CentralEvent {
+    /** A service that was busy during an earlier event has finished its request. */
+    record BecameIdle(ServiceName service) implements CentralEvent {
         @Override
         public String line() {
-            return service + " has settled";
+            return service + " is idle again";
         }
     }
 }

@@ -22,7 +22,7 @@ public final class Delta {
         DISABLE,
         /** What is marked in it is stopped. */
         CONDITIONAL_STOP,
-        /** It went away and is left running: a guest that its type wants left alone. */
+        /** It went away and is left running: a VM that its type wants left alone. */
         LEAVE
     }
 

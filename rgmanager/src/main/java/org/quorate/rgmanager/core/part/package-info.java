@@ -1,5 +1,5 @@
 /**
- * The real objects behind the resources of cluster.conf: an address, a device, a guest, the file of a script.
+ * The real objects behind the resources of cluster.conf: an address, a device, a VM, the file of a script.
  *
  * <p>Names in cluster.conf change, and resources move from service to service. What must not be on two nodes at once is
  * the thing itself, so it is the thing that is locked.

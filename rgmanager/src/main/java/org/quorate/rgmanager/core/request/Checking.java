@@ -35,7 +35,7 @@ final class Checking {
     }
 
     /**
-     * That manager may have died while the guest was on its way: it runs where it was sent then, perhaps on a member
+     * That manager may have died while the VM was on its way: it runs where it was sent then, perhaps on a member
      * that cannot be asked. Until it can be, this is no failure that a policy is for.
      */
     private RequestStep judgeAdopted(RequestStep.Outcome checked) {

@@ -17,7 +17,7 @@ final class InstanceLookup {
     private static final Duration BEFORE_ASKING_AGAIN = Duration.ofSeconds(1);
     /**
      * So often a member is asked that does not know. Two that are busy and ask each other must not wait for ever; and
-     * what nobody says the locks tell before a guest is started.
+     * what nobody says the locks tell before a VM is started.
      */
     private static final int TIMES = 3;
 

@@ -35,7 +35,7 @@ final class Migrating {
         if (refused.isPresent()) {
             return refused.get();
         }
-        // A member that cannot tell whether it has the guest would expect it for ever, and keep all others from it.
+        // A member that cannot tell whether it has the VM would expect it for ever, and keep all others from it.
         return new RequestStep.Ask(target, ServiceRequest.STATUS_ELSEWHERE,
                 found -> found.result() == ServiceResult.FAILURE ? notReady(target, found) : announce(target));
     }

@@ -62,7 +62,7 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
                 + answer;
     }
 
-    /** A guest that nobody who is there was sent may be where nobody can be asked. */
+    /** A VM that nobody who is there was sent may be where nobody can be asked. */
     public String mayHaveBeenSent() {
         String silent = cluster.silent().stream().map(cluster::nameOf).collect(Collectors.joining(" or "));
         return silent.isEmpty() ? service + " may have migrated to another member, which cannot tell yet whether it"

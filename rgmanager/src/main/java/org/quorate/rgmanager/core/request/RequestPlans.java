@@ -108,8 +108,8 @@ public final class RequestPlans {
         var record = context.record();
         var reasons = context.reasons();
         if (!record.is(STARTED)) {
-            boolean settled = record.is(STOPPED, DISABLED, FAILED, UNINITIALIZED);
-            return settled ? Answer.because(ServiceResult.INVALID, reasons.isSo(record) + ", not started")
+            boolean inactive = record.is(STOPPED, DISABLED, FAILED, UNINITIALIZED);
+            return inactive ? Answer.because(ServiceResult.INVALID, reasons.isSo(record) + ", not started")
                     : Answer.because(ServiceResult.TRY_AGAIN, reasons.underWay(record));
         }
         if (record.frozen()) {

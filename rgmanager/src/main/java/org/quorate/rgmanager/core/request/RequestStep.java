@@ -95,7 +95,7 @@ public sealed interface RequestStep {
     record Migrate(int target, IntFunction<RequestStep> then) implements RequestStep {}
 
     /**
-     * The guest is started only if it cannot have been sent to another member in a migration whose end nobody knows.
+     * The VM is started only if it cannot have been sent to another member in a migration whose end nobody knows.
      * Its lock is held.
      *
      * @param then      if it cannot
@@ -103,7 +103,7 @@ public sealed interface RequestStep {
      */
     record Alone(Supplier<RequestStep> then, Function<Answer, RequestStep> otherwise) implements RequestStep {}
 
-    /** The guest is not here, and whoever could have sent it does so no more: it is not expected any more. */
+    /** The VM is not here, and whoever could have sent it does so no more: it is not expected any more. */
     record NotArrived(Supplier<RequestStep> then) implements RequestStep {}
 
     /**

@@ -110,7 +110,7 @@ final class Starting {
                 () -> writeUnlessElsewhere(asked, TIMES, then), then);
     }
 
-    /** A guest may have come to another member since nobody had it: who sent it has ended, but not before. */
+    /** A VM may have come to another member since nobody had it: who sent it has ended, but not before. */
     private RequestStep writeUnlessElsewhere(ServiceRequest asked, int times, Function<Answer, RequestStep> then) {
         return context.policy().migratable() ? InstanceLookup.underItsLock(context).look(
                 found -> then.apply(new Answer(ServiceResult.RUNNING, found.owner(), found.why())),
@@ -119,7 +119,7 @@ final class Starting {
                         : then.apply(refused))) : write(asked, then);
     }
 
-    /** Who cannot be asked may have been sent the guest, and nobody who could tell need be left. */
+    /** Who cannot be asked may have been sent the VM, and nobody who could tell need be left. */
     private RequestStep writeIfAlone(ServiceRequest asked, Function<Answer, RequestStep> then,
             Function<Answer, RequestStep> otherwise) {
         return context.policy().migratable() ? new RequestStep.Alone(() -> write(asked, then), otherwise)

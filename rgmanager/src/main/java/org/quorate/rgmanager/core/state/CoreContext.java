@@ -31,7 +31,7 @@ public final class CoreContext implements MasterView {
     /** By part the services that have had it; for explanations, and nothing else. */
     private final SortedMap<Part, SortedSet<ServiceName>> formerUsers = new TreeMap<>();
     private final PartLocks parts = new PartLocks(this);
-    private final ReplicatedRecords picture;
+    private final ReplicatedRecords records;
     private final DecisionHistory history = new DecisionHistory();
     /** The effects of the current event, in order; empty between events. */
     private List<ServicesEffect> effects = new ArrayList<>();
@@ -46,7 +46,7 @@ public final class CoreContext implements MasterView {
     /** Whether this manager is shutting down and starts nothing; never reset. */
     private boolean ending;
     /** Whether a change of configuration is pending or running; only its own jobs begin meanwhile. */
-    private boolean holding;
+    private boolean reconfiguring;
 
     public CoreContext(int self, ServiceConfiguration configuration, Moment began, long beganWallSeconds) {
         this.self = self;
@@ -54,7 +54,7 @@ public final class CoreContext implements MasterView {
         this.began = began;
         this.beganWallSeconds = beganWallSeconds;
         members = new ManagerMembers(self);
-        picture = new ReplicatedRecords(members::startOf);
+        records = new ReplicatedRecords(members::startOf);
         now = began;
     }
 
@@ -120,8 +120,8 @@ public final class CoreContext implements MasterView {
         return members;
     }
 
-    public ReplicatedRecords picture() {
-        return picture;
+    public ReplicatedRecords records() {
+        return records;
     }
 
     /** What was decided lately; for those who ask, and for nothing else. */
@@ -129,7 +129,7 @@ public final class CoreContext implements MasterView {
         return history;
     }
 
-    /** Whether all members hold the same picture, so that it may be written to. */
+    /** Whether all members hold the same records, so that they may be written. */
     public boolean agreed() {
         return agreed;
     }
@@ -139,12 +139,12 @@ public final class CoreContext implements MasterView {
     }
 
     /** Whether no job may begin, since what services are made of is about to change. */
-    public boolean holding() {
-        return holding;
+    public boolean reconfiguring() {
+        return reconfiguring;
     }
 
-    public void hold(boolean is) {
-        holding = is;
+    public void reconfiguring(boolean is) {
+        reconfiguring = is;
     }
 
     /** This member's manager is to end: it starts nothing any more. */
@@ -205,12 +205,12 @@ public final class CoreContext implements MasterView {
 
     @Override
     public boolean locked() {
-        return picture.locked() || ending;
+        return records.locked() || ending;
     }
 
     @Override
     public ServiceRecord record(ServiceName service) {
-        return picture.record(service);
+        return records.record(service);
     }
 
     /** Where it is known what this member has asked to be written. */

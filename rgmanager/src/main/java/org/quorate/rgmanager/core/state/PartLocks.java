@@ -14,7 +14,7 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 
 /**
- * The locks of what services are made of: an address, a device or a guest runs only on the node that holds its lock,
+ * The locks of what services are made of: an address, a device or a VM runs only on the node that holds its lock,
  * whatever service cluster.conf gives it to. A service of this node has its parts from before its start until it is
  * stopped, whoever dies, and whatever becomes of it in cluster.conf.
  *
@@ -86,7 +86,7 @@ public final class PartLocks {
      *
      * @param unknown those of which nobody knows what they are made of: they have what nobody else has
      */
-    public void settle(Collection<ServiceName> unknown) {
+    public void finishAdoption(Collection<ServiceName> unknown) {
         entries.values().stream().filter(entry -> entry.found).forEach(entry -> {
             entry.found = false;
             if (entry.users.isEmpty()) {

@@ -61,7 +61,7 @@ public sealed interface ServicesEffect {
     }
 
     /**
-     * The second lock of a guest is to be taken, shared and without waiting: the guest may be sent here.
+     * The second lock of a VM is to be taken, shared and without waiting: the VM may be sent here.
      * {@link ServicesEvent.ArrivalAnswered} comes with the answer.
      */
     record TakeArrival(ServiceName service, long number) implements ServicesEffect {
@@ -71,7 +71,7 @@ public sealed interface ServicesEffect {
         }
     }
 
-    /** The second lock of a guest is not wanted any more, granted or not. */
+    /** The second lock of a VM is not wanted any more, granted or not. */
     record DropArrival(ServiceName service, String why) implements ServicesEffect {
         @Override
         public String line() {
@@ -80,7 +80,7 @@ public sealed interface ServicesEffect {
     }
 
     /**
-     * It is to be found out, without waiting, whether any node holds the second lock of a guest.
+     * It is to be found out, without waiting, whether any node holds the second lock of a VM.
      * {@link ServicesEvent.ArrivalAnswered} comes with the answer: granted if none does.
      */
     record TryArrival(ServiceName service, long number) implements ServicesEffect {

@@ -19,14 +19,14 @@ public sealed interface ServicesEvent {
      * @param remembered what it wrote down as running here
      * @param kept       what it operated by another configuration than the one in use, and by which
      * @param orphans    services whose locks this node still holds
-     * @param arrivals   guests whose second locks it still holds: they may have been sent here
+     * @param arrivals   VMs whose second locks it still holds: they may have been sent here
      * @param parts      what services are made of whose locks it still holds, and whether others may hold them too
      * @param clean      whether all services are to be stopped first, known to run here or not
      */
     record Began(List<VersionedRecord> remembered, Map<ServiceName, ServiceConfiguration> kept,
             List<ServiceName> orphans,
             List<ServiceName> arrivals, Map<Part, Boolean> parts, boolean clean) implements ServicesEvent {
-        /** Everything was operated by the configuration in use, and no guest was expected. */
+        /** Everything was operated by the configuration in use, and no VM was expected. */
         public Began(List<VersionedRecord> remembered, List<ServiceName> orphans, boolean clean) {
             this(remembered, Collections.emptySortedMap(), orphans, List.of(), Collections.emptySortedMap(), clean);
         }
@@ -47,7 +47,7 @@ public sealed interface ServicesEvent {
     /** The lock of a service is not to be had. */
     record LockRefused(ServiceName service, long number, String why) implements ServicesEvent {}
 
-    /** The second lock of a guest is this node's, or nobody's where that was asked; or it is not to be had. */
+    /** The second lock of a VM is this node's, or nobody's where that was asked; or it is not to be had. */
     record ArrivalAnswered(ServiceName service, long number, boolean granted, String why) implements ServicesEvent {}
 
     /** The lock of a part is held by this node now; {@code number} is that of the asking. */
@@ -98,7 +98,7 @@ public sealed interface ServicesEvent {
     /** A service's lock has been waited for quite long. */
     record LockLate(ServiceName service, long number) implements ServicesEvent {}
 
-    /** A start was put off since its guest may have been sent to a member that cannot be asked. */
+    /** A start was put off since its VM may have been sent to a member that cannot be asked. */
     record StartDue(ServiceName service) implements ServicesEvent {}
 
     /** A question to another manager ought to be answered by now, unless what it asks for takes long. */

@@ -68,9 +68,9 @@ public final class TreeWalk {
     }
 
     private WalkStep advance(VisitStep first, Moment now) {
-        VisitStep turn = first;
+        VisitStep nextStep = first;
         while (true) {
-            switch (turn) {
+            switch (nextStep) {
                 case VisitStep.Run run -> {
                     running = Optional.of(run);
                     return run.agent();
@@ -89,11 +89,11 @@ public final class TreeWalk {
                 }
                 case VisitStep.Children(var parent, var operation, var mine, var then) -> {
                     open.push(new Siblings(ChildOrder.of(parent, operation), operation, mine, then));
-                    turn = visitNext(now);
+                    nextStep = visitNext(now);
                 }
                 case VisitStep.Again(var node, var operation, var then) -> {
                     open.push(new Siblings(ChildOrder.of(List.of(node), operation), operation, true, then));
-                    turn = visitNext(now);
+                    nextStep = visitNext(now);
                 }
                 case VisitStep.Done(var result) -> {
                     if (open.isEmpty()) {
@@ -101,7 +101,7 @@ public final class TreeWalk {
                         return new WalkStep.Finished(result);
                     }
                     open.peek().took(result);
-                    turn = visitNext(now);
+                    nextStep = visitNext(now);
                 }
             }
         }

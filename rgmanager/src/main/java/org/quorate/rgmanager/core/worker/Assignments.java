@@ -28,7 +28,7 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 
 /**
- * Which member starts which service. All members compute the same from the same picture, so that one of several equally
+ * Which member starts which service. All members compute the same from the same records, so that one of several equally
  * good ones does it, and the others need not race it for the lock: of those that may, the one that runs least; of
  * those, the last.
  */

@@ -45,7 +45,8 @@ final class EmergencyStop {
             case WaitCondition.AgentToDiscard _, WaitCondition.AllStopped _ -> { /* it is being stopped already */ }
             case WaitCondition.Tree _, WaitCondition.Nothing _, WaitCondition.Synced _, WaitCondition.Lock _,
                     WaitCondition.Alone _,
-                    WaitCondition.Written _, WaitCondition.Reply _, WaitCondition.Pause _, WaitCondition.Turnover _ -> {
+                    WaitCondition.Written _, WaitCondition.Reply _, WaitCondition.Pause _,
+                    WaitCondition.BetweenJobs _ -> {
                 if (permission.mayRunHere()) {
                     stopEverything();
                 } else {
@@ -85,7 +86,7 @@ final class EmergencyStop {
         runner.waitFor(new WaitCondition.Nothing());
         if (!stopped.failure()) {
             runner.stopped();
-            // A guest may still be on its way here: that it was expected stays known.
+            // A VM may still be on its way here: that it was expected stays known.
             permission.lock().drop("everything is stopped");
         }
         ended.accept(!stopped.failure());

@@ -10,8 +10,8 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 
 /**
- * The second lock of a guest, shared by all members that it may have been sent to. It stays with such a member's node
- * when its manager dies, and so tells whoever is about to start the guest what no manager may know any more.
+ * The second lock of a VM, shared by all members that it may have been sent to. It stays with such a member's node
+ * when its manager dies, and so tells whoever is about to start the VM what no manager may know any more.
  */
 public final class MigrationLock {
     private final ServiceName service;
@@ -34,12 +34,12 @@ public final class MigrationLock {
         this.context = context;
     }
 
-    /** Whether the guest may have come here. */
+    /** Whether the VM may have come here. */
     public boolean isHeld() {
         return held;
     }
 
-    /** How often it was said that the guest may come. */
+    /** How often it was said that the VM may come. */
     long expectations() {
         return expectations;
     }
@@ -49,7 +49,7 @@ public final class MigrationLock {
         held = true;
     }
 
-    /** The guest may be sent here as soon as this is answered with success. */
+    /** The VM may be sent here as soon as this is answered with success. */
     void expect(Consumer<Answer> answered) {
         expectations++;
         if (held) {
@@ -91,7 +91,7 @@ public final class MigrationLock {
         all.forEach(one -> one.accept(answer));
     }
 
-    /** The guest is not here and does not come, or its own lock has come with it. */
+    /** The VM is not here and does not come, or its own lock has come with it. */
     void drop(String why) {
         if (asked || held) {
             asked = false;

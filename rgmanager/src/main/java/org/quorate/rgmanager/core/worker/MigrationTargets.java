@@ -9,7 +9,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
 
-/** Members that a guest was sent to, and that still expect it though it is not being sent any more. */
+/** Members that a VM was sent to, and that still expect it though it is not being sent any more. */
 public final class MigrationTargets {
     private final ServiceName service;
     private final CoreContext context;
@@ -23,7 +23,7 @@ public final class MigrationTargets {
         this.peerCalls = peerCalls;
     }
 
-    /** A migration to a member is over; if the guest went there, its lock follows. */
+    /** A migration to a member is over; if the VM went there, its lock follows. */
     void ended(int target) {
         if (context.record(service).owner() != target) {
             expecting.add(target);

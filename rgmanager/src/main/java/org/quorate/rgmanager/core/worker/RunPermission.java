@@ -29,7 +29,7 @@ final class RunPermission {
         arrival = new MigrationLock(service, context);
     }
 
-    /** The second lock, of a guest that may have come here. */
+    /** The second lock, of a VM that may have come here. */
     MigrationLock arrival() {
         return arrival;
     }
@@ -39,7 +39,7 @@ final class RunPermission {
         return lock.isHeld() || arrival.isHeld();
     }
 
-    /** Whether its guest has come here for certain, and is protected by the lock: it need not be expected any more. */
+    /** Whether its VM has come here for certain, and is protected by the lock: it need not be expected any more. */
     boolean hasArrived() {
         var record = context.record(service);
         return arrival.isHeld() && lock.isHeld() && context.agreed() && record.owner() == context.self()
@@ -81,7 +81,7 @@ final class RunPermission {
      * nothing that it owned. What it is made of is asked for as soon as nothing else is in the way.
      */
     boolean mayOwn() {
-        return lock.isHeld() && !context.holding() && context.quorate()
+        return lock.isHeld() && !context.reconfiguring() && context.quorate()
                 && context.presence(context.record(service).owner()) != Presence.VICTIM && !mayBeWithAVictim()
                 && takeParts();
     }
@@ -102,7 +102,7 @@ final class RunPermission {
     }
 
     /**
-     * A guest can be where neither its lock nor its record says it is: they follow it, and may have been lost on the
+     * A VM can be where neither its lock nor its record says it is: they follow it, and may have been lost on the
      * way, with the member that sent it or with the quorum. A member is asked; who cannot be asked is waited for.
      */
     private boolean mayBeWithAVictim() {

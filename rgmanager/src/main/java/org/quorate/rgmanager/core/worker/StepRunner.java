@@ -161,7 +161,7 @@ final class StepRunner {
     private Optional<RequestStep> take(RequestStep step) {
         return switch (step) {
             case Answer answer -> {
-                waiting = new WaitCondition.Turnover();
+                waiting = new WaitCondition.BetweenJobs();
                 answered.accept(answer);
                 yield Optional.empty();
             }
@@ -231,7 +231,7 @@ final class StepRunner {
         if (changed.isEmpty()) {
             return Optional.of(write.otherwise().get());
         }
-        long version = context.picture().version(service) + 1;
+        long version = context.records().version(service) + 1;
         waiting = new WaitCondition.Written(write, changed.get(), version);
         context.tell(new GroupMessage.Write(changed.get(), version, write.event(), forChange,
                 decisions.of(record(), changed.get(), request, cause)));
@@ -297,12 +297,12 @@ final class StepRunner {
         go(granted ? alone.then().get() : putOff(alone, new RefusalReasons(service, context).mayHaveBeenSent()));
     }
 
-    /** Whether the guest was not started since it may have been sent to a member that cannot be asked. */
+    /** Whether the VM was not started since it may have been sent to a member that cannot be asked. */
     boolean isPutOff() {
         return putOff;
     }
 
-    /** Node id of the member that was asked to expect the guest. */
+    /** Node id of the member that was asked to expect the VM. */
     Optional<Integer> expecting() {
         return expecting;
     }
@@ -357,13 +357,13 @@ final class StepRunner {
         switch (waiting) {
             case WaitCondition.Synced(var step) -> go(step);
             case WaitCondition.Written(var write, var record, long version) -> {
-                boolean heard = context.picture().version(service) == version && record().equals(record);
+                boolean heard = context.records().version(service) == version && record().equals(record);
                 go(heard ? write.then().get() : write);
             }
             case WaitCondition.Lock _, WaitCondition.Alone _, WaitCondition.Nothing _, WaitCondition.Tree _,
                     WaitCondition.Agent _, WaitCondition.Reply _,
                     WaitCondition.Pause _, WaitCondition.AgentToDiscard _, WaitCondition.AllStopped _,
-                    WaitCondition.Turnover _ -> {
+                    WaitCondition.BetweenJobs _ -> {
                 // These go on as they were.
             }
         }

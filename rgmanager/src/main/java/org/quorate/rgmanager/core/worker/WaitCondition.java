@@ -12,7 +12,7 @@ sealed interface WaitCondition {
     record Nothing() implements WaitCondition {}
 
     /** A job has ended and the next one has not begun; what follows from its end may add to the queue. */
-    record Turnover() implements WaitCondition {}
+    record BetweenJobs() implements WaitCondition {}
 
     /** That all members agree; then the step is taken. */
     record Synced(RequestStep step) implements WaitCondition {}
@@ -20,7 +20,7 @@ sealed interface WaitCondition {
     /** The service's lock. */
     record Lock(RequestStep.Own own) implements WaitCondition {}
 
-    /** That it is known whether its guest may have been sent elsewhere. */
+    /** That it is known whether its VM may have been sent elsewhere. */
     record Alone(long number, RequestStep.Alone step) implements WaitCondition {}
 
     /** That its write is heard by all. */

@@ -120,7 +120,7 @@ public final class Worker {
     }
 
     public boolean isIdle() {
-        boolean free = runner.isFree() || runner.waiting() instanceof WaitCondition.Turnover;
+        boolean free = runner.isFree() || runner.waiting() instanceof WaitCondition.BetweenJobs;
         return free && queue.isEmpty();
     }
 
@@ -156,7 +156,7 @@ public final class Worker {
 
     private Optional<ServiceResult> refusal(Job job) {
         boolean fromPeer = job.origin() instanceof Job.Origin.Peer;
-        if (!context.holding() || !fromPeer) {
+        if (!context.reconfiguring() || !fromPeer) {
             return queue.refusal(job);
         }
         // It must not wait for us: what we wait for may wait for it. It asks again, as if we did not know the service.
@@ -203,7 +203,7 @@ public final class Worker {
 
     private String inTheWay() {
         String here = context.nameOf(context.self());
-        if (context.holding()) {
+        if (context.reconfiguring()) {
             return here + " is applying a new configuration; try again when that is over";
         }
         return queue.current().map(j -> j.request().words() + " of " + service + " is being carried out on " + here
@@ -213,7 +213,7 @@ public final class Worker {
 
     private void next() {
         runner.waitFor(new WaitCondition.Nothing());
-        var job = queue.next(context.holding());
+        var job = queue.next(context.reconfiguring());
         if (job.isEmpty()) {
             rest();
             return;
@@ -237,7 +237,7 @@ public final class Worker {
         runner.expecting().ifPresent(sending::ended);
         endings.ended(service, job, answer);
         // What follows from the end of a job may have begun something else already.
-        if (runner.waiting() instanceof WaitCondition.Turnover) {
+        if (runner.waiting() instanceof WaitCondition.BetweenJobs) {
             next();
         }
     }
@@ -277,7 +277,7 @@ public final class Worker {
     /** Of what runs here and was not started by this manager, or has grown since, not all need be locked yet. */
     private void takeParts() {
         boolean complete = runner.configuration().filter(by -> context.parts().take(service, by)).isPresent();
-        if (complete && growing && !context.holding() && !record().frozen()) {
+        if (complete && growing && !context.reconfiguring() && !record().frozen()) {
             growing = false;
             accept(Job.own(CONDITIONAL_START, 0, "its new resources have stopped elsewhere"));
         }
@@ -314,7 +314,7 @@ public final class Worker {
         boolean free = context.agreed() && isIdle() && !record().frozen() && !context.locked();
         if (free && context.central()) {
             // Who decides for all hears of it, and may try again.
-            context.tell(new GroupMessage.Write(record(), context.picture().version(service) + 1, false, true,
+            context.tell(new GroupMessage.Write(record(), context.records().version(service) + 1, false, true,
                     List.of()));
         } else if (free) {
             accept(Job.own(START, 0, "its start was postponed"));
@@ -354,7 +354,7 @@ public final class Worker {
             return;
         }
         if (!context.agreed()) {
-            // Its owner may have been started anew: that its service ended with it is settled by the agreement only.
+            // The owner may have restarted. Only the exchange of reports establishes that its service has stopped.
             return;
         }
         var refused = permission.unconfigured().or(own.refused());
@@ -412,7 +412,7 @@ public final class Worker {
             case WaitCondition.Synced _, WaitCondition.Alone _, WaitCondition.Written _, WaitCondition.Tree _,
                     WaitCondition.Agent _,
                     WaitCondition.Reply _, WaitCondition.Pause _, WaitCondition.AgentToDiscard _,
-                    WaitCondition.AllStopped _, WaitCondition.Turnover _ -> runner.agreed();
+                    WaitCondition.AllStopped _, WaitCondition.BetweenJobs _ -> runner.agreed();
         }
     }
 
@@ -424,7 +424,8 @@ public final class Worker {
             case WaitCondition.AgentToDiscard(var run) -> emergency.discarded(run, node, exitCode);
             case WaitCondition.AllStopped(var run) -> run.agentEnded(node, exitCode, output).ifPresent(emergency::over);
             case WaitCondition.Nothing _, WaitCondition.Synced _, WaitCondition.Lock _, WaitCondition.Alone _,
-                    WaitCondition.Written _, WaitCondition.Reply _, WaitCondition.Pause _, WaitCondition.Turnover _ ->
+                    WaitCondition.Written _, WaitCondition.Reply _, WaitCondition.Pause _,
+                    WaitCondition.BetweenJobs _ ->
                     throw new AssertionError(service + ": an agent ended that was not run");
         }
     }

@@ -86,7 +86,7 @@ class CentralScenariosTest {
                     words[2].equals("up")));
             case "configuration" -> happens(new CentralEvent.Configuration(2));
             case "review" -> happens(new CentralEvent.Review("to see"));
-            case "settled" -> happens(new CentralEvent.Settled(service(words[1])));
+            case "idle" -> happens(new CentralEvent.BecameIdle(service(words[1])));
             case "service" -> happens(serviceEvent(words));
             case "user" -> happens(user(words));
             case "place" -> trace.add("  = " + stage.carryOut(stage.rules.placing().moveOrStart(service(words[1]),

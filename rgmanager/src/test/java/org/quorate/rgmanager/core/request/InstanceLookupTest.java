@@ -13,7 +13,7 @@ import org.quorate.rgmanager.core.request.RequestStep.Answer;
 
 /** Asking other members whether they run a VM, including missing answers. */
 class InstanceLookupTest {
-    private static final ServiceName GUEST = new ServiceName("vm:guest");
+    private static final ServiceName VM = new ServiceName("vm:guest");
 
     @ParameterizedTest(name = "{3}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -32,7 +32,7 @@ class InstanceLookupTest {
         cluster.online = List.of(1, 2, 3);
         var said = new ArrayList<>(List.of(answers.split(", ")));
         var heard = new ArrayList<String>();
-        var end = carryOut(InstanceLookup.of(new ServiceContext(GUEST, cluster.around(1))).look(one -> one,
+        var end = carryOut(InstanceLookup.of(new ServiceContext(VM, cluster.around(1))).look(one -> one,
                 () -> Answer.of(ServiceResult.NO)), said, heard);
         assertThat(String.join(" ", heard)).as(because).isEqualTo(asked);
         assertThat(said).as("all answers were needed").isEmpty();

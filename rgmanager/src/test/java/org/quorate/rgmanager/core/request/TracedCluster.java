@@ -115,7 +115,7 @@ final class TracedCluster {
                     trace.accept("  [" + node + "] OP migrate " + service + " to " + target + " -> " + code);
                     step = then.apply(code);
                 }
-                // The original does not ask the target before it sends a guest there.
+                // The original does not ask the target before it sends a VM there.
                 case RequestStep.Ask(int target, var request, var then) -> step = then.apply(
                         migrates && request == ServiceRequest.STATUS_ELSEWHERE ? Answer.of(ServiceResult.NO)
                                 : ask(node, service, target, request));

@@ -102,11 +102,11 @@ class TreeWalkTest {
 
     @Test
     void runsOnlyDeclaredActions() {
-        TreeNode guest = Agents.configuration("<guest name='g'/>").tree().roots().getFirst();
-        assertThat(RunAgent.of(guest, "migrate", 0, "node2")).get().extracting(RunAgent::arguments)
+        TreeNode vm = Agents.configuration("<guest name='g'/>").tree().roots().getFirst();
+        assertThat(RunAgent.of(vm, "migrate", 0, "node2")).get().extracting(RunAgent::arguments)
                 .isEqualTo(List.of("node2"));
-        assertThat(RunAgent.of(guest, "recover", 0)).isEmpty();
-        assertThat(RunAgent.of(guest, "status", 10)).isEmpty();
+        assertThat(RunAgent.of(vm, "recover", 0)).isEmpty();
+        assertThat(RunAgent.of(vm, "status", 10)).isEmpty();
     }
 
     @Test

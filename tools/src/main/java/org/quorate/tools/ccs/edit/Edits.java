@@ -36,7 +36,7 @@ public final class Edits {
         Outcome run(Path file, byte[] before, boolean forced);
 
         /** Says what it would do, and changes nothing; the answer is the exit status. */
-        int rehearse(Path file, byte[] changed);
+        int dryRun(Path file, byte[] changed);
 
         /** Whether a file is what is in force, or will be when the cluster is started. */
         boolean isInForce(byte[] file);
@@ -201,7 +201,7 @@ public final class Edits {
             new Consequences(file.original(), file.changed()).judge();
         }
         if (options.has(DRY_RUN)) {
-            return update.rehearse(Path.of(output), file.next());
+            return update.dryRun(Path.of(output), file.next());
         }
         file.save(output, out);
         if (updates) {

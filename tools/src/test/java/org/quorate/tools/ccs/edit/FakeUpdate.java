@@ -25,7 +25,7 @@ final class FakeUpdate implements Edits.Update {
     }
 
     @Override
-    public int rehearse(Path file, byte[] changed) {
+    public int dryRun(Path file, byte[] changed) {
         out.writeBytes(changed);
         return 0;
     }

@@ -10,14 +10,14 @@ import org.quorate.rgmanager.core.walk.WalkResult;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
 /** One operation on one resource, as the command line asks for it. */
-final class Trial {
+final class TestMode {
     private final ResourceConfiguration configuration;
     private final AgentCalls calls;
     private final Walker walker;
     private final PrintStream out;
     private final PrintStream err;
 
-    Trial(ResourceConfiguration configuration, AgentCalls calls, PrintStream out, PrintStream err) {
+    TestMode(ResourceConfiguration configuration, AgentCalls calls, PrintStream out, PrintStream err) {
         this.configuration = configuration;
         this.calls = calls;
         this.walker = new Walker(calls, out);

@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.quorate.dist.site.Output;
 
 /** Virtual machines: they go from node to node while they run, and there is never a second one. */
-interface GuestCases extends Cases {
+interface VmCases extends Cases {
     @Test
     @Order(11)
-    default void aGuestMovesLiveOrPaused() {
+    default void aVmMovesLiveOrPaused() {
         trio().awaitOn(1, "guest:guest");
         trio().says(1, 0, "Trying to migrate vm:guest to amcluster3...Success", "-M", "vm:guest", "-m", "amcluster3");
         assertThat(trio().where("guest:guest")).containsExactly(3);
@@ -25,7 +25,7 @@ interface GuestCases extends Cases {
 
     @Test
     @Order(12)
-    default void aGuestWhoseSourceDiesUnderWayStartsOnce() {
+    default void aVmWhoseSourceDiesUnderWayStartsOnce() {
         trio().share("slow", "");
         CompletableFuture<Void> asked = CompletableFuture.runAsync(() ->
                 trio().clusvcadm(1, "-M", "vm:guest", "-m", "amcluster1"));
@@ -41,7 +41,7 @@ interface GuestCases extends Cases {
     @Test
     @Order(16)
     default void whatMayHaveArrivedIsNotStartedThoughNobodyIsLeftWhoKnows() {
-        int source = whereTheGuestRuns();
+        int source = whereTheVmRuns();
         int target = source % 3 + 1;
         int third = target % 3 + 1;
         trio().share("slow", "");
@@ -66,8 +66,8 @@ interface GuestCases extends Cases {
 
     @Test
     @Order(17)
-    default void aGuestIsNotStartedAgainThoughLibvirtCannotTellThatItHasArrived() {
-        int source = whereTheGuestRuns();
+    default void aVmIsNotStartedAgainThoughLibvirtCannotTellThatItHasArrived() {
+        int source = whereTheVmRuns();
         int target = source % 3 + 1;
         int third = target % 3 + 1;
         trio().clusvcadm(source, "-d", "vm:still");
@@ -87,17 +87,17 @@ interface GuestCases extends Cases {
         trio().settle();
     }
 
-    private int whereTheGuestRuns() {
+    private int whereTheVmRuns() {
         trio().settle();
         trio().await("the guest runs", () -> trio().where("guest:guest").size() == 1);
         return trio().where("guest:guest").getFirst();
     }
 
-    /** With the warden, who would start another one. */
+    /** With the supervisor, who would start another one. */
     private void endManager(int node) {
         long manager = trio().blade(node).pidOf("rgmanager").orElseThrow();
-        assertThat(trio().at(node, "sh", "-c", "read -r _ _ _ warden _ < /proc/" + manager
-                + "/stat; kill -KILL $warden " + manager)).matches(Output::success, "kills");
+        assertThat(trio().at(node, "sh", "-c", "read -r _ _ _ supervisor _ < /proc/" + manager
+                + "/stat; kill -KILL $supervisor " + manager)).matches(Output::success, "kills");
         trio().await("no manager", () -> !trio().at(node, "kill", "-0", Long.toString(manager)).success());
     }
 

@@ -15,7 +15,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** Requests made during a membership change are answered once the members agree. */
-class SettlingTest {
+class RequestsDuringSyncTest {
     private static final ServiceName WEB = ServiceName.parse("web");
     private final World world = new World(new Random(11), 3, () -> Fixture.configuration(3, "<service name='web'/>"));
 

@@ -10,13 +10,13 @@ import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.Operation;
 
 /** Prints the stops and starts that a configuration change would cause. */
-final class DeltaTrial {
+final class DeltaMode {
     private final ResourceConfiguration old;
     private final ResourceConfiguration now;
     private final PrintStream out;
     private final Walker walker;
 
-    DeltaTrial(ResourceConfiguration old, ResourceConfiguration now, PrintStream out) {
+    DeltaMode(ResourceConfiguration old, ResourceConfiguration now, PrintStream out) {
         this.old = old;
         this.now = now;
         this.out = out;
@@ -40,7 +40,7 @@ final class DeltaTrial {
         }
     }
 
-    /** The original leaves a guest alone that is replaced, too; the daemon here restarts it: what it shows is kept. */
+    /** The original leaves a VM alone that is replaced, too; the daemon here restarts it: what it shows is kept. */
     private static boolean alone(TreeNode root) {
         return root.resource().marks().contains(Mark.NEEDSTOP) && root.migratable()
                 && !root.resource().rule().destroyOnDelete();
