@@ -9,23 +9,23 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="apache">
   <version>1.0</version>
-  <longdesc lang="en">Runs an Apache web server. It listens on the addresses of its service only, at the ports that
-    its configuration names; a service without addresses leaves the configuration as it is.</longdesc>
+  <longdesc lang="en">Runs an Apache web server. It listens only on the service's addresses, at the configured ports.
+    If the service has no address, the configuration is used unchanged.</longdesc>
   <shortdesc lang="en">An Apache web server.</shortdesc>
   <parameters>
     <parameter name="name" primary="1">
-      <longdesc lang="en">A name for this server, which its configuration finds in &lt;IfDefine NAME&gt;; what is kept
-        of it lies in a folder of this name.</longdesc>
+      <longdesc lang="en">The server's name. It names the runtime directory, and the configuration can test it with
+        &lt;IfDefine NAME&gt;.</longdesc>
       <shortdesc lang="en">Name</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="httpd">
-      <longdesc lang="en">Path of the program; without it httpd or apache2 is looked for.</longdesc>
+      <longdesc lang="en">The path of the server program. The default is httpd or apache2.</longdesc>
       <shortdesc lang="en">Server program</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="server_root">
-      <longdesc lang="en">The folder that paths in the configuration are relative to.</longdesc>
+      <longdesc lang="en">The base directory for relative paths in the configuration.</longdesc>
       <shortdesc lang="en">ServerRoot</shortdesc>
       <content type="string" default="/etc/httpd"/>
     </parameter>
@@ -35,13 +35,13 @@ meta_data() {
       <content type="string" default="conf/httpd.conf"/>
     </parameter>
     <parameter name="httpd_options">
-      <longdesc lang="en">Further options of the program.</longdesc>
+      <longdesc lang="en">Additional command-line options.</longdesc>
       <shortdesc lang="en">Options</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="shutdown_wait">
-      <longdesc lang="en">How long a clean end is waited for; then the server is killed.</longdesc>
-      <shortdesc lang="en">Wait when stopping (seconds)</shortdesc>
+      <longdesc lang="en">Seconds to wait for a clean shutdown before the server is killed.</longdesc>
+      <shortdesc lang="en">Shutdown timeout (seconds)</shortdesc>
       <content type="integer"/>
     </parameter>
 XML

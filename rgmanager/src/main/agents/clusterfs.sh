@@ -21,19 +21,18 @@ XML
     device_parameters
     cat <<'XML'
     <parameter name="force_unmount">
-      <longdesc lang="en">Unmount it when no service of this node uses it any more, and kill the processes that
-        do. Without it, it stays mounted.</longdesc>
+      <longdesc lang="en">Unmount when the last service on this node stops, and kill processes that use the file
+        system. By default it stays mounted.</longdesc>
       <shortdesc lang="en">Unmount when the last service ends</shortdesc>
       <content type="boolean"/>
     </parameter>
     <parameter name="self_fence">
-      <longdesc lang="en">Restart this node at once when the file system cannot be unmounted.</longdesc>
-      <shortdesc lang="en">Restart the node when stopping fails</shortdesc>
+      <longdesc lang="en">Reboot this node immediately if the file system cannot be unmounted.</longdesc>
+      <shortdesc lang="en">Reboot if the stop fails</shortdesc>
       <content type="boolean"/>
     </parameter>
     <parameter name="fsid">
-      <longdesc lang="en">The file system's id for NFS exports; its nfsclient entries may give
-        another.</longdesc>
+      <longdesc lang="en">The file system id for NFS exports. An nfsclient can override it.</longdesc>
       <shortdesc lang="en">NFS file system id</shortdesc>
       <content type="string"/>
     </parameter>

@@ -14,26 +14,26 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="fs">
   <version>1.0</version>
-  <longdesc lang="en">Mounts a file system that is not a cluster file system: on one node at a time.</longdesc>
+  <longdesc lang="en">Mounts a non-cluster file system on one node at a time.</longdesc>
   <shortdesc lang="en">A mounted file system.</shortdesc>
   <parameters>
 XML
     device_parameters
     cat <<'XML'
     <parameter name="force_unmount">
-      <longdesc lang="en">Kill the processes that use the file system when it must be unmounted. Without it the
-        stop fails while there are any.</longdesc>
-      <shortdesc lang="en">Kill users when stopping</shortdesc>
+      <longdesc lang="en">Kill processes that use the file system before unmounting. Otherwise they make the stop
+        fail.</longdesc>
+      <shortdesc lang="en">Force unmount</shortdesc>
       <content type="boolean"/>
     </parameter>
     <parameter name="quick_status">
-      <longdesc lang="en">Check only that it is mounted, without reading, writing or remarks.</longdesc>
-      <shortdesc lang="en">Cheap status checks</shortdesc>
+      <longdesc lang="en">Check only that the file system is mounted, without reading, writing or logging.</longdesc>
+      <shortdesc lang="en">Quick status checks</shortdesc>
       <content type="boolean"/>
     </parameter>
     <parameter name="self_fence">
-      <longdesc lang="en">Restart this node at once when the file system cannot be unmounted.</longdesc>
-      <shortdesc lang="en">Restart the node when stopping fails</shortdesc>
+      <longdesc lang="en">Reboot this node immediately if the file system cannot be unmounted.</longdesc>
+      <shortdesc lang="en">Reboot if the stop fails</shortdesc>
       <content type="boolean"/>
     </parameter>
     <parameter name="nfslock" inherit="nfslock">
@@ -47,13 +47,13 @@ XML
       <content type="boolean"/>
     </parameter>
     <parameter name="fsid">
-      <longdesc lang="en">The file system's id for NFS exports; its nfsclient entries may give another.</longdesc>
+      <longdesc lang="en">The file system id for NFS exports. An nfsclient can override it.</longdesc>
       <shortdesc lang="en">NFS file system id</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="force_fsck">
-      <longdesc lang="en">Check the file system before mounting also when it has a journal. One without a journal is
-        always checked.</longdesc>
+      <longdesc lang="en">Run fsck before mounting, even on a journaling file system. Other file systems are always
+        checked.</longdesc>
       <shortdesc lang="en">Always check before mounting</shortdesc>
       <content type="boolean"/>
     </parameter>
@@ -118,7 +118,7 @@ switch_quotas_on() {
     # Where nobody has ever counted who uses how much, that is done first.
     quotaon "-$kinds" "$mountpoint" > /dev/null 2>&1 && return
     complaint=$(quotacheck "-$kinds" "$mountpoint" 2>&1 && quotaon "-$kinds" "$mountpoint" 2>&1) && return
-    ocf_log warning "$mountpoint is mounted, but its quotas are not on: $complaint"
+    ocf_log warning "$mountpoint is mounted, but quotas could not be enabled: $complaint"
 }
 
 # A journal is replayed by mounting; without one, or when asked to, the file system is checked first.
@@ -135,7 +135,7 @@ check_before_mounting() {
     result=$?
     # fsck(8): 1 is "errors corrected"; 2 wants a restart of the system, 4 and more left errors or could not check.
     [ $result -gt 1 ] || return 0
-    ocf_log err "$device: the file system check ended with $result; it is not mounted"
+    ocf_log err "$device: fsck failed with exit status $result; not mounting it"
     return 1
 }
 

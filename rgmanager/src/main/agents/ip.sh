@@ -10,43 +10,44 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="ip">
   <version>1.0</version>
-  <longdesc lang="en">An IPv4 or IPv6 address that is added to the interface whose network contains it. The link of
-    that interface can be watched as well.</longdesc>
+  <longdesc lang="en">Adds an IPv4 or IPv6 address to the interface whose subnet contains it, and can monitor the
+    link.</longdesc>
   <shortdesc lang="en">A floating IP address.</shortdesc>
   <parameters>
     <parameter name="address" unique="1" primary="1">
-      <longdesc lang="en">The address. Without /PREFIX it gets the prefix of the interface's own network.</longdesc>
+      <longdesc lang="en">The address, optionally with /PREFIX. The default prefix is that of the
+        interface.</longdesc>
       <shortdesc lang="en">IP address</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="family">
-      <longdesc lang="en">inet or inet6. Anything else, and nothing: an address with a colon is inet6.</longdesc>
+      <longdesc lang="en">inet or inet6. Otherwise the family is detected from the address.</longdesc>
       <shortdesc lang="en">Address family</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="monitor_link">
-      <longdesc lang="en">Unless this is 0 or no, starting and checking fail while the interface has no link.</longdesc>
-      <shortdesc lang="en">Watch the link</shortdesc>
+      <longdesc lang="en">Fail start and status while the interface has no link. 0 or no disables this.</longdesc>
+      <shortdesc lang="en">Monitor the link</shortdesc>
       <content type="boolean" default="1"/>
     </parameter>
     <parameter name="nfslock" inherit="service%nfslock">
-      <longdesc lang="en">Tell NFS clients to reclaim their locks once the address is here.</longdesc>
+      <longdesc lang="en">Notify NFS clients to reclaim their locks after the address is added.</longdesc>
       <shortdesc lang="en">Let NFS clients reclaim locks</shortdesc>
       <content type="boolean"/>
     </parameter>
     <parameter name="sleeptime">
-      <longdesc lang="en">Seconds to wait after the address was removed. Nothing is waited for unless this is given:
-        the agent checks that the address is gone.</longdesc>
+      <longdesc lang="en">Seconds to wait after removing the address. By default the agent only verifies that it is
+        gone.</longdesc>
       <shortdesc lang="en">Wait after removal (seconds)</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="disable_rdisc">
-      <longdesc lang="en">Accepted for old configurations; routes are never touched.</longdesc>
-      <shortdesc lang="en">Leave router discovery alone</shortdesc>
+      <longdesc lang="en">Accepted for compatibility, ignored. The agent never changes routes.</longdesc>
+      <shortdesc lang="en">Disable router discovery (no effect)</shortdesc>
       <content type="boolean"/>
     </parameter>
     <parameter name="prefer_interface">
-      <longdesc lang="en">The interface to use when the networks of several contain the address.</longdesc>
+      <longdesc lang="en">The interface to use if several subnets contain the address.</longdesc>
       <shortdesc lang="en">Preferred interface</shortdesc>
       <content type="string"/>
     </parameter>
@@ -397,7 +398,7 @@ start() {
     survey || return "$OCF_ERR_GENERIC"
     if [ -n "$holder" ]; then
         link_suffices "$holder" || return "$OCF_ERR_GENERIC"
-        ocf_log info "$address is on $holder already"
+        ocf_log info "$address is already on $holder"
         return "$OCF_SUCCESS"
     fi
     if [ -z "$device" ]; then
@@ -481,7 +482,7 @@ stop() {
 status() {
     survey || return "$OCF_ERR_GENERIC"
     if [ -z "$holder" ]; then
-        ocf_log err "$address is on no interface"
+        ocf_log err "$address is not on any interface"
         return "$OCF_NOT_RUNNING"
     fi
     case $holder_state in
@@ -512,7 +513,7 @@ prepared() {
     validate || return
     [ "$family" = inet ] && number=4 || number=6
     if ! command -v ip > /dev/null; then
-        ocf_log err "there is no ip command; install iproute2"
+        ocf_log err "ip is not installed; install iproute2"
         return "$OCF_ERR_INSTALLED"
     fi
     "$1"

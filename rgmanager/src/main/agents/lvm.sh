@@ -11,12 +11,12 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="lvm">
   <version>1.0</version>
-  <longdesc lang="en">Activates a volume group or a logical volume on shared storage, on one node at a time, by
-    tags.</longdesc>
+  <longdesc lang="en">Activates a volume group or logical volume on shared storage. LVM tags restrict it to one
+    node.</longdesc>
   <shortdesc lang="en">A volume group or logical volume.</shortdesc>
   <parameters>
     <parameter name="name" primary="1">
-      <longdesc lang="en">A name for it.</longdesc>
+      <longdesc lang="en">The resource's name.</longdesc>
       <shortdesc lang="en">Name</shortdesc>
       <content type="string"/>
     </parameter>
@@ -26,18 +26,17 @@ meta_data() {
       <content type="string"/>
     </parameter>
     <parameter name="lv_name">
-      <longdesc lang="en">The name of a logical volume; without it all of the group.</longdesc>
+      <longdesc lang="en">The name of the logical volume. The default is the whole group.</longdesc>
       <shortdesc lang="en">Logical volume</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="self_fence">
-      <longdesc lang="en">Restart this node at once when it cannot be deactivated, or its tag not be taken
-        away.</longdesc>
-      <shortdesc lang="en">Restart the node when stopping fails</shortdesc>
+      <longdesc lang="en">Reboot this node immediately if the volume cannot be deactivated or untagged.</longdesc>
+      <shortdesc lang="en">Reboot if the stop fails</shortdesc>
       <content type="boolean"/>
     </parameter>
     <parameter name="nfslock" inherit="service%nfslock">
-      <longdesc lang="en">Handed down by the service.</longdesc>
+      <longdesc lang="en">Inherited from the service.</longdesc>
       <shortdesc lang="en">Let NFS clients reclaim locks</shortdesc>
       <content type="boolean"/>
     </parameter>
@@ -75,7 +74,7 @@ validate() {
 
 equipped() {
     command -v lvm > /dev/null && return
-    ocf_log err "there is no lvm on this node; install lvm2"
+    ocf_log err "lvm is not installed; install lvm2"
     return 1
 }
 
@@ -139,13 +138,13 @@ change() {
 start() {
     equipped || return "$OCF_ERR_INSTALLED"
     if ! ask "${kind}_name" | grep -q .; then
-        ocf_log err "there is no $what on this node"
+        ocf_log err "$what not found on this node"
         return "$OCF_ERR_GENERIC"
     fi
     # The fourth of six letters: a part of the group is missing.
     case $(lvm vgs --noheadings -o vg_attr "$group" 2> /dev/null < /dev/null | tr -d ' ') in
         ???p??)
-            ocf_log err "$group lacks a physical volume; bring it back, or remove it by vgreduce --removemissing"
+            ocf_log err "$group lacks a physical volume; restore it, or remove it with vgreduce --removemissing"
             return "$OCF_ERR_GENERIC"
             ;;
     esac
@@ -171,7 +170,7 @@ stop() {
             restart_if_told deactivated
             return "$OCF_ERR_GENERIC"
         }
-        ocf_log info "there is no $what on this node"
+        ocf_log info "$what not found on this node"
         return "$OCF_SUCCESS"
     fi
     # It may be in use for a moment by those who look at every new device.

@@ -9,12 +9,11 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="mysql">
   <version>1.0</version>
-  <longdesc lang="en">Runs a MySQL or MariaDB server. It listens on the address given, or on the first one of its
-    service.</longdesc>
+  <longdesc lang="en">Runs a MySQL or MariaDB server on listen_address, or on the service's first address.</longdesc>
   <shortdesc lang="en">A MySQL or MariaDB server.</shortdesc>
   <parameters>
     <parameter name="name" primary="1">
-      <longdesc lang="en">A name for this server; what is kept of it lies in a folder of this name.</longdesc>
+      <longdesc lang="en">The server's name. It also names the runtime directory.</longdesc>
       <shortdesc lang="en">Name</shortdesc>
       <content type="string"/>
     </parameter>
@@ -24,25 +23,24 @@ meta_data() {
       <content type="string" default="/etc/my.cnf"/>
     </parameter>
     <parameter name="listen_address">
-      <longdesc lang="en">Without it the first address of the service; without one there, what the configuration
-        says.</longdesc>
+      <longdesc lang="en">The default is the service's first address, or else the one in the option file.</longdesc>
       <shortdesc lang="en">Address to listen on</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="mysqld_options">
-      <longdesc lang="en">Further options of mysqld.</longdesc>
+      <longdesc lang="en">Additional options for mysqld.</longdesc>
       <shortdesc lang="en">Options</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="startup_wait">
-      <longdesc lang="en">How long it may take until it takes connections; crash recovery of a large database
-        takes its time.</longdesc>
-      <shortdesc lang="en">Wait when starting (seconds)</shortdesc>
+      <longdesc lang="en">Seconds to wait until the server accepts connections. Allow time for crash
+        recovery.</longdesc>
+      <shortdesc lang="en">Start-up timeout (seconds)</shortdesc>
       <content type="integer" default="30"/>
     </parameter>
     <parameter name="shutdown_wait">
-      <longdesc lang="en">How long a clean end is waited for; then the server is killed.</longdesc>
-      <shortdesc lang="en">Wait when stopping (seconds)</shortdesc>
+      <longdesc lang="en">Seconds to wait for a clean shutdown before the server is killed.</longdesc>
+      <shortdesc lang="en">Shutdown timeout (seconds)</shortdesc>
       <content type="integer"/>
     </parameter>
 XML

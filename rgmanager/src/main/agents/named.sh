@@ -9,12 +9,11 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="named">
   <version>1.0</version>
-  <longdesc lang="en">Runs a BIND name server with a configuration of its own. It listens on the addresses of its
-    service, if there are any.</longdesc>
+  <longdesc lang="en">Runs a BIND name server. It listens on the service's addresses, if there are any.</longdesc>
   <shortdesc lang="en">A BIND name server.</shortdesc>
   <parameters>
     <parameter name="name" primary="1">
-      <longdesc lang="en">A name for this server; what is kept of it lies in a folder of this name.</longdesc>
+      <longdesc lang="en">The server's name. It also names the runtime directory.</longdesc>
       <shortdesc lang="en">Name</shortdesc>
       <content type="string"/>
     </parameter>
@@ -29,24 +28,24 @@ meta_data() {
       <content type="boolean" default="0"/>
     </parameter>
     <parameter name="named_working_dir">
-      <longdesc lang="en">The folder that paths in the configuration are relative to.</longdesc>
+      <longdesc lang="en">The base directory for relative paths in the configuration.</longdesc>
       <shortdesc lang="en">Working directory</shortdesc>
       <content type="string" default="/var/named"/>
     </parameter>
     <parameter name="named_options">
-      <longdesc lang="en">Further options of named.</longdesc>
+      <longdesc lang="en">Additional options for named.</longdesc>
       <shortdesc lang="en">Options</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="update_source">
-      <longdesc lang="en">Ask, notify and transfer from the first address of the service instead of the one that
-        the kernel chooses.</longdesc>
+      <longdesc lang="en">Use the service's first address as the source of queries, notifications and zone
+        transfers.</longdesc>
       <shortdesc lang="en">Source address</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="shutdown_wait">
-      <longdesc lang="en">How long a clean end is waited for; then the server is killed.</longdesc>
-      <shortdesc lang="en">Wait when stopping (seconds)</shortdesc>
+      <longdesc lang="en">Seconds to wait for a clean shutdown before the server is killed.</longdesc>
+      <shortdesc lang="en">Shutdown timeout (seconds)</shortdesc>
       <content type="integer" default="5"/>
     </parameter>
 XML
@@ -221,7 +220,7 @@ stop() {
 # to ask others for, who may be silent.
 status() {
     if ! find_process; then
-        ocf_log err "does not run"
+        ocf_log err "is not running"
         return "$OCF_NOT_RUNNING"
     fi
     [ "${OCF_CHECK_LEVEL:-0}" -ge 10 ] && command -v dig > /dev/null || return "$OCF_SUCCESS"

@@ -9,7 +9,7 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="netfs">
   <version>1.0</version>
-  <longdesc lang="en">Mounts what another host exports by NFS or shares by CIFS.</longdesc>
+  <longdesc lang="en">Mounts an NFS export or a CIFS share.</longdesc>
   <shortdesc lang="en">A mounted network file system.</shortdesc>
   <parameters>
     <parameter name="name" primary="1">
@@ -18,7 +18,7 @@ meta_data() {
       <content type="string"/>
     </parameter>
     <parameter name="mountpoint" unique="1" required="1">
-      <longdesc lang="en">The directory to mount it on; it is made if it is missing.</longdesc>
+      <longdesc lang="en">The directory to mount on. It is created if necessary.</longdesc>
       <shortdesc lang="en">Mount point</shortdesc>
       <content type="string"/>
     </parameter>
@@ -43,14 +43,14 @@ meta_data() {
       <content type="boolean"/>
     </parameter>
     <parameter name="force_unmount">
-      <longdesc lang="en">Kill the processes that use the file system when it must be unmounted, and cut it off
-        if the server does not answer.</longdesc>
-      <shortdesc lang="en">Kill users when stopping</shortdesc>
+      <longdesc lang="en">Kill processes that use the file system before unmounting, and force the unmount if the
+        server does not answer.</longdesc>
+      <shortdesc lang="en">Force unmount</shortdesc>
       <content type="boolean"/>
     </parameter>
     <parameter name="self_fence">
-      <longdesc lang="en">Restart this node at once when the file system cannot be unmounted.</longdesc>
-      <shortdesc lang="en">Restart the node when stopping fails</shortdesc>
+      <longdesc lang="en">Reboot this node immediately if the file system cannot be unmounted.</longdesc>
+      <shortdesc lang="en">Reboot if the stop fails</shortdesc>
       <content type="boolean"/>
     </parameter>
     <parameter name="options">
@@ -79,7 +79,7 @@ validate() {
     host=${OCF_RESKEY_host:-}
     export=${OCF_RESKEY_export:-}
     if [ -z "$host" ] || [ -z "$export" ]; then
-        ocf_log err "host=\"$host\" export=\"$export\": give both"
+        ocf_log err "host=\"$host\" export=\"$export\": both are required"
         return "$OCF_ERR_ARGS"
     fi
     fstype=${OCF_RESKEY_fstype:-nfs}

@@ -7,8 +7,7 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="nfsclient">
   <version>1.0</version>
-  <longdesc lang="en">Exports the path of the file system or NFS server around it to a host, a network, a netgroup or
-    everybody.</longdesc>
+  <longdesc lang="en">Exports the parent resource's path to a host, a network, a netgroup or all clients.</longdesc>
   <shortdesc lang="en">A client of an NFS export.</shortdesc>
   <parameters>
     <parameter name="name" unique="1" primary="1">
@@ -23,17 +22,17 @@ meta_data() {
       <content type="string"/>
     </parameter>
     <parameter name="path" inherit="path">
-      <longdesc lang="en">What is exported; taken from the nfsexport or nfsserver around it.</longdesc>
+      <longdesc lang="en">The exported path, inherited from the parent nfsexport or nfsserver.</longdesc>
       <shortdesc lang="en">Path</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="svcname" inherit="service%name">
-      <longdesc lang="en">The name of the service around it.</longdesc>
+      <longdesc lang="en">The name of the parent service.</longdesc>
       <shortdesc lang="en">Service</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="fsid" inherit="fsid">
-      <longdesc lang="en">The id of the file system; an fsid among the options comes before it.</longdesc>
+      <longdesc lang="en">The file system id. An fsid in options overrides it.</longdesc>
       <shortdesc lang="en">File system id</shortdesc>
       <content type="string"/>
     </parameter>
@@ -43,18 +42,17 @@ meta_data() {
       <content type="string"/>
     </parameter>
     <parameter name="allow_recover">
-      <longdesc lang="en">Unless this is 0 or no, a client that is missing is exported to again, without a
-        restart of the service.</longdesc>
-      <shortdesc lang="en">Export again when missing</shortdesc>
+      <longdesc lang="en">Restore a missing export without restarting the service. 0 or no disables this.</longdesc>
+      <shortdesc lang="en">Restore a missing export</shortdesc>
       <content type="boolean"/>
     </parameter>
     <parameter name="service_name" inherit="service%name">
-      <longdesc lang="en">The name of the service around it.</longdesc>
+      <longdesc lang="en">The name of the parent service.</longdesc>
       <shortdesc lang="en">Name of the service</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="use_cache" inherit="service%nfs_client_cache">
-      <longdesc lang="en">Accepted for old configurations; looking at the export list costs nothing.</longdesc>
+      <longdesc lang="en">Accepted for compatibility, ignored.</longdesc>
       <shortdesc lang="en">Cache the export list (no effect)</shortdesc>
       <content type="integer"/>
     </parameter>

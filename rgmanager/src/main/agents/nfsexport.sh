@@ -9,8 +9,8 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="nfsexport">
   <version>1.0</version>
-  <longdesc lang="en">Stands between a file system and its NFS clients, hands the path down to them, and sees to it
-    that the NFS server runs.</longdesc>
+  <longdesc lang="en">Passes the parent file system's path to its nfsclient children, and starts the NFS server if
+    necessary.</longdesc>
   <shortdesc lang="en">An NFS export.</shortdesc>
   <parameters>
     <parameter name="name" primary="1">
@@ -19,17 +19,17 @@ meta_data() {
       <content type="string"/>
     </parameter>
     <parameter name="device" inherit="device">
-      <longdesc lang="en">The device of the file system around it.</longdesc>
+      <longdesc lang="en">The device of the parent file system.</longdesc>
       <shortdesc lang="en">Device</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="path" inherit="mountpoint">
-      <longdesc lang="en">What is exported: the mount point of the file system around it.</longdesc>
+      <longdesc lang="en">The exported path: the mount point of the parent file system.</longdesc>
       <shortdesc lang="en">Path</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="fsid" inherit="fsid">
-      <longdesc lang="en">The id of the file system around it, for its clients.</longdesc>
+      <longdesc lang="en">The id of the parent file system, inherited by the clients.</longdesc>
       <shortdesc lang="en">File system id</shortdesc>
       <content type="string"/>
     </parameter>
@@ -86,7 +86,7 @@ recover() {
 
 status() {
     nfs_runs && return "$OCF_SUCCESS"
-    ocf_log err "the NFS server does not run"
+    ocf_log err "the NFS server is not running"
     return "$OCF_NOT_RUNNING"
 }
 

@@ -22,24 +22,23 @@ meta_data() {
       <content type="string"/>
     </parameter>
     <parameter name="path" inherit="mountpoint">
-      <longdesc lang="en">What is exported, and where the state is kept; without it the mount point of the file
-        system around it.</longdesc>
+      <longdesc lang="en">The exported path, which also holds the server's state. The default is the parent's mount
+        point.</longdesc>
       <shortdesc lang="en">Path</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="nfspath">
-      <longdesc lang="en">Where the state lies, relative to the path.</longdesc>
-      <shortdesc lang="en">Folder of the state</shortdesc>
+      <longdesc lang="en">The state directory, relative to path.</longdesc>
+      <shortdesc lang="en">State directory</shortdesc>
       <content type="string" default=".clumanager/nfs"/>
     </parameter>
     <parameter name="statdport">
-      <longdesc lang="en">The port of rpc.statd, for firewalls; without it any.</longdesc>
+      <longdesc lang="en">A fixed port for rpc.statd, for firewalls. By default any free port is used.</longdesc>
       <shortdesc lang="en">Port of rpc.statd</shortdesc>
       <content type="integer" default=""/>
     </parameter>
     <parameter name="krbhost">
-      <longdesc lang="en">The host name of the Kerberos principal; it should be that of the address of the
-        service.</longdesc>
+      <longdesc lang="en">The host name of the Kerberos principal. It should match the service's address.</longdesc>
       <shortdesc lang="en">Kerberos host name</shortdesc>
       <content type="string"/>
     </parameter>
@@ -157,7 +156,7 @@ start_statd() {
     end_programs rpc.statd
     rpc.statd --no-notify ${OCF_RESKEY_statdport:+--port "$OCF_RESKEY_statdport"} \
         ${OCF_RESKEY_krbhost:+--name "$OCF_RESKEY_krbhost"} < /dev/null > /dev/null 2>&1 ||
-        ocf_log notice "rpc.statd does not start: clients of NFS version 3 cannot lock"
+        ocf_log notice "cannot start rpc.statd; NFSv3 clients cannot lock files"
 }
 
 # start_tracker: what remembers the clients of version 4 keeps its files open. So it begins when these are in their place,
@@ -209,7 +208,7 @@ status() {
     if nfs_runs && [ "$(holder)" = "$keep" ]; then
         return "$OCF_SUCCESS"
     fi
-    ocf_log err "the NFS server does not run"
+    ocf_log err "the NFS server is not running"
     return "$OCF_NOT_RUNNING"
 }
 

@@ -9,33 +9,33 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="openldap">
   <version>1.0</version>
-  <longdesc lang="en">Runs an OpenLDAP directory server. URLs without a host are those of the addresses of its
-    service, if there are any.</longdesc>
+  <longdesc lang="en">Runs an OpenLDAP directory server. URLs without a host use the service's addresses, if there are
+    any.</longdesc>
   <shortdesc lang="en">An OpenLDAP directory server.</shortdesc>
   <parameters>
     <parameter name="name" primary="1">
-      <longdesc lang="en">A name for this server; what is kept of it lies in a folder of this name.</longdesc>
+      <longdesc lang="en">The server's name. It also names the runtime directory.</longdesc>
       <shortdesc lang="en">Name</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="config_file">
-      <longdesc lang="en">slapd.conf, or the folder of the configuration in LDIF form.</longdesc>
-      <shortdesc lang="en">Configuration file or folder</shortdesc>
+      <longdesc lang="en">slapd.conf, or a configuration directory in LDIF format.</longdesc>
+      <shortdesc lang="en">Configuration file or directory</shortdesc>
       <content type="string" default="/etc/openldap/slapd.conf"/>
     </parameter>
     <parameter name="url_list">
-      <longdesc lang="en">Where it listens, separated by blanks.</longdesc>
+      <longdesc lang="en">The URLs to listen on, separated by spaces.</longdesc>
       <shortdesc lang="en">URLs</shortdesc>
       <content type="string" default="ldap:///"/>
     </parameter>
     <parameter name="slapd_options">
-      <longdesc lang="en">Further options of slapd.</longdesc>
+      <longdesc lang="en">Additional options for slapd.</longdesc>
       <shortdesc lang="en">Options</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="shutdown_wait">
-      <longdesc lang="en">How long a clean end is waited for; then the server is killed.</longdesc>
-      <shortdesc lang="en">Wait when stopping (seconds)</shortdesc>
+      <longdesc lang="en">Seconds to wait for a clean shutdown before the server is killed.</longdesc>
+      <shortdesc lang="en">Shutdown timeout (seconds)</shortdesc>
       <content type="integer"/>
     </parameter>
 XML

@@ -9,12 +9,11 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="postgres-8">
   <version>1.0</version>
-  <longdesc lang="en">Runs a PostgreSQL server, of version 8 or any later one. It listens on the addresses of its
-    service, if there are any.</longdesc>
+  <longdesc lang="en">Runs PostgreSQL 8 or later. It listens on the service's addresses, if there are any.</longdesc>
   <shortdesc lang="en">A PostgreSQL server.</shortdesc>
   <parameters>
     <parameter name="name" primary="1">
-      <longdesc lang="en">A name for this server; what is kept of it lies in a folder of this name.</longdesc>
+      <longdesc lang="en">The server's name. It also names the runtime directory.</longdesc>
       <shortdesc lang="en">Name</shortdesc>
       <content type="string"/>
     </parameter>
@@ -29,23 +28,23 @@ meta_data() {
       <content type="string" default="postgres"/>
     </parameter>
     <parameter name="postmaster_options">
-      <longdesc lang="en">Options of the server. -D FOLDER must be among them unless the configuration has a
+      <longdesc lang="en">Server options. Include -D DIRECTORY unless the configuration sets
         data_directory.</longdesc>
       <shortdesc lang="en">Options</shortdesc>
       <content type="string" default="-D /var/lib/pgsql/data"/>
     </parameter>
     <parameter name="startup_wait">
-      <longdesc lang="en">How long it may take until it takes connections. What it needs to recover after a crash does
-        not count.</longdesc>
-      <shortdesc lang="en">Wait when starting (seconds)</shortdesc>
+      <longdesc lang="en">Seconds to wait until the server accepts connections, not counting crash
+        recovery.</longdesc>
+      <shortdesc lang="en">Start-up timeout (seconds)</shortdesc>
       <content type="number" default="10"/>
     </parameter>
 XML
     service_name_parameter
     cat <<'XML'
     <parameter name="shutdown_wait">
-      <longdesc lang="en">How long a clean end is waited for; then the server is killed.</longdesc>
-      <shortdesc lang="en">Wait when stopping (seconds)</shortdesc>
+      <longdesc lang="en">Seconds to wait for a clean shutdown before the server is killed.</longdesc>
+      <shortdesc lang="en">Shutdown timeout (seconds)</shortdesc>
       <content type="integer"/>
     </parameter>
   </parameters>

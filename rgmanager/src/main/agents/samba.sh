@@ -9,12 +9,11 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="samba">
   <version>1.0</version>
-  <longdesc lang="en">Runs smbd and nmbd of Samba with a configuration of their own. They listen on the addresses of
-    their service, if there are any.</longdesc>
+  <longdesc lang="en">Runs Samba's smbd and nmbd. They listen on the service's addresses, if there are any.</longdesc>
   <shortdesc lang="en">A Samba file server.</shortdesc>
   <parameters>
     <parameter name="name" unique="1" primary="1">
-      <longdesc lang="en">A name for this server; what is kept of it lies in a folder of this name.</longdesc>
+      <longdesc lang="en">The server's name. It also names the runtime directory.</longdesc>
       <shortdesc lang="en">Name</shortdesc>
       <content type="string"/>
     </parameter>
@@ -24,18 +23,18 @@ meta_data() {
       <content type="string" default="/etc/samba/smb.conf"/>
     </parameter>
     <parameter name="smbd_options">
-      <longdesc lang="en">Further options of smbd.</longdesc>
+      <longdesc lang="en">Additional options for smbd.</longdesc>
       <shortdesc lang="en">Options of smbd</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="nmbd_options">
-      <longdesc lang="en">Further options of nmbd.</longdesc>
+      <longdesc lang="en">Additional options for nmbd.</longdesc>
       <shortdesc lang="en">Options of nmbd</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="shutdown_wait">
-      <longdesc lang="en">How long a clean end is waited for; then the server is killed.</longdesc>
-      <shortdesc lang="en">Wait when stopping (seconds)</shortdesc>
+      <longdesc lang="en">Seconds to wait for a clean shutdown before the server is killed.</longdesc>
+      <shortdesc lang="en">Shutdown timeout (seconds)</shortdesc>
       <content type="integer"/>
     </parameter>
 XML

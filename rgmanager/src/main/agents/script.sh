@@ -21,7 +21,7 @@ meta_data() {
       <content type="string"/>
     </parameter>
     <parameter name="service_name" inherit="service%name">
-      <longdesc lang="en">The name of the service around it, for scripts that want to know.</longdesc>
+      <longdesc lang="en">The name of the parent service, passed to the script.</longdesc>
       <shortdesc lang="en">Name of the service</shortdesc>
       <content type="string"/>
     </parameter>

@@ -21,62 +21,62 @@ meta_data() {
       <content type="string"/>
     </parameter>
     <parameter name="autostart" reconfig="1">
-      <longdesc lang="en">1: the service is started once the cluster is quorate. 0: it stays disabled until
-        somebody enables it.</longdesc>
+      <longdesc lang="en">1: start the service once the cluster is quorate. 0: leave it disabled until it is
+        enabled.</longdesc>
       <shortdesc lang="en">Start when the cluster is quorate</shortdesc>
       <content type="boolean" default="1"/>
     </parameter>
     <parameter name="hardrecovery" reconfig="1">
-      <longdesc lang="en">Accepted for old configurations; it has no effect.</longdesc>
-      <shortdesc lang="en">Restart the node when stopping fails (no effect)</shortdesc>
+      <longdesc lang="en">Accepted for compatibility, ignored.</longdesc>
+      <shortdesc lang="en">Reboot if the stop fails (no effect)</shortdesc>
       <content type="boolean" default="0"/>
     </parameter>
     <parameter name="exclusive" reconfig="1">
-      <longdesc lang="en">The service runs only on a node that runs no other service, and keeps others away from
-        its node. An administrator's request overrides it.</longdesc>
-      <shortdesc lang="en">Alone on its node</shortdesc>
+      <longdesc lang="en">Do not share a node with other services. An administrator's request overrides
+        this.</longdesc>
+      <shortdesc lang="en">Exclusive</shortdesc>
       <content type="boolean" default="0"/>
     </parameter>
     <parameter name="nfslock">
-      <longdesc lang="en">Tell NFS clients to reclaim their locks when the service has moved; inherited by the
-        file systems and addresses of the service.</longdesc>
+      <longdesc lang="en">Notify NFS clients to reclaim their locks after a move. The service's file systems and
+        addresses inherit this.</longdesc>
       <shortdesc lang="en">Let NFS clients reclaim locks</shortdesc>
       <content type="boolean" default="0"/>
     </parameter>
     <parameter name="nfs_client_cache">
-      <longdesc lang="en">1: keep the list of NFS exports for some seconds instead of asking for each client.</longdesc>
+      <longdesc lang="en">1: cache the NFS export list for a few seconds.</longdesc>
       <shortdesc lang="en">Cache the export list</shortdesc>
       <content type="integer" default="0"/>
     </parameter>
     <parameter name="recovery" reconfig="1">
-      <longdesc lang="en">What is done when a resource fails: restart (here first, then elsewhere), relocate (elsewhere
-        at once), disable (not at all), restart-disable.</longdesc>
+      <longdesc lang="en">The reaction to a failed resource: restart (locally, then elsewhere), relocate, disable or
+        restart-disable.</longdesc>
       <shortdesc lang="en">Recovery policy</shortdesc>
       <content type="string" default="restart"/>
     </parameter>
     <parameter name="depend">
-      <longdesc lang="en">Another service, as service:NAME, without which this one is not started.</longdesc>
-      <shortdesc lang="en">Service needed</shortdesc>
+      <longdesc lang="en">A service, as service:NAME, that must run before this one starts.</longdesc>
+      <shortdesc lang="en">Dependency</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="depend_mode">
-      <longdesc lang="en">hard: stop when the service needed stops. soft: look at it only when starting.</longdesc>
-      <shortdesc lang="en">Strength of the dependency</shortdesc>
+      <longdesc lang="en">hard: stop when the dependency stops. soft: check the dependency only at start.</longdesc>
+      <shortdesc lang="en">Dependency mode</shortdesc>
       <content type="string" default="hard"/>
     </parameter>
     <parameter name="max_restarts">
-      <longdesc lang="en">So many restarts are done on one node within restart_expire_time; the next failure
-        relocates the service. 0: restarts are not counted.</longdesc>
-      <shortdesc lang="en">Restarts tolerated</shortdesc>
+      <longdesc lang="en">Restarts allowed on one node within restart_expire_time. The next failure relocates the
+        service. 0 means no limit.</longdesc>
+      <shortdesc lang="en">Maximum restarts</shortdesc>
       <content type="string" default="0"/>
     </parameter>
     <parameter name="restart_expire_time">
-      <longdesc lang="en">After this time a restart is forgotten.</longdesc>
-      <shortdesc lang="en">Time to remember a restart</shortdesc>
+      <longdesc lang="en">The time after which a restart no longer counts towards max_restarts.</longdesc>
+      <shortdesc lang="en">Restart expiry time</shortdesc>
       <content type="string" default="0"/>
     </parameter>
     <parameter name="priority">
-      <longdesc lang="en">Order in which services are looked at, 1 first; central processing only.</longdesc>
+      <longdesc lang="en">The order in which services are placed, 1 first. Only for central processing.</longdesc>
       <shortdesc lang="en">Priority</shortdesc>
       <content type="integer" default="0"/>
     </parameter>

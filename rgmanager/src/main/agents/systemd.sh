@@ -7,8 +7,8 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="systemd">
   <version>1.0</version>
-  <longdesc lang="en">Runs a unit of systemd as part of a service. The unit must not be enabled: what starts at boot on
-    every node would run on two.</longdesc>
+  <longdesc lang="en">Runs a systemd unit as part of a service. The unit must not be enabled, or every node would
+    start it at boot.</longdesc>
   <shortdesc lang="en">A systemd unit as a cluster resource.</shortdesc>
   <parameters>
     <parameter name="name" unique="1" primary="1">
@@ -17,7 +17,7 @@ meta_data() {
       <content type="string"/>
     </parameter>
     <parameter name="unit" unique="1" required="1">
-      <longdesc lang="en">The unit, as nginx.service; without a suffix a service is meant.</longdesc>
+      <longdesc lang="en">The unit, such as nginx.service. The default suffix is .service.</longdesc>
       <shortdesc lang="en">Unit</shortdesc>
       <content type="string"/>
     </parameter>
@@ -124,7 +124,7 @@ start() {
     hold || ocf_log warning "$unit may stop in the wrong order when this node shuts down"
     case $active in
         active | reloading | refreshing)
-            ocf_log info "$unit is active already"
+            ocf_log info "$unit is already active"
             return "$OCF_SUCCESS"
             ;;
     esac
@@ -136,7 +136,7 @@ start() {
     # A unit without RemainAfterExit may have done its work and be gone: that is no service to watch.
     find_state || return "$OCF_ERR_GENERIC"
     if [ "$active" != active ]; then
-        ocf_log err "$unit has been started and is $active ($sub, $result)"
+        ocf_log err "$unit did not start: it is $active ($sub, $result)"
         explain
         return "$OCF_ERR_GENERIC"
     fi
@@ -160,7 +160,7 @@ stop() {
         # What systemd had to kill is gone too; the mark it leaves would be in the way of nothing but a reader.
         failed) systemctl reset-failed -- "$unit" > /dev/null 2>&1 || : ;;
         *)
-            ocf_log err "$unit has been stopped and is $active ($sub)"
+            ocf_log err "$unit did not stop: it is $active ($sub)"
             return "$OCF_ERR_GENERIC"
             ;;
     esac

@@ -9,12 +9,12 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="tomcat-6">
   <version>1.0</version>
-  <longdesc lang="en">Runs a Tomcat server, of version 6 or any later one. Its connectors listen on the addresses of
-    its service, if there are any.</longdesc>
+  <longdesc lang="en">Runs Tomcat 6 or later. Its connectors listen on the service's addresses, if there are
+    any.</longdesc>
   <shortdesc lang="en">A Tomcat server.</shortdesc>
   <parameters>
     <parameter name="name" primary="1">
-      <longdesc lang="en">A name for this server; what is kept of it lies in a folder of this name.</longdesc>
+      <longdesc lang="en">The server's name. It also names the runtime directory.</longdesc>
       <shortdesc lang="en">Name</shortdesc>
       <content type="string"/>
     </parameter>
@@ -25,8 +25,8 @@ meta_data() {
       <content type="string" default="/etc/tomcat6/tomcat6.conf"/>
     </parameter>
     <parameter name="shutdown_wait">
-      <longdesc lang="en">How long a clean end is waited for; then the server is killed.</longdesc>
-      <shortdesc lang="en">Wait when stopping (seconds)</shortdesc>
+      <longdesc lang="en">Seconds to wait for a clean shutdown before the server is killed.</longdesc>
+      <shortdesc lang="en">Shutdown timeout (seconds)</shortdesc>
       <content type="integer" default="30"/>
     </parameter>
 XML
@@ -127,11 +127,11 @@ stop() {
 
 status() {
     if ! find_process; then
-        ocf_log err "does not run"
+        ocf_log err "is not running"
         return "$OCF_NOT_RUNNING"
     fi
     if [ "${OCF_CHECK_LEVEL:-0}" -ge 10 ] && ! listens; then
-        ocf_log err "process $pid runs but has no connector that listens"
+        ocf_log err "process $pid runs but has no listening connector"
         return "$OCF_ERR_GENERIC"
     fi
 }

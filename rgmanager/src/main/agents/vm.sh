@@ -7,112 +7,107 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="vm">
   <version>1.0</version>
-  <longdesc lang="en">Runs a virtual machine by libvirt. A virtual machine without children can be migrated to another
-    node while it runs.</longdesc>
+  <longdesc lang="en">Runs a virtual machine through libvirt. A VM without child resources can be migrated
+    live.</longdesc>
   <shortdesc lang="en">A virtual machine.</shortdesc>
   <parameters>
     <parameter name="name" primary="1">
-      <longdesc lang="en">The name of the guest, as libvirt knows it.</longdesc>
+      <longdesc lang="en">The VM's name in libvirt.</longdesc>
       <shortdesc lang="en">Name</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="domain" reconfig="1">
-      <longdesc lang="en">The failover domain: which nodes may or should run the guest.</longdesc>
+      <longdesc lang="en">The failover domain: which nodes may or should run the VM.</longdesc>
       <shortdesc lang="en">Failover domain</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="autostart" reconfig="1">
-      <longdesc lang="en">1: the guest is started once the cluster is quorate. 0: it stays disabled until
-        somebody enables it.</longdesc>
+      <longdesc lang="en">1: start the VM once the cluster is quorate. 0: leave it disabled until it is
+        enabled.</longdesc>
       <shortdesc lang="en">Start when the cluster is quorate</shortdesc>
       <content type="boolean" default="1"/>
     </parameter>
     <parameter name="hardrecovery" reconfig="1">
-      <longdesc lang="en">Accepted for old configurations; it has no effect.</longdesc>
-      <shortdesc lang="en">Restart the node when stopping fails (no effect)</shortdesc>
+      <longdesc lang="en">Accepted for compatibility, ignored.</longdesc>
+      <shortdesc lang="en">Reboot if the stop fails (no effect)</shortdesc>
       <content type="boolean" default="0"/>
     </parameter>
     <parameter name="exclusive" reconfig="1">
-      <longdesc lang="en">The guest runs only on a node that runs no other service, and keeps others away from
-        its node.</longdesc>
-      <shortdesc lang="en">Alone on its node</shortdesc>
+      <longdesc lang="en">Do not share a node with other services.</longdesc>
+      <shortdesc lang="en">Exclusive</shortdesc>
       <content type="boolean" default="0"/>
     </parameter>
     <parameter name="recovery" reconfig="1">
-      <longdesc lang="en">What is done when the guest fails: restart, relocate, disable,
-        restart-disable.</longdesc>
+      <longdesc lang="en">The reaction to a failure: restart, relocate, disable or restart-disable.</longdesc>
       <shortdesc lang="en">Recovery policy</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="migration_mapping" reconfig="1">
-      <longdesc lang="en">MEMBER:HOST,MEMBER:HOST: which host name to send the guest to, where that is not the
-        name of the member.</longdesc>
-      <shortdesc lang="en">Names to migrate to</shortdesc>
+      <longdesc lang="en">MEMBER:HOST,MEMBER:HOST: host names to use for migration instead of the members'
+        names.</longdesc>
+      <shortdesc lang="en">Migration host names</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="use_virsh">
-      <longdesc lang="en">1 or nothing: virsh. The old xm is not supported.</longdesc>
-      <shortdesc lang="en">Tool</shortdesc>
+      <longdesc lang="en">Must be 1 or unset. xm is not supported.</longdesc>
+      <shortdesc lang="en">Use virsh</shortdesc>
       <content type="integer" default=""/>
     </parameter>
     <parameter name="xmlfile">
-      <longdesc lang="en">A file in the XML of libvirt; without it a file of the path, or the guest as libvirt
-        has it defined.</longdesc>
-      <shortdesc lang="en">Description of the guest</shortdesc>
+      <longdesc lang="en">The libvirt XML definition. The default is a file in path, or else the definition stored in
+        libvirt.</longdesc>
+      <shortdesc lang="en">Definition file</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="migrate">
-      <longdesc lang="en">live: it runs on while it moves. pause: it stands still.</longdesc>
-      <shortdesc lang="en">Way of migration</shortdesc>
+      <longdesc lang="en">live: keep the VM running during migration. pause: suspend it.</longdesc>
+      <shortdesc lang="en">Migration type</shortdesc>
       <content type="string" default="live"/>
     </parameter>
     <parameter name="migrate_options">
-      <longdesc lang="en">Further options of virsh migrate.</longdesc>
-      <shortdesc lang="en">Options of migration</shortdesc>
+      <longdesc lang="en">Additional options for virsh migrate.</longdesc>
+      <shortdesc lang="en">Migration options</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="tunnelled">
-      <longdesc lang="en">Anything but nothing: send the data through the connection of libvirt.</longdesc>
+      <longdesc lang="en">If set to any value, migrate through the libvirt connection.</longdesc>
       <shortdesc lang="en">Tunnel the migration</shortdesc>
       <content type="string" default=""/>
     </parameter>
     <parameter name="path">
-      <longdesc lang="en">Folders with descriptions of guests, separated by colons: NAME or NAME.xml is looked
-        for there.</longdesc>
+      <longdesc lang="en">Colon-separated directories to search for the definition, NAME or NAME.xml.</longdesc>
       <shortdesc lang="en">Search path</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="snapshot">
-      <longdesc lang="en">Save the guest there when it is stopped, and restore it from there when it is
-        started. The folder has to be one that all nodes share.</longdesc>
-      <shortdesc lang="en">Folder of saved guests</shortdesc>
+      <longdesc lang="en">A shared directory. The VM is saved there on stop and restored on start.</longdesc>
+      <shortdesc lang="en">Snapshot directory</shortdesc>
       <content type="string" default=""/>
     </parameter>
     <parameter name="depend">
-      <longdesc lang="en">Another service, as service:NAME, without which this one is not started.</longdesc>
-      <shortdesc lang="en">Service needed</shortdesc>
+      <longdesc lang="en">A service, as service:NAME, that must run before this one starts.</longdesc>
+      <shortdesc lang="en">Dependency</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="depend_mode">
-      <longdesc lang="en">hard: stop when the service needed stops. soft: look at it only when
-        starting.</longdesc>
-      <shortdesc lang="en">Strength of the dependency</shortdesc>
+      <longdesc lang="en">hard: stop when the dependency stops. soft: check the dependency only at start.</longdesc>
+      <shortdesc lang="en">Dependency mode</shortdesc>
       <content type="string" default="hard"/>
     </parameter>
     <parameter name="max_restarts" reconfig="1">
-      <longdesc lang="en">So many restarts are done on one node within restart_expire_time; the next failure
-        relocates the guest. 0: restarts are not counted.</longdesc>
-      <shortdesc lang="en">Restarts tolerated</shortdesc>
+      <longdesc lang="en">Restarts allowed on one node within restart_expire_time. The next failure relocates the VM.
+        0 means no limit.</longdesc>
+      <shortdesc lang="en">Maximum restarts</shortdesc>
       <content type="string" default="0"/>
     </parameter>
     <parameter name="restart_expire_time" reconfig="1">
-      <longdesc lang="en">After this time a restart is forgotten.</longdesc>
-      <shortdesc lang="en">Time to remember a restart</shortdesc>
+      <longdesc lang="en">The time after which a restart no longer counts towards max_restarts.</longdesc>
+      <shortdesc lang="en">Restart expiry time</shortdesc>
       <content type="string" default="0"/>
     </parameter>
     <parameter name="status_program" reconfig="1">
-      <longdesc lang="en">A command that says by its exit status whether the guest does its work.</longdesc>
-      <shortdesc lang="en">Further check</shortdesc>
+      <longdesc lang="en">A command that exits with 0 if the VM is healthy.</longdesc>
+      <shortdesc lang="en">Additional status check</shortdesc>
       <content type="string" default=""/>
     </parameter>
     <parameter name="hypervisor">
@@ -121,18 +116,18 @@ meta_data() {
       <content type="string" default="auto"/>
     </parameter>
     <parameter name="hypervisor_uri">
-      <longdesc lang="en">auto: qemu:///system or xen:///, by the hypervisor.</longdesc>
-      <shortdesc lang="en">Connection of libvirt</shortdesc>
+      <longdesc lang="en">auto: qemu:///system or xen:///, depending on the hypervisor.</longdesc>
+      <shortdesc lang="en">libvirt URI</shortdesc>
       <content type="string" default="auto"/>
     </parameter>
     <parameter name="migration_uri">
       <longdesc lang="en">auto: qemu+ssh://HOST/system or xen+ssh://HOST/system; %s stands for the host.</longdesc>
-      <shortdesc lang="en">Connection of libvirt for a target</shortdesc>
+      <shortdesc lang="en">libvirt URI of a migration target</shortdesc>
       <content type="string" default="auto"/>
     </parameter>
     <parameter name="no_kill">
-      <longdesc lang="en">When shutting it down takes too long, fail instead of destroying the guest.</longdesc>
-      <shortdesc lang="en">Never destroy it</shortdesc>
+      <longdesc lang="en">If the shutdown times out, fail instead of destroying the VM.</longdesc>
+      <shortdesc lang="en">Never destroy the VM</shortdesc>
       <content type="boolean" default="false"/>
     </parameter>
   </parameters>
@@ -316,7 +311,7 @@ start() {
     equipped || return "$OCF_ERR_INSTALLED"
     find_state || return "$OCF_ERR_GENERIC"
     if runs; then
-        ocf_log info "$vm is $state already"
+        ocf_log info "$vm is already $state"
         return "$OCF_SUCCESS"
     fi
     if [ -n "$image" ] && [ -f "$image" ]; then
@@ -395,7 +390,7 @@ status() {
     [ "${OCF_CHECK_LEVEL:-0}" -ge 10 ] && [ -n "${OCF_RESKEY_status_program:-}" ] || return "$OCF_SUCCESS"
     # Before rgmanager ends this agent, which would not tell what hangs.
     timeout -k 5 "${OCF_RESKEY_answer_wait:-45}" sh -c "$OCF_RESKEY_status_program" < /dev/null && return "$OCF_SUCCESS"
-    [ $? -eq 124 ] && what='does not end' || what=fails
+    [ $? -eq 124 ] && what='times out' || what=fails
     ocf_log err "$vm runs, but $OCF_RESKEY_status_program $what"
     return "$OCF_ERR_GENERIC"
 }

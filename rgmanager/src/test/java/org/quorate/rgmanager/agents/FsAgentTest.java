@@ -129,7 +129,7 @@ class FsAgentTest {
         }
         var outcome = agent("start", "OCF_RESKEY_options", options, "QUORATE_ROOT", folder + "/root");
         assertThat(outcome.status()).as(outcome.output()).isZero();
-        assertThat(outcome.output()).doesNotContain("quotas are not on");
+        assertThat(outcome.output()).doesNotContain("quotas could not");
         assertThat(String.join(", ", Files.readAllLines(log))).isEqualTo(calls);
     }
 

@@ -149,7 +149,7 @@ class FsStopTest {
                 + device.name() + " 2> /dev/null");
         var outcome = agent("start", "OCF_RESKEY_force_fsck", "1");
         assertThat(outcome.status()).isEqualTo(1);
-        assertThat(outcome.output()).contains("the file system check ended with", "it is not mounted");
+        assertThat(outcome.output()).contains("fsck failed with exit status", "not mounting it");
     }
 
     @Test

@@ -86,7 +86,7 @@ class SystemdAgentTest {
         assertThat(agent("status", "web").status()).isEqualTo(7);
         assertThat(agent("stop", "web")).isEqualTo(new Outcome(0, ""));
         assertThat(agent("start", "web").status()).isZero();
-        assertThat(agent("start", "web.service").output()).contains("web.service is active already");
+        assertThat(agent("start", "web.service").output()).contains("web.service is already active");
         assertThat(agent("status", "web")).isEqualTo(new Outcome(0, ""));
         run("systemctl kill -s KILL web");
         Awaitility.await().untilAsserted(() -> assertThat(agent("status", "web"))

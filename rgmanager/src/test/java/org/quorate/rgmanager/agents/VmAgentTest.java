@@ -141,7 +141,7 @@ class VmAgentTest {
         assertThat(node.agent("vm", "status", deep, "OCF_CHECK_LEVEL", "10").status()).isZero();
         var endless = Map.of("status_program", "sleep 1000", "answer_wait", "1");
         assertThat(node.agent("vm", "status", endless, "OCF_CHECK_LEVEL", "10")).isEqualTo(
-                new Outcome(1, "<err> [vm.sh] test runs, but sleep 1000 does not end\n"));
+                new Outcome(1, "<err> [vm.sh] test runs, but sleep 1000 times out\n"));
     }
 
     @ParameterizedTest(name = "{2}")

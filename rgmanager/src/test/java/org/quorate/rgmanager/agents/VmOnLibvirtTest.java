@@ -69,7 +69,7 @@ class VmOnLibvirtTest {
         assertThat(vm(first, "status").status()).isEqualTo(7);
         assertThat(vm(first, "stop")).isEqualTo(new Outcome(0, ""));
         assertSuccess(vm(first, "start"));
-        assertThat(vm(first, "start").output()).contains("tiny is running already");
+        assertThat(vm(first, "start").output()).contains("tiny is already running");
         assertThat(vm(first, "status")).isEqualTo(new Outcome(0, ""));
         assertThat(vm(first, "stop").output()).contains("tiny did not shut down; destroying it");
         assertThat(vm(first, "status").status()).isEqualTo(7);
