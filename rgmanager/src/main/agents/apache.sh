@@ -39,26 +39,10 @@ meta_data() {
       <shortdesc lang="en">Options</shortdesc>
       <content type="string"/>
     </parameter>
-    <parameter name="shutdown_wait">
-      <longdesc lang="en">Seconds to wait for a clean shutdown before the server is killed.</longdesc>
-      <shortdesc lang="en">Shutdown timeout (seconds)</shortdesc>
-      <content type="integer"/>
-    </parameter>
 XML
+    shutdown_wait_parameter
     service_name_parameter
-    cat <<'XML'
-  </parameters>
-  <actions>
-    <action name="start" timeout="0"/>
-    <action name="stop" timeout="0"/>
-XML
-    server_checks
-    cat <<'XML'
-    <action name="meta-data" timeout="1"/>
-    <action name="validate-all" timeout="1"/>
-  </actions>
-</resource-agent>
-XML
+    server_actions 0 1
 }
 
 kind=apache

@@ -11,12 +11,9 @@ meta_data() {
   <version>1.0</version>
   <longdesc lang="en">Runs a BIND name server. It listens on the service's addresses, if there are any.</longdesc>
   <shortdesc lang="en">A BIND name server.</shortdesc>
-  <parameters>
-    <parameter name="name" primary="1">
-      <longdesc lang="en">The server's name. It also names the runtime directory.</longdesc>
-      <shortdesc lang="en">Name</shortdesc>
-      <content type="string"/>
-    </parameter>
+XML
+    begin_server_parameters
+    cat <<'XML'
     <parameter name="config_file">
       <longdesc lang="en">The main configuration file.</longdesc>
       <shortdesc lang="en">Configuration file</shortdesc>
@@ -43,26 +40,10 @@ meta_data() {
       <shortdesc lang="en">Source address</shortdesc>
       <content type="string"/>
     </parameter>
-    <parameter name="shutdown_wait">
-      <longdesc lang="en">Seconds to wait for a clean shutdown before the server is killed.</longdesc>
-      <shortdesc lang="en">Shutdown timeout (seconds)</shortdesc>
-      <content type="integer" default="5"/>
-    </parameter>
 XML
+    shutdown_wait_parameter 5
     service_name_parameter
-    cat <<'XML'
-  </parameters>
-  <actions>
-    <action name="start" timeout="0"/>
-    <action name="stop" timeout="0"/>
-XML
-    server_checks
-    cat <<'XML'
-    <action name="meta-data" timeout="0"/>
-    <action name="validate-all" timeout="0"/>
-  </actions>
-</resource-agent>
-XML
+    server_actions 0 0
 }
 
 kind=named

@@ -11,12 +11,9 @@ meta_data() {
   <version>1.0</version>
   <longdesc lang="en">Runs PostgreSQL 8 or later. It listens on the service's addresses, if there are any.</longdesc>
   <shortdesc lang="en">A PostgreSQL server.</shortdesc>
-  <parameters>
-    <parameter name="name" primary="1">
-      <longdesc lang="en">The server's name. It also names the runtime directory.</longdesc>
-      <shortdesc lang="en">Name</shortdesc>
-      <content type="string"/>
-    </parameter>
+XML
+    begin_server_parameters
+    cat <<'XML'
     <parameter name="config_file">
       <longdesc lang="en">The main configuration file.</longdesc>
       <shortdesc lang="en">Configuration file</shortdesc>
@@ -41,24 +38,8 @@ meta_data() {
     </parameter>
 XML
     service_name_parameter
-    cat <<'XML'
-    <parameter name="shutdown_wait">
-      <longdesc lang="en">Seconds to wait for a clean shutdown before the server is killed.</longdesc>
-      <shortdesc lang="en">Shutdown timeout (seconds)</shortdesc>
-      <content type="integer"/>
-    </parameter>
-  </parameters>
-  <actions>
-    <action name="start" timeout="30"/>
-    <action name="stop" timeout="30"/>
-XML
-    server_checks
-    cat <<'XML'
-    <action name="meta-data" timeout="0"/>
-    <action name="validate-all" timeout="0"/>
-  </actions>
-</resource-agent>
-XML
+    shutdown_wait_parameter
+    server_actions 30 0
 }
 
 kind=postgres-8

@@ -32,12 +32,8 @@ meta_data() {
       <shortdesc lang="en">Options of nmbd</shortdesc>
       <content type="string"/>
     </parameter>
-    <parameter name="shutdown_wait">
-      <longdesc lang="en">Seconds to wait for a clean shutdown before the server is killed.</longdesc>
-      <shortdesc lang="en">Shutdown timeout (seconds)</shortdesc>
-      <content type="integer"/>
-    </parameter>
 XML
+    shutdown_wait_parameter
     service_name_parameter
     cat <<'XML'
   </parameters>

@@ -12,38 +12,19 @@ meta_data() {
   <longdesc lang="en">Runs Tomcat 6 or later. Its connectors listen on the service's addresses, if there are
     any.</longdesc>
   <shortdesc lang="en">A Tomcat server.</shortdesc>
-  <parameters>
-    <parameter name="name" primary="1">
-      <longdesc lang="en">The server's name. It also names the runtime directory.</longdesc>
-      <shortdesc lang="en">Name</shortdesc>
-      <content type="string"/>
-    </parameter>
+XML
+    begin_server_parameters
+    cat <<'XML'
     <parameter name="config_file">
       <longdesc lang="en">A file of shell variables: CATALINA_BASE, CATALINA_HOME, JAVA_HOME, TOMCAT_USER and so
         on.</longdesc>
       <shortdesc lang="en">Configuration file</shortdesc>
       <content type="string" default="/etc/tomcat6/tomcat6.conf"/>
     </parameter>
-    <parameter name="shutdown_wait">
-      <longdesc lang="en">Seconds to wait for a clean shutdown before the server is killed.</longdesc>
-      <shortdesc lang="en">Shutdown timeout (seconds)</shortdesc>
-      <content type="integer" default="30"/>
-    </parameter>
 XML
+    shutdown_wait_parameter 30
     service_name_parameter
-    cat <<'XML'
-  </parameters>
-  <actions>
-    <action name="start" timeout="0"/>
-    <action name="stop" timeout="0"/>
-XML
-    server_checks
-    cat <<'XML'
-    <action name="meta-data" timeout="0"/>
-    <action name="validate-all" timeout="0"/>
-  </actions>
-</resource-agent>
-XML
+    server_actions 0 0
 }
 
 kind=tomcat-6

@@ -5,34 +5,42 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.quorate.dist.site.Blade;
 
-/** A thread that records each time a service runs on more than one machine. */
-final class OwnerWatch implements AutoCloseable {
-    private static final Duration INTERVAL = Duration.ofMillis(20);
-
+/** A thread that keeps checking for resources that run twice, and records each finding. */
+public final class OwnerWatch implements AutoCloseable {
     private final List<String> twice = new CopyOnWriteArrayList<>();
+    private final AtomicLong looks = new AtomicLong();
     private final Thread thread;
     private volatile boolean closing;
 
-    OwnerWatch(Supplier<List<Blade>> owners) {
-        thread = Thread.ofPlatform().name("owner-watch").daemon().start(() -> watch(owners));
+    /** Starts to watch; {@code check} describes the resources that run twice at the moment. */
+    public OwnerWatch(Duration interval, Supplier<List<String>> check) {
+        thread = Thread.ofPlatform().name("owner-watch").daemon().start(() -> {
+            while (!closing) {
+                twice.addAll(check.get());
+                looks.incrementAndGet();
+                LockSupport.parkNanos(interval.toNanos());
+            }
+        });
     }
 
-    private void watch(Supplier<List<Blade>> owners) {
-        while (!closing) {
+    OwnerWatch(Supplier<List<Blade>> owners) {
+        this(Duration.ofMillis(20), () -> {
             // Machines are checked one after the other, so a single pass can see a service that moves on both.
             List<Blade> found = owners.get();
-            if (found.size() > 1 && owners.get().size() > 1) {
-                twice.add(found.toString());
-            }
-            LockSupport.parkNanos(INTERVAL.toNanos());
-        }
+            return found.size() > 1 && owners.get().size() > 1 ? List.of(found.toString()) : List.of();
+        });
     }
 
-    List<String> twice() {
+    public long looks() {
+        return looks.get();
+    }
+
+    public List<String> twice() {
         assertThat(closing || thread.isAlive()).as("the watch still runs").isTrue();
         return List.copyOf(twice);
     }

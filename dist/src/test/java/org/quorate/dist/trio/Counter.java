@@ -5,8 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
+import org.quorate.dist.kit.OwnerWatch;
 import org.quorate.dist.site.Blade;
 
 /** Looks many times a second what runs where, and keeps each look that found something twice. */
@@ -14,33 +13,28 @@ final class Counter implements AutoCloseable {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
 
     private final List<Blade> blades;
-    private final List<String> twice = new CopyOnWriteArrayList<>();
-    private final Thread thread;
-    private volatile boolean closing;
-    private volatile long looks;
+    private final OwnerWatch watch;
 
     Counter(List<Blade> blades) {
         this.blades = List.copyOf(blades);
-        thread = Thread.ofPlatform().name("counter").start(this::count);
+        watch = new OwnerWatch(BETWEEN_LOOKS, this::look);
     }
 
-    private void count() {
-        for (long look = 1; !closing; look++) {
-            SortedMap<String, List<String>> first = holders();
-            // Once more: what was there before and after the look at another blade was there at the same time.
-            if (isTwice(first)) {
-                SortedMap<String, List<String>> second = holders();
-                first.forEach((name, blades) -> {
-                    List<String> both = new ArrayList<>(blades);
-                    both.retainAll(second.getOrDefault(name, List.of()));
-                    if (both.size() > 1 || name.endsWith(Running.AGAIN) && !both.isEmpty()) {
-                        twice.add(name + " on " + both);
-                    }
-                });
-            }
-            looks = look;
-            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+    private List<String> look() {
+        List<String> twice = new ArrayList<>();
+        SortedMap<String, List<String>> first = holders();
+        // Once more: what was there before and after the look at another blade was there at the same time.
+        if (isTwice(first)) {
+            SortedMap<String, List<String>> second = holders();
+            first.forEach((name, blades) -> {
+                List<String> both = new ArrayList<>(blades);
+                both.retainAll(second.getOrDefault(name, List.of()));
+                if (both.size() > 1 || name.endsWith(Running.AGAIN) && !both.isEmpty()) {
+                    twice.add(name + " on " + both);
+                }
+            });
         }
+        return twice;
     }
 
     private static boolean isTwice(SortedMap<String, List<String>> holders) {
@@ -59,20 +53,15 @@ final class Counter implements AutoCloseable {
 
     /** What was found on more than one blade, or twice on one, at the same time. */
     List<String> twice() {
-        return twice;
+        return watch.twice();
     }
 
     long looks() {
-        return looks;
+        return watch.looks();
     }
 
     @Override
     public void close() {
-        closing = true;
-        try {
-            thread.join();
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        watch.close();
     }
 }

@@ -136,15 +136,7 @@ public final class RgTest {
             return FAILURE;
         }
         err.println("Running in resource tree delta test mode.");
-        Optional<ResourceRules.Reader> reader = readAgents();
-        Optional<Element> old = readCluster(words.getFirst());
-        Optional<Element> now = old.isEmpty() ? old : readCluster(words.getLast());
-        if (reader.isEmpty() || now.isEmpty()) {
-            return UNREADABLE;
-        }
-        ResourceRules rules = withOcf(reader.get(), old.get(), now.get());
-        new DeltaMode(read(old.get(), rules), read(now.get(), rules), out).run();
-        return SUCCESS;
+        return compare(words, (old, now, rules) -> new DeltaMode(read(old, rules), read(now, rules), out).run());
     }
 
     private int effect(List<String> words) throws InterruptedException {
@@ -153,17 +145,26 @@ public final class RgTest {
             out.print(HELP);
             return FAILURE;
         }
+        return compare(words, (old, now, rules) -> {
+            ServiceConfiguration next = ServiceConfiguration.read(now, rules);
+            next.problems().forEach(err::println);
+            ChangePreview.ifAllRan(ServiceConfiguration.read(old, rules), next)
+                    .forEach(change -> change.lines(_ -> "").forEach(out::println));
+        });
+    }
+
+    private interface Comparison {
+        void print(Element old, Element now, ResourceRules rules) throws InterruptedException;
+    }
+
+    private int compare(List<String> words, Comparison comparison) throws InterruptedException {
         Optional<ResourceRules.Reader> reader = readAgents();
         Optional<Element> old = readCluster(words.getFirst());
         Optional<Element> now = old.isEmpty() ? old : readCluster(words.getLast());
         if (reader.isEmpty() || now.isEmpty()) {
             return UNREADABLE;
         }
-        ResourceRules rules = withOcf(reader.get(), old.get(), now.get());
-        ServiceConfiguration next = ServiceConfiguration.read(now.get(), rules);
-        next.problems().forEach(err::println);
-        ChangePreview.ifAllRan(ServiceConfiguration.read(old.get(), rules), next)
-                .forEach(change -> change.lines(_ -> "").forEach(out::println));
+        comparison.print(old.get(), now.get(), withOcf(reader.get(), old.get(), now.get()));
         return SUCCESS;
     }
 
