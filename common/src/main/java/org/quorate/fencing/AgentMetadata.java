@@ -1,5 +1,6 @@
 package org.quorate.fencing;
 
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -13,20 +14,20 @@ import org.quorate.config.xml.Element;
  *
  * @param defaults the arguments that it understands, in its order, each with its default; empty where it has none
  * @param actions  what it can do
- * @param document the whole meta-data, with the descriptions that a form shows
+ * @param document the whole XML, with the descriptions that a form shows
  */
-public record AgentMetadata(Map<String, String> defaults, Set<String> actions, Optional<Element> document) {
+public record AgentMetadata(Map<String, String> defaults, Set<String> actions, Optional<String> document) {
     /** Of an agent that says nothing of itself: it is told everything as it stands in cluster.conf. */
     public static final AgentMetadata NONE = new AgentMetadata(Map.of(), Set.of(), Optional.empty());
 
     /** Reads what came on the agent's standard output; nothing if that is no meta-data. */
     static Optional<AgentMetadata> parse(byte[] xml) {
-        // The parser of cluster.conf: it refuses a DOCTYPE, knows limits, and ends whatever the bytes are.
+        // The parser of cluster.conf is loaded already. XML binding would delay fencing and enlarge fenced.
         return ClusterFile.parse(xml).root().filter(root -> root.name().equals("resource-agent"))
-                .map(AgentMetadata::of);
+                .map(root -> of(root, new String(xml, StandardCharsets.UTF_8)));
     }
 
-    private static AgentMetadata of(Element root) {
+    private static AgentMetadata of(Element root, String xml) {
         var defaults = new LinkedHashMap<String, String>();
         root.children("parameters").flatMap(all -> all.children("parameter")).forEach(parameter ->
                 parameter.attribute("name").ifPresent(name -> defaults.put(name,
@@ -34,7 +35,7 @@ public record AgentMetadata(Map<String, String> defaults, Set<String> actions, O
         var actions = new LinkedHashSet<String>();
         root.children("actions").flatMap(all -> all.children("action"))
                 .forEach(action -> action.attribute("name").ifPresent(actions::add));
-        return new AgentMetadata(defaults, actions, Optional.of(root));
+        return new AgentMetadata(defaults, actions, Optional.of(xml));
     }
 
     /** Whether anything is known. */

@@ -10,7 +10,6 @@ import org.quorate.config.schema.Occurs;
 import org.quorate.config.schema.ResourceType;
 import org.quorate.config.schema.Schema;
 import org.quorate.config.schema.ValueType;
-import org.quorate.config.xml.Element;
 import org.quorate.fencing.OldSpellings;
 
 /**
@@ -57,23 +56,23 @@ public record Form(String name, String help, boolean repeats, List<Field> fields
     }
 
     /** The form of a fence agent, from its {@code <resource-agent>} meta-data. */
-    public static Form ofFenceAgent(String name, Element metadata) {
-        return new Form(name, metadata.attribute("shortdesc", ""), true, metadata.children("parameters")
-                .flatMap(all -> all.children("parameter")).map(Form::fenceField).toList(), List.of());
+    public static Form ofFenceAgent(String name, FenceMetadata metadata) {
+        return new Form(name, metadata.description, true,
+                metadata.parameters.stream().map(Form::fenceField).toList(), List.of());
     }
 
-    private static Field fenceField(Element parameter) {
-        String name = parameter.attribute("name", "");
-        var content = parameter.child("content").orElse(parameter);
-        String type = content.attribute("type", "string");
-        String preset = content.attribute("default", "");
-        var traits = Stream.of(parameter.attribute("required", "").equals("1") && preset.isEmpty() ? "required" : "",
-                parameter.attribute("deprecated", "").equals("1") ? "old" : "",
+    private static Field fenceField(FenceMetadata.Parameter parameter) {
+        String name = parameter.name;
+        var content = parameter.content;
+        String type = content.type;
+        String preset = content.preset;
+        var traits = Stream.of(parameter.required.equals("1") && preset.isEmpty() ? "required" : "",
+                parameter.deprecated.equals("1") ? "old" : "",
                 SecretMask.isSecret(name) ? "secret" : "").filter(trait -> !trait.isEmpty()).toList();
-        var choices = type.equals("boolean") ? List.of("1", "0")
-                : content.children("option").map(option -> option.attribute("value", "")).toList();
-        var aliases = Stream.concat(parameter.attribute("obsoletes").stream(), OldSpellings.formerNames(name).stream());
-        return new Field(name, parameter.child("shortdesc").map(Element::text).orElse(""), type, preset, choices,
+        var choices = type.equals("boolean") ? List.of("1", "0") : content.choices;
+        var aliases = Stream.concat(Stream.of(parameter.obsoletes).filter(old -> !old.isEmpty()),
+                OldSpellings.formerNames(name).stream());
+        return new Field(name, parameter.description, type, preset, choices,
                 traits, Live.NOW.toString(), aliases.toList());
     }
 }

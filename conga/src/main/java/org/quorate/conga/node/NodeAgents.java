@@ -10,8 +10,8 @@ import org.quorate.agents.FileFindings;
 import org.quorate.agents.InstalledAgents;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.schema.Schema;
-import org.quorate.config.xml.Element;
 import org.quorate.conga.config.ConfigText;
+import org.quorate.conga.config.FenceMetadata;
 import org.quorate.conga.config.Finding;
 import org.quorate.conga.config.Form;
 import org.quorate.conga.config.SecretMask;
@@ -50,9 +50,9 @@ public final class NodeAgents {
     }
 
     /** The meta-data of an installed fence agent. No other program is run, whatever the name. */
-    public Optional<Element> fenceMetadata(String agent) {
+    public Optional<FenceMetadata> fenceMetadata(String agent) {
         return Optional.of(agent).filter(fence.names()::contains).flatMap(fence::find).flatMap(fence::metadata)
-                .flatMap(AgentMetadata::document);
+                .flatMap(AgentMetadata::document).flatMap(FenceMetadata::parse);
     }
 
     public Form fenceForm(String agent) {
