@@ -9,9 +9,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.cman.NodeId;
 import org.quorate.simulation.daemon.ServiceLocks;
 import org.quorate.simulation.daemon.Site;
@@ -110,6 +112,18 @@ class HungLockDaemonTest {
                     site.world().firewall().open("dlmd", new NodeId(from), new NodeId(to)));
         });
         assertThat(killed).isNotEmpty().containsOnly("node" + Math.max(from, to));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void onlyTheNodeBehindAFirewallIsKilled(int node) {
+        run("five-nodes.conf", site -> IntStream.rangeClosed(1, 5).filter(other -> other != node).forEach(other -> {
+            block(site, other, node);
+            site.world().time().after(Duration.ofSeconds(20), () ->
+                    site.world().firewall().open("dlmd", new NodeId(other), new NodeId(node)));
+        }));
+
+        assertThat(killed).containsExactly("node" + node);
     }
 
     @Test

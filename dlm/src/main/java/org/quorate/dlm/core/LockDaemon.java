@@ -219,6 +219,8 @@ public final class LockDaemon {
             case PeerMessage.Blocking(var lock, var mode) -> localLocks.blocks(lock, mode);
             case PeerMessage.NotMaster(var lock, var turn) -> localLocks.notMaster(from, lock, turn);
             case PeerMessage.Spaces(var open) -> recovery.spaces(from, open);
+            case PeerMessage.Ping() -> outbox.send(from, new PeerMessage.Pong());
+            case PeerMessage.Pong() -> rollCall.pingAnswered(from);
             case PeerMessage.Purge(var lockspace, var pid) -> abandoned.purge(lockspace, pid);
             case PeerMessage.Survey(var lockspace) -> deadlocks.answer(from, lockspace);
             case PeerMessage.Surveyed part -> deadlocks.heard(from, part);

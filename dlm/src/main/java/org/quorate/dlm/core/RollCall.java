@@ -28,6 +28,7 @@ final class RollCall {
     private final Recovery recovery;
     private final PendingRequests unanswered;
     private final LocalLocks localLocks;
+    private final Pings pings;
     private final Duration length;
 
     /** Whether timer number {@link #looks} is pending and still wanted. */
@@ -59,6 +60,7 @@ final class RollCall {
         this.unanswered = unanswered;
         this.localLocks = localLocks;
         this.length = length;
+        pings = new Pings(outbox, recovery);
     }
 
     /** A new epoch: what was said is void. */
@@ -67,6 +69,7 @@ final class RollCall {
         phase = recovery.phase();
         awaited = recovery.awaited();
         silent = new TreeSet<>();
+        pings.clear();
         warned = "";
         complained = false;
         round = 0;
@@ -77,7 +80,7 @@ final class RollCall {
     /** Sees to it that somebody looks as long as this node may wait for others. */
     void keepLooking(Moment now) {
         boolean waits = recovery.isQuorate() && recovery.phase() != Recovery.Phase.OUT
-                && (!recovery.isOpen() || unanswered.isAny() || complained);
+                && (!recovery.isOpen() || unanswered.isAny() || complained || !localLocks.isEmpty());
         if (waits && !looking) {
             lookLater(now);
         }
@@ -95,6 +98,7 @@ final class RollCall {
         }
         looking = false;
         silent = findSilent();
+        ping(now);
         if (due.plus(length.dividedBy(4)).isBefore(now)) {
             // This daemon itself stood still, and has not read yet what the others said meanwhile.
             silent = new TreeSet<>();
@@ -103,6 +107,23 @@ final class RollCall {
             say(round + 1);
         } else if (complained) {
             // What was missed has come: the next round, whenever that is, must not hold it against anybody.
+            say(round);
+        }
+    }
+
+    private void ping(Moment now) {
+        if (recovery.isOpen() && phase != recovery.phase()) {
+            // Recovery has ended since the last look, so those it waited for have answered.
+            phase = recovery.phase();
+            silent.clear();
+        }
+        silent.addAll(pings.unansweredFor(length.dividedBy(2), now));
+        pings.send(now);
+    }
+
+    void pingAnswered(NodeId from) {
+        pings.answered(from);
+        if (silent.remove(from) && complained) {
             say(round);
         }
     }
@@ -136,13 +157,15 @@ final class RollCall {
         if (said.round() == round - 1) {
             earlier.put(from, said);
         } else if (said.round() == round + 1) {
-            if (round > 1) {
+            // In the first round of a complaint, the others have not tested their own connections yet.
+            if (earlier.values().stream().anyMatch(answer -> !answer.silent().isEmpty())) {
                 judge();
             }
             round++;
             earlier = answers;
             answers = new TreeMap<>();
             if (!from.equals(outbox.self())) {
+                ping(now);
                 say(round);
             }
             if (looking) {

@@ -133,6 +133,8 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
                 putAll(out, locks, PeerLayout::putTransactionLock);
                 out.writeBoolean(last);
             }
+            case PeerMessage.Ping() -> out.writeByte(16);
+            case PeerMessage.Pong() -> out.writeByte(17);
             case PeerMessage.Deadlocked(var lock, var turn) -> {
                 out.writeByte(15);
                 out.writeLong(lock);
@@ -266,6 +268,8 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
             case 13 -> new PeerMessage.Survey(text(in));
             case 14 -> new PeerMessage.Surveyed(all(in, PeerLayout::transactionLock), in.readBoolean());
             case 15 -> new PeerMessage.Deadlocked(in.readLong(), in.readInt());
+            case 16 -> new PeerMessage.Ping();
+            case 17 -> new PeerMessage.Pong();
             default -> throw new MalformedFrameException("unknown kind " + kind);
         };
     }

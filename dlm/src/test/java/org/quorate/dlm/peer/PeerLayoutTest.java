@@ -42,7 +42,7 @@ class PeerLayoutTest {
                 new PeerMessage.Survey("space"),
                 new PeerMessage.Surveyed(List.of(new TransactionLock(new NodeId(2), 5, 3, -9, NAME, LockMode.PR,
                         LockMode.EX, LockFlags.of(LockFlag.ALTCW), 8)), true),
-                new PeerMessage.Deadlocked(5, 3),
+                new PeerMessage.Deadlocked(5, 3), new PeerMessage.Ping(), new PeerMessage.Pong(),
                 new PeerMessage.Report(List.of(NAME), List.of(new PeerMessage.Lost(NAME, nodes(2, 3))),
                         List.of(new HeldLock(5, 2, NAME, LockMode.PR, LockMode.EX,
                                 LockFlags.of(LockFlag.VALBLK), true, VALUE, -4, true, false)),

@@ -135,4 +135,10 @@ public sealed interface PeerMessage {
 
     /** This operation is deadlocked: cancel it if it still waits. */
     record Deadlocked(long lock, int turn) implements Extension {}
+
+    /** Asks for a {@link Pong}. */
+    record Ping() implements Extension {}
+
+    /** The sender's core runs, and the connections work in both directions. */
+    record Pong() implements Extension {}
 }
