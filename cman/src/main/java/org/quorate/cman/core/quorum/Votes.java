@@ -41,7 +41,11 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
         }
         var voters = nodes.stream().filter(n -> !out.contains(n.name())).toList();
         if (voters.size() == nodes.size() || voters.isEmpty()) {
-            return of(nodes, deciding(nodes), 0, gone, settings, out);
+            var votes = of(nodes, deciding(nodes), 0, gone, settings, out);
+            if (votes.quorum.reached() || !missesForgottenVotes(nodes, settings)) {
+                return votes;
+            }
+            return of(nodes, List.of(), configuredVotes(settings), gone, settings, new TreeSet<>());
         }
         var without = of(voters, deciding(voters), 0, gone, settings, out);
         if (without.quorum.reached()) {
@@ -50,12 +54,22 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
         }
         if (absentVotes(nodes, settings, out) < without.quorum.needed()) {
             // Nobody else can go by that decision: all votes of cluster.conf are expected again.
-            int all = settings.nodes().stream().mapToInt(Settings.ConfiguredNode::votes).sum()
-                    + settings.disk().votes();
-            return of(nodes, nodes, all, gone, settings, new TreeSet<>());
+            return of(nodes, nodes, configuredVotes(settings), gone, settings, new TreeSet<>());
         }
         nodes.forEach(n -> without.of.putIfAbsent(n.id(), 0));
         return without;
+    }
+
+    private static int configuredVotes(Settings settings) {
+        return settings.nodes().stream().mapToInt(Settings.ConfiguredNode::votes).sum() + settings.disk().votes();
+    }
+
+    /** Whether all nodes are present, and one has restarted and so lost votes that {@code cman_tool votes} gave it. */
+    private static boolean missesForgottenVotes(List<NodeReport> nodes, Settings settings) {
+        return Agreement.version(nodes) > 0 && nodes.stream().allMatch(n -> n.rules() > 0)
+                && settings.nodes().stream().allMatch(one -> nodes.stream().anyMatch(n -> n.name().equals(one.name())))
+                && nodes.stream().flatMap(n -> n.changes().stream()).anyMatch(change -> nodes.stream()
+                        .anyMatch(n -> n.id().number() == change.node() && n.votes() < change.value()));
     }
 
     /** Who starts knows of no decision about votes and expects what the others do. */
@@ -105,7 +119,7 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
             int expected = VoteChange.expectedBy(n, known) + VoteChange.moreVotes(n, votes, known);
             expects.put(n.id(), Math.max(least, removed == 0 ? expected : Math.max(expected - removed, present)));
         });
-        int known = deciding.stream().mapToInt(n -> expects.get(n.id())).max().orElse(0);
+        int known = deciding.stream().mapToInt(n -> expects.get(n.id())).max().orElse(least);
         nodes.stream().filter(n -> !deciding.contains(n)).forEach(n ->
                 expects.merge(n.id(), Math.max(known, present), Math::min));
         int expected = expects.values().stream().mapToInt(v -> v).max().orElse(0);
