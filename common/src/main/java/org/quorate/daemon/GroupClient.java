@@ -38,6 +38,11 @@ public record GroupClient<M>(CmanClient client, String group, Messages<M> messag
         tell(new CmanRequest.Send(group, epoch, 0, messages.pack(message)));
     }
 
+    /** The same, once a quorum has confirmed the epoch; see {@link CmanRequest.SendConfirmed}. */
+    public void broadcastConfirmed(long epoch, M message) {
+        tell(new CmanRequest.SendConfirmed(group, epoch, messages.pack(message)));
+    }
+
     /** The delivered message; empty if it is for another group or unknown to this version. */
     public Optional<M> unpack(CmanEvent.Delivered delivered) {
         if (!delivered.group().equals(group)) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.quorate.api.cman.CmanClient;
+import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.fence.FenceProtocol;
 import org.quorate.config.ClusterConfig;
@@ -47,7 +48,8 @@ public final class Fenced {
         try {
             loop.set(new FencedLoop(new NodeId(cman.status().nodeId()), options, source, config,
                     AgentCatalogue.of(context.paths()),
-                    new DomainMark(context.paths()), new FenceMemory(context.paths())).start(cman));
+                    new DomainMark(context.paths()), new FenceMemory(context.paths()))
+                    .start(cman, confirmsEpochs(context)));
             cman.subscribe(true);
             // What came into force after the first reading and before we listened was told to nobody here.
             loop.get().readConfiguration();
@@ -69,6 +71,19 @@ public final class Fenced {
         } catch (IOException | RefusedException failed) {
             ending.set(true);
             throw new StartFailure(ExitStatus.FAILED, failed.getMessage());
+        }
+    }
+
+    /** Asks on a connection of its own, because a cmand of release 0.1.0 closes it on an unknown request. */
+    private static boolean confirmsEpochs(Context context) {
+        try (var probe = CmanClient.connect(context.paths(), "fenced")) {
+            probe.ask(new CmanRequest.SendConfirmed("", 0, new byte[0]));
+            return true;
+        } catch (RefusedException understood) {
+            return true;
+        } catch (IOException unknown) {
+            LOG.info("cmand is older than fenced; restart cman to complete the upgrade");
+            return false;
         }
     }
 

@@ -61,6 +61,8 @@ final class FencedLoop implements Closeable {
     private final DomainMark mark;
     private final FenceMemory memory;
     private GroupClient<FenceMessage> cman;
+    /** Whether {@link #cman} understands confirmed messages; set with it. */
+    private boolean confirming;
     /** Whether this node is in the fence domain, or about to be; set by the loop's thread alone. */
     private volatile boolean inDomain;
     /** The epoch that the core is in; touched by the loop's thread alone. */
@@ -83,7 +85,8 @@ final class FencedLoop implements Closeable {
     }
 
     /** Begins to decide; what is decided goes to this cmand. */
-    FencedLoop start(CmanClient link) {
+    FencedLoop start(CmanClient link, boolean confirmsEpochs) {
+        confirming = confirmsEpochs;
         cman = new GroupClient<>(link, DomainView.GROUP, GroupWire.ALL);
         loop.start();
         loop.tell(new FenceEvent.Recalled(memory.recall()));
@@ -168,6 +171,8 @@ final class FencedLoop implements Closeable {
             case StopMethod stop -> agents.stop(stop.attempt());
             case ReportOff(var node) -> cman.tell(new CmanRequest.ReportOff(node.name()));
             case ReportFenced done -> cman.ask(new CmanRequest.ReportFenced(done.node(), done.through(), done.how()));
+            case FenceEffect.SayConfirmed(var message) when confirming -> cman.broadcastConfirmed(epoch, message);
+            case FenceEffect.SayConfirmed(var message) -> cman.broadcast(epoch, message);
             case Say(var message) -> cman.broadcast(epoch, message);
             case WakeAt(var when) -> loop.wakeAt(when, new FenceEvent.TimePassed());
             case JoinGroup() -> {

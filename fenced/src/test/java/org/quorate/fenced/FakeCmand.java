@@ -68,6 +68,8 @@ final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, Cma
                     tell(new CmanEvent.Delivered(group, epoch, new NodeId(1), payload));
                 }
             }
+            // As release 0.1.0 does; the tests on real nodes cover today's cmand.
+            case CmanRequest.SendConfirmed _ -> session.close();
             case CmanRequest.ReportFenced(var node, var through, var how) -> {
                 session.reply(id, new CmanReply.Done());
                 victims.removeIf(v -> v.id().equals(node) && v.failedAt() <= through);

@@ -55,6 +55,7 @@ public final class Membership {
     private final DiskWait diskWait;
     private final Rounds rounds;
     private final Ordering ordering = new Ordering();
+    private final EpochConfirmation confirmation;
     private final ClientRequests requests;
     private final LeaveProcedure departing;
     private final DeviceRequests device;
@@ -68,6 +69,7 @@ public final class Membership {
         disk = new DiskLease(me);
         diskWait = new DiskWait(me);
         rounds = new Rounds(me, waiting, disk);
+        confirmation = new EpochConfirmation(me, ordering);
         requests = new ClientRequests(me, ordering);
         departing = new LeaveProcedure(me, requests, ordering);
         device = new DeviceRequests(me, requests, disk);
@@ -96,6 +98,7 @@ public final class Membership {
                     ? rounds.complain(List.of(new Complaint(peer, why)), now)
                     : List.of();
             case MembershipEvent.NeighbourDue(var epoch) -> lookAfter(epoch, now);
+            case MembershipEvent.ConfirmationOverdue() -> confirmation.overdue(now);
             case ShutdownOverdue(var attempt) -> departing.overdue(attempt);
             case LeaveOverdue() -> departing.leaveOverdue();
             case DeviceOverdue() -> device.overdue(now);
@@ -106,6 +109,9 @@ public final class Membership {
         if (me.newsToTell() && rounds.completed()) {
             effects.addAll(rounds.next(now));
             effects.addAll(installAgreed(now));
+        }
+        if (rounds.completed()) {
+            effects.addAll(confirmation.release());
         }
         effects.addAll(disk.reportPartition());
         dead = effects.stream().anyMatch(e -> e instanceof Die);
@@ -118,7 +124,10 @@ public final class Membership {
             return hearFromOutside(from, message, now);
         }
         return switch (message) {
-            case Info info -> rounds.hear(from, info, now);
+            case Info info -> {
+                confirmation.heard(from, info);
+                yield rounds.hear(from, info, now);
+            }
             case CmanMessage.AskInfo(var view, var round) -> rounds.tellAgain(from, view, round, now);
             case CmanMessage.Submit submit -> ordering.hear(from, submit).map(List::of).orElse(List.of());
             case Ordered ordered -> ordering.isNext(from, ordered) ? deliver(ordered) : List.of();
@@ -182,6 +191,7 @@ public final class Membership {
 
     /** Brings into force what the members have agreed on, and hears again what came too early for it. */
     private List<MembershipEffect> install(Agreement agreement, Moment now) {
+        confirmation.clear();
         ordering.install(rounds.epochOf(agreement), agreement.nodes(), me.self().id());
         var effects = new ArrayList<>(me.install(agreement));
         effects.addAll(diskWait.epochInstalled());
@@ -241,6 +251,7 @@ public final class Membership {
             case CmanRequest.HoldState(var group, var held) -> thenTell(
                     requests.holdState(asked, group, held), now);
             case CmanRequest.Send send -> requests.send(asked, send);
+            case CmanRequest.SendConfirmed send -> confirmation.hold(asked, send, now);
             case CmanRequest.ReportFenced report -> requests.reportFenced(asked, report);
             case CmanRequest.AnswerShutdown(var attempt, var yes) -> departing.answered(asked, attempt, yes, now);
             case CmanRequest.StatusQuery() -> List.of(new Reply(asked.client(), asked.request(),

@@ -175,6 +175,8 @@ class MembershipScenariosTest {
                 case "releases" -> new CmanRequest.HoldState(words[1], false);
                 case "sends" -> new CmanRequest.Send(words[1], Long.parseLong(words[2]), 0, words[3].getBytes(
                         StandardCharsets.US_ASCII));
+                case "sends-confirmed" -> new CmanRequest.SendConfirmed(words[1], Long.parseLong(words[2]),
+                        words[3].getBytes(StandardCharsets.US_ASCII));
                 case "sends-to" -> new CmanRequest.Send(words[1], Long.parseLong(words[2]),
                         Integer.parseInt(words[3]), words[4].getBytes(StandardCharsets.US_ASCII));
                 case "reports" -> new CmanRequest.ReportFenced(new NodeId(Integer.parseInt(words[1])),

@@ -28,7 +28,8 @@ public final class CmanProtocol {
                     .with(18, CmanRequest.AwaitQuiet.class)
                     .with(19, CmanRequest.ReportOff.class)
                     .with(20, CmanRequest.LeaseDevice.class)
-                    .with(21, CmanRequest.AwaitPartition.class),
+                    .with(21, CmanRequest.AwaitPartition.class)
+                    .with(22, CmanRequest.SendConfirmed.class),
             new Messages<CmanReply>()
                     .with(1, CmanReply.Done.class)
                     .with(2, CmanReply.Status.class)

@@ -38,6 +38,12 @@ public sealed interface CmanRequest {
      */
     record Send(String group, long epoch, int to, byte[] payload) implements CmanRequest {}
 
+    /**
+     * Sends to all of a group, but only after members with a quorum of votes have confirmed that they are still in
+     * {@code epoch}. Later messages may overtake it. Dropped when the epoch ends, or if it is not quorate.
+     */
+    record SendConfirmed(String group, long epoch, byte[] payload) implements CmanRequest {}
+
     /** A victim is cut off (or its failure is settled otherwise); see {@link CmanEvent.NodeFenced}. */
     record ReportFenced(NodeId node, long through, String how) implements CmanRequest {}
 

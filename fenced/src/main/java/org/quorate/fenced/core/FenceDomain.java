@@ -209,7 +209,7 @@ public final class FenceDomain {
                 if (from.equals(view.self())) {
                     victims.releasedByHand(release);
                 } else {
-                    victims.releasedElsewhere(view, release, now, todo);
+                    victims.releasedElsewhere(view, from, release, now, todo);
                 }
                 if (release.success()) {
                     manual.settled(release.node(), "agent", todo);

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.Victim;
+import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Reason;
 import org.quorate.time.Moment;
@@ -24,6 +25,8 @@ final class VictimProgress {
 
     /** Joining nodes can put off the fencing of others only so many times their delay, or it might never happen. */
     private static final int LONGEST_DELAYS = 5;
+    /** A device that is merely busy gets so many rounds before a second node logs in to it. */
+    private static final int ROUNDS_OF_MASTER_ALONE = 3;
 
     /** As the present epoch has it. */
     Victim victim;
@@ -53,6 +56,11 @@ final class VictimProgress {
     /** What its fence device says of it; asked only where that can spare it, or spare us the wait. */
     final PowerQuery power;
 
+    /** Whether this node tries once before the master's next round; cleared when it claims. */
+    boolean standsIn;
+
+    /** The rounds that the master has reported as failed; only grows. */
+    private int failuresOfMaster;
     private final Moment seen;
     /** When the delay began: {@link #seen}, or later if a join restarted it. */
     private Moment from;
@@ -147,6 +155,14 @@ final class VictimProgress {
         }
         retryAt = Optional.of(begin);
         return begin;
+    }
+
+    /** The master may lack the agent or a route to the device, so the others take turns between its rounds. */
+    void failedAtMaster(DomainView view) {
+        var others = view.epoch().groupMembers(DomainView.GROUP).stream()
+                .filter(id -> !view.master().equals(Optional.of(id))).sorted().toList();
+        int index = ++failuresOfMaster - ROUNDS_OF_MASTER_ALONE;
+        standsIn = index >= 0 && others.get(index % others.size()).equals(view.self());
     }
 
     /** It is cut off as far as failures up to this epoch go; one that failed later must be cut off again. */

@@ -143,7 +143,10 @@ final class Victims {
                 progress.power.ask(attempt);
                 todo.add(new AskPower(attempt, progress.node(), progress.victim.name()));
             }
-            if (view.inDomain() && !view.isMaster()) {
+            if (progress.standsIn && view.mayClaim()) {
+                progress.standsIn = false;
+                claim(view, claims, progress, todo);
+            } else if (!view.isMaster()) {
                 defer(view, progress, view.master(), todo);
             } else if (view.mayFence() && progress.isDue(view.policy(), now)) {
                 claim(view, claims, progress, todo);
@@ -160,7 +163,7 @@ final class Victims {
         } else {
             progress.turn = turns.getAsLong();
             progress.stage = Stage.CLAIMED;
-            todo.add(new Say(new Claim(progress.node(), progress.turn)));
+            todo.add(new FenceEffect.SayConfirmed(new Claim(progress.node(), progress.turn)));
         }
     }
 
@@ -304,7 +307,7 @@ final class Victims {
     }
 
     /** Another node is done with one of them. */
-    void releasedElsewhere(DomainView view, Release release, Moment now, List<FenceEffect> todo) {
+    void releasedElsewhere(DomainView view, NodeId by, Release release, Moment now, List<FenceEffect> todo) {
         var progress = progressByVictim.get(release.node());
         if (progress == null || progress.stage == Stage.RUNNING || progress.stage == Stage.CUT) {
             return;
@@ -315,6 +318,9 @@ final class Victims {
             progress.cutOff(release.through());
         } else if (progress.stage == Stage.WAITING) {
             progress.failed(now.plus(view.policy().retryDelay()), release.through() > 0);
+            if (release.through() > 0 && view.master().equals(Optional.of(by))) {
+                progress.failedAtMaster(view);
+            }
             wakeFor(view, progress, now, todo);
         }
     }

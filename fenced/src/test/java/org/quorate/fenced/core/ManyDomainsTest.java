@@ -200,6 +200,7 @@ class ManyDomainsTest {
             case Answer(var ask, _) when effect.line().contains("Granted") -> begin(node, new NodeId((int) (ask % 10)),
                     -ask);
             case ReportFenced done -> settle(node, done);
+            case FenceEffect.SayConfirmed(var word) -> bus.add(new FenceEvent.Heard(epoch.number(), node, word));
             case Say(var word) -> bus.add(new FenceEvent.Heard(epoch.number(), node, word));
             default -> { }
         }

@@ -97,6 +97,10 @@ final class Scenario {
                 case WakeAt _ -> { }
                 case AskPower ask when power.isPresent() ->
                         feed(new FenceEvent.PowerTold(ask.attempt(), power.get()), now, came);
+                case FenceEffect.SayConfirmed(var word) -> {
+                    ownWords.add(word);
+                    came.add(effect.line());
+                }
                 case Say(var word) -> {
                     ownWords.add(word);
                     if (!(word instanceof Present || word instanceof Confirmed)) {

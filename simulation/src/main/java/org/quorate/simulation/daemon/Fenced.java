@@ -24,6 +24,7 @@ import org.quorate.simulation.world.SimulatedProcess;
 
 /** fenced: the fence domain core with agents that use simulated power switches. */
 final class Fenced {
+    private static final Duration AGENT_START = Duration.ofMillis(1);
     /** What survives a power cut: how often this node cut off one that it had not heard. */
     private static final String MEMORY = "fenced.memory";
 
@@ -152,7 +153,12 @@ final class Fenced {
                     throw new AssertionError(node.machine() + " cuts off " + run.victim() + " without quorum");
                 }
                 var target = node.site().machineOf(run.victim());
-                node.site().world().fencing(node.machine().id(), target);
+                // After a pause, the next queued event may stop the agent before it has run at all.
+                process.at(node.now().plus(AGENT_START), () -> {
+                    if (agents.containsKey(run.attempt())) {
+                        node.site().world().fencing(node.machine().id(), target);
+                    }
+                });
                 agents.put(run.attempt(), node.site().fences().run(process, target, devices(run),
                         (success, result) -> {
                             agents.remove(run.attempt());
@@ -175,6 +181,8 @@ final class Fenced {
                     report.node(), report.through(), report.how()));
             case FenceEffect.Say(var word) -> cman.tell(new CmanRequest.Send(
                     DomainView.GROUP, epoch.number(), 0, node.site().pack(word)));
+            case FenceEffect.SayConfirmed(var word) -> cman.tell(new CmanRequest.SendConfirmed(
+                    DomainView.GROUP, epoch.number(), node.site().pack(word)));
             case FenceEffect.WakeAt(var when) -> process.at(when, () -> on(new FenceEvent.TimePassed()));
             case FenceEffect.JoinGroup _ -> cman.tell(new CmanRequest.JoinGroup(DomainView.GROUP, false));
             case FenceEffect.LeaveGroup _ -> cman.tell(new CmanRequest.LeaveGroup(DomainView.GROUP));

@@ -40,7 +40,7 @@ public final class CutOffByMore implements Invariant {
         world.whenFencing((by, victim) -> {
             int its = votesWith(victim, false);
             int ours = votesWith(by, true) + OneQuorum.diskVotes(present.getOrDefault(by, Epoch.NONE));
-            if (ours < its && !isJoining(victim, by) && !overruled.has(present.getOrDefault(by, Epoch.NONE))) {
+            if (ours < its && !isJoining(victim, by) && !isOverruled(by) && !isOverruled(victim)) {
                 broken = Optional.of("node " + by + ", together with " + ours + " votes, cuts off node " + victim
                         + ", which is together with " + its);
             }
@@ -57,6 +57,10 @@ public final class CutOffByMore implements Invariant {
             leave(node);
         }
         return broken;
+    }
+
+    private boolean isOverruled(NodeId node) {
+        return overruled.has(present.getOrDefault(node, Epoch.NONE));
     }
 
     /** Whether the victim is in a later epoch with the other node, which has yet to hear the end of that exchange. */

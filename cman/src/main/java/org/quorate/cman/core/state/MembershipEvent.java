@@ -62,6 +62,9 @@ public sealed interface MembershipEvent {
      */
     record KillOverdue(Peer peer, String why) implements MembershipEvent {}
 
+    /** Members that have not confirmed the epoch are to be asked again. */
+    record ConfirmationOverdue() implements MembershipEvent {}
+
     /** The next member of this epoch is to be looked after. */
     record NeighbourDue(EpochId epoch) implements MembershipEvent {}
 

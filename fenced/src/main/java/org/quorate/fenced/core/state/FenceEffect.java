@@ -142,6 +142,14 @@ public sealed interface FenceEffect {
         }
     }
 
+    /** The same, but only once a quorum has confirmed that the epoch is still current. */
+    record SayConfirmed(FenceMessage word) implements FenceEffect {
+        @Override
+        public String line() {
+            return "say " + word.line();
+        }
+    }
+
     /** Give a {@link FenceEvent.TimePassed} at that moment. */
     record WakeAt(Moment when) implements FenceEffect {
         @Override

@@ -1,0 +1,88 @@
+package org.quorate.cman.core;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.api.cman.CmanRequest;
+import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.state.LocalMember;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.time.Moment;
+
+/**
+ * Group messages that wait until a quorum has confirmed the epoch. A node that resumes from a pause still believes in
+ * its old epoch for a token timeout, and must not start fencing by it.
+ */
+final class EpochConfirmation {
+    private final LocalMember me;
+    private final Ordering ordering;
+    /** The waiting messages in arrival order; all are of the current epoch. */
+    private final List<CmanRequest.SendConfirmed> held = new ArrayList<>();
+    /** The votes of members that have not confirmed since the last message arrived; empty while none waits. */
+    private final SortedMap<Peer, Integer> unconfirmed = new TreeMap<>();
+    /** Whether a ConfirmationOverdue timer is pending; there is at most one. */
+    private boolean timing;
+
+    EpochConfirmation(LocalMember me, Ordering ordering) {
+        this.me = me;
+        this.ordering = ordering;
+    }
+
+    List<MembershipEffect> hold(MembershipEvent.ClientAsked asked, CmanRequest.SendConfirmed send, Moment now) {
+        if (!me.groups().isOwner(asked.client(), send.group())) {
+            return ClientRequests.refuse(asked, "EINVAL", "not in group " + send.group());
+        }
+        var effects = new ArrayList<MembershipEffect>();
+        if (send.epoch() == me.epoch().number() && me.epoch().quorate()) {
+            held.add(send);
+            me.epoch().members().forEach(one -> unconfirmed.put(ordering.peerOf(one.id()).orElseThrow(), one.votes()));
+            unconfirmed.remove(me.self().peer());
+            effects.addAll(ask(now));
+        }
+        effects.add(ClientRequests.done(asked));
+        return effects;
+    }
+
+    List<MembershipEffect> overdue(Moment now) {
+        timing = false;
+        return ask(now);
+    }
+
+    /** Asks for the report of this epoch's exchange, which every release repeats as long as it is in that view. */
+    private List<MembershipEffect> ask(Moment now) {
+        var effects = new ArrayList<MembershipEffect>();
+        var question = new CmanMessage.AskInfo(ordering.epoch().view(), ordering.epoch().round());
+        unconfirmed.keySet().forEach(peer -> effects.add(new MembershipEffect.SendTo(peer, question)));
+        if (!timing && !unconfirmed.isEmpty()) {
+            timing = true;
+            effects.add(new MembershipEffect.WakeAt(
+                    now.plus(me.settings().exchangeRetry()), new MembershipEvent.ConfirmationOverdue()));
+        }
+        return effects;
+    }
+
+    void heard(Peer from, CmanMessage.Info info) {
+        if (info.view().equals(ordering.epoch().view()) && info.round() == ordering.epoch().round()) {
+            unconfirmed.remove(from);
+        }
+    }
+
+    /** Sends the waiting messages if enough members have confirmed. */
+    List<MembershipEffect> release() {
+        int missing = unconfirmed.values().stream().mapToInt(Integer::intValue).sum();
+        if (held.isEmpty() || me.epoch().votes() - missing < me.epoch().quorum()) {
+            return List.of();
+        }
+        var sent = held.stream().map(one -> ordering.send(me.self().id(), one.group(), 0, one.payload())).toList();
+        clear();
+        return sent;
+    }
+
+    void clear() {
+        held.clear();
+        unconfirmed.clear();
+    }
+}
