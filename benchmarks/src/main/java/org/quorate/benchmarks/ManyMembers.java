@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 
 /**
  * How long many members take to agree on who they are: real channels and cores, several in each of a few processes.
+ * The processes join one after the other, the members of each at once.
  * One process has a single member, which is killed and started again, so that its death is seen at once.
  *
  * <p>{@code ManyMembers MEMBERS PROCESSES ROUNDS}
@@ -55,7 +56,9 @@ public final class ManyMembers {
         await(began, 1);
         int others = members - 2;
         for (int i = 0; i < crowds; i++) {
-            start(i * others / crowds + 2, (i + 1) * others / crowds + 1);
+            int last = (i + 1) * others / crowds + 1;
+            start(i * others / crowds + 2, last);
+            await(began, last);
         }
         var victim = start(members, members);
         var joined = await(began, members);

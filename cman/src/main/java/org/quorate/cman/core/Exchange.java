@@ -19,8 +19,8 @@ import org.quorate.time.Moment;
  */
 final class Exchange {
     private static final ViewId NONE = new ViewId("", -1);
-    /** Longer than between two attempts to get what is missing, and shorter than between two looks at a neighbour. */
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    /** How late a repeated question may come and still count as a retry. */
+    private static final Duration LATENESS = Duration.ofMillis(800);
 
     /** The newest of each peer. */
     private final TreeMap<Peer, Info> heard = new TreeMap<>();
@@ -124,6 +124,10 @@ final class Exchange {
         return understood && members.contains(of) && without.putIfAbsent(of, new Complaint(of, why)) == null;
     }
 
+    void countSilenceFrom(Moment now) {
+        silentSince.replaceAll((_, _) -> now);
+    }
+
     /** Whether nobody is missing but peers that have said nothing at all for so long. */
     boolean waitsForSilent(Moment now, Duration limit) {
         var missing = missing();
@@ -132,12 +136,12 @@ final class Exchange {
     }
 
     /** Whether a peer has asked for this round, which is complete, for so long: what it is told does not reach it. */
-    boolean isDeaf(Peer from, Moment now, Duration limit) {
+    boolean isDeaf(Peer from, Moment now, Duration retry, Duration limit) {
         if (!completed) {
             return false;
         }
         var known = asking.get(from);
-        boolean goesOn = known != null && now.isBefore(known.last().plus(PAUSE));
+        boolean goesOn = known != null && now.isBefore(known.last().plus(retry).plus(LATENESS));
         asking.put(from, new Asking(goesOn ? known.since() : now, now));
         return goesOn && !now.isBefore(known.since().plus(limit));
     }

@@ -1,5 +1,6 @@
 package org.quorate.cman.core;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,7 @@ import org.quorate.time.Moment;
 final class Rounds {
     private final LocalMember me;
     private final Exchange exchange = new Exchange();
+    private final Reminders reminders = new Reminders();
     private final AdmissionWait waiting;
     private final DiskLease disk;
     /** Warnings given before: a view that lasts is exchanged about more than once. */
@@ -73,14 +75,24 @@ final class Rounds {
         var effects = new ArrayList<MembershipEffect>();
         disk.update(exchange.counting(), now);
         effects.add(new Multicast(exchange.begin(round, me.self().peer(), me.describe(), now)));
-        effects.add(new WakeAt(now.plus(me.settings().exchangeRetry()), new ExchangeOverdue(exchange.view(), round)));
+        reminders.roundBegan(exchange.missing().size());
+        effects.add(new WakeAt(now.plus(retry()), new ExchangeOverdue(exchange.view(), round)));
         effects.addAll(look(now));
         return effects;
+    }
+
+    private Duration retry() {
+        return Reminders.interval(me.settings(), exchange.counting().size());
     }
 
     List<MembershipEffect> overdue(ViewId view, int round, Moment now) {
         if (!exchange.isIn(view, round) || exchange.completed()) {
             return List.of();
+        }
+        var again = new WakeAt(now.plus(retry()), new ExchangeOverdue(view, round));
+        if (reminders.isCatchingUp(exchange.missing().size(), exchange.counting().size())) {
+            exchange.countSilenceFrom(now);
+            return List.of(again);
         }
         var limit = me.settings().silence();
         if (exchange.waitsForSilent(now, limit)) {
@@ -92,8 +104,9 @@ final class Rounds {
             }
         }
         var effects = new ArrayList<MembershipEffect>();
-        exchange.missing().forEach(peer -> effects.add(new SendTo(peer, new CmanMessage.AskInfo(view, round))));
-        effects.add(new WakeAt(now.plus(me.settings().exchangeRetry()), new ExchangeOverdue(view, round)));
+        reminders.choose(exchange.missing(), me.self().peer())
+                .forEach(peer -> effects.add(new SendTo(peer, new CmanMessage.AskInfo(view, round))));
+        effects.add(again);
         return effects;
     }
 
@@ -126,7 +139,7 @@ final class Rounds {
         if (round > exchange.round()) {
             return begin(round, now);
         }
-        var effects = exchange.isDeaf(from, now, me.settings().silence())
+        var effects = exchange.isDeaf(from, now, retry(), me.settings().silence())
                 ? complain(List.of(new Complaint(from, "it does not receive the other members' messages")), now)
                 : List.<MembershipEffect>of();
         return effects.isEmpty() ? List.of(new SendTo(from, exchange.mine())) : effects;

@@ -80,6 +80,8 @@ final class Datagrams extends UDP {
         setMulticasting(settings.transport() == Transport.UDP);
         setMcastSendBufSize(SOCKET_BYTES).setMcastRecvBufSize(SOCKET_BYTES);
         setUcastSendBufSize(SOCKET_BYTES).setUcastRecvBufSize(SOCKET_BYTES);
+        // The default keeps a queue and a 64 kB buffer for each member.
+        setBundlerType("transfer-queue");
         useVirtualThreads(true);
         disableDiagnostics();
     }
@@ -195,6 +197,13 @@ final class Datagrams extends UDP {
         } else {
             _send(broadcast, settings.port(), data, offset, length);
         }
+    }
+
+    /** JGroups would drop the datagram and ask all nodes for an address that it has just received from. */
+    @Override
+    protected void sendTo(Address to, byte[] data, int offset, int length) throws Exception {
+        var origin = getPhysicalAddressFromCache(to) == null ? origins.get(to) : null;
+        super.sendTo(origin == null ? to : origin, data, offset, length);
     }
 
     /**

@@ -23,6 +23,8 @@ import org.jgroups.util.MessageBatch;
 final class Heartbeats extends FailureDetection {
     /** Losing a few is no failure. */
     private static final int BEATS_PER_TOKEN = 10;
+    /** Larger clusters beat half as often, since every node receives the beats of all. */
+    private static final int MANY_NODES = 32;
     private static final int LOOKS_PER_TOKEN = 20;
 
     /** After so many missing beats a member is quiet: worth a question, though no reason to go on without it. */
@@ -36,10 +38,10 @@ final class Heartbeats extends FailureDetection {
     /** Is told of each member that falls silent, long before that counts as failure. */
     private volatile Consumer<Address> whenQuiet = member -> { };
 
-    Heartbeats(Duration token) {
+    Heartbeats(Duration token, int nodes) {
         id = ClassConfigurator.getProtocolId(FD_ALL3.class);
         timeout = token.toMillis();
-        interval = Math.max(1, timeout / BEATS_PER_TOKEN);
+        interval = Math.max(1, timeout / (nodes > MANY_NODES ? BEATS_PER_TOKEN / 2 : BEATS_PER_TOKEN));
         lookMillis = Math.max(1, timeout / LOOKS_PER_TOKEN);
     }
 

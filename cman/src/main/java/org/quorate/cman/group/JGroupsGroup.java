@@ -20,7 +20,6 @@ import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.PING;
 import org.jgroups.protocols.TCPPING;
 import org.jgroups.protocols.UNICAST3;
-import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.protocols.pbcast.NAKACK2;
 import org.jgroups.protocols.pbcast.STABLE;
 import org.jgroups.stack.Protocol;
@@ -43,6 +42,7 @@ public final class JGroupsGroup implements GroupTransport {
     /** How often partitions that hear each other again are looked for. */
     private static final long LEAST_MERGE_MILLIS = 500;
     private static final long MOST_MERGE_MILLIS = 2000;
+    private static final long MERGE_MILLIS_A_NODE = 125;
 
     /**
      * How long the first of a cluster waits for others to answer; whoever finds one goes on at once. Many nodes that
@@ -57,6 +57,8 @@ public final class JGroupsGroup implements GroupTransport {
 
     /** After which a lost message is asked for or sent again. */
     private static final long RESEND_MILLIS = 100;
+    /** Many members answer more slowly, and sending again too early adds to their load. */
+    private static final long RESEND_MILLIS_A_NODE = 10;
 
     private final JChannel channel;
     private final GroupSettings settings;
@@ -94,17 +96,21 @@ public final class JGroupsGroup implements GroupTransport {
         var datagrams = new Datagrams(settings);
         stack.add(datagrams);
         settings.key().map(key -> new Seal(key, datagrams::origin)).ifPresent(stack::add);
+        long resend = Math.clamp(settings.nodes() * RESEND_MILLIS_A_NODE, RESEND_MILLIS,
+                Math.max(RESEND_MILLIS, settings.token().toMillis() / 10));
         stack.addAll(List.of(
                 settings.transport() == Transport.UDPU
                         ? new TCPPING().setPortRange(0).setInitialHosts2(settings.hosts().addresses())
                         : new PING(),
-                new MERGE3().setMinInterval(LEAST_MERGE_MILLIS).setMaxInterval(MOST_MERGE_MILLIS),
+                new MERGE3().setMinInterval(LEAST_MERGE_MILLIS)
+                        .setMaxInterval(Math.max(MOST_MERGE_MILLIS, settings.nodes() * MERGE_MILLIS_A_NODE)),
                 new SocketRing(settings),
-                new Heartbeats(settings.token()),
-                new NAKACK2().setXmitInterval(RESEND_MILLIS),
-                new UNICAST3().setXmitInterval(RESEND_MILLIS),
+                new Heartbeats(settings.token(), settings.nodes()),
+                // What one member has missed is sent again to that member, not to all.
+                new NAKACK2().useMcastXmit(false).setXmitInterval(resend).logDiscardMessages(false),
+                new UNICAST3().setXmitInterval(resend),
                 new STABLE(),
-                new GMS().setJoinTimeout(joinMillis(settings.nodes()))
+                new BatchedJoins(settings.nodes(), settings.token()).setJoinTimeout(joinMillis(settings.nodes()))
                         .setViewAckCollectionTimeout(VIEW_ACK_MILLIS)
                         .setLogCollectMessages(false)
                         .printLocalAddress(false),

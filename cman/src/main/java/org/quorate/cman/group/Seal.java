@@ -10,7 +10,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import javax.crypto.AEADBadTagException;
@@ -49,6 +51,8 @@ public final class Seal extends Protocol {
     private final SecretKey key;
     private final Function<Address, Optional<InetAddress>> origin;
     private final SecureRandom random = new SecureRandom();
+    /** Creating a cipher and expanding its key costs more than opening a heartbeat. */
+    private final Queue<Cipher> idle = new ConcurrentLinkedQueue<>();
     private final AtomicLong lastNumber = new AtomicLong();
     private final KeyMismatches mismatches = new KeyMismatches(System::nanoTime);
     private final ReplayFilter replays = new ReplayFilter();
@@ -108,6 +112,7 @@ public final class Seal extends Protocol {
             int done = cipher.update(plain.getArray(), plain.getOffset(), plain.getLength(), sealed, NONCE_BYTES);
             var number = ByteBuffer.allocate(Long.BYTES).putLong(lastNumber.incrementAndGet()).array();
             cipher.doFinal(number, 0, Long.BYTES, sealed, NONCE_BYTES + done);
+            idle.add(cipher);
             // The transport goes by these flags: out of band, not to be looped back, and so on.
             return new BytesMessage(message.dest(), sealed)
                     .setSrc(message.src())
@@ -129,12 +134,13 @@ public final class Seal extends Protocol {
             }
             var cipher = cipher(Cipher.DECRYPT_MODE, Arrays.copyOfRange(sealed, from, from + NONCE_BYTES));
             var plain = cipher.doFinal(sealed, from + NONCE_BYTES, length - NONCE_BYTES);
+            idle.add(cipher);
             return Optional.ofNullable(read(plain, message));
         } catch (AEADBadTagException otherKey) {
             origin.apply(message.src()).map(InetAddress::getHostAddress).ifPresent(mismatches::heard);
             tellOfStranger(message.src(), "it has a different cluster key; compare /etc/cluster/authkey on both nodes");
         } catch (Exception foreign) {
-            tellOfStranger(message.src(), foreign.getMessage());
+            tellOfStranger(message.src(), Objects.requireNonNullElse(foreign.getMessage(), "they are malformed"));
         }
         return Optional.empty();
     }
@@ -163,7 +169,8 @@ public final class Seal extends Protocol {
     }
 
     private Cipher cipher(int mode, byte[] nonce) throws GeneralSecurityException {
-        var cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        var used = idle.poll();
+        var cipher = used != null ? used : Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
         return cipher;
     }

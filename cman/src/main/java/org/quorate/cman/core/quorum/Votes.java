@@ -120,7 +120,8 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
             expects.put(n.id(), Math.max(least, removed == 0 ? expected : Math.max(expected - removed, present)));
         });
         int known = deciding.stream().mapToInt(n -> expects.get(n.id())).max().orElse(least);
-        nodes.stream().filter(n -> !deciding.contains(n)).forEach(n ->
+        var deciders = new TreeSet<>(deciding.stream().map(NodeReport::id).toList());
+        nodes.stream().filter(n -> !deciders.contains(n.id())).forEach(n ->
                 expects.merge(n.id(), Math.max(known, present), Math::min));
         int expected = expects.values().stream().mapToInt(v -> v).max().orElse(0);
         boolean mayLower = ordered
