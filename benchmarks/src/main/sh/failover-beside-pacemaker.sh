@@ -180,7 +180,7 @@ note() {
     {
         echo "round $1 $fault $nodes $token"
         echo "client $found"
-        tail -n 20 "$shared/events" | sed 's/^/event /'
+        tail -n 20 "$shared/events" | sed -n "/ ${letter[$1]}[0-9] /s/^/event /p"
         for host in "${hosts[@]}"; do
             [ "${host%?}" = "${letter[$1]}" ] || continue
             [ "$(site state "$host")" = on ] || continue

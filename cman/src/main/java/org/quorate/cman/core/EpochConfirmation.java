@@ -32,7 +32,7 @@ final class EpochConfirmation {
     }
 
     List<MembershipEffect> hold(MembershipEvent.ClientAsked asked, CmanRequest.SendConfirmed send, Moment now) {
-        if (!me.groups().isOwner(asked.client(), send.group())) {
+        if (send.epoch() == me.epoch().number() && !me.groups().isOwner(asked.client(), send.group())) {
             return ClientRequests.refuse(asked, "EINVAL", "not in group " + send.group());
         }
         var effects = new ArrayList<MembershipEffect>();

@@ -31,7 +31,7 @@ final class Heartbeats extends FailureDetection {
     private static final double QUIET_BEATS = 3.5;
 
     /** With headers and seal no more than 1280 bytes, which is the least that IPv6 asks of a path. */
-    private static final int BEAT_BYTES = 1024;
+    static final int BEAT_BYTES = 1024;
 
     private final Map<Address, Silence> silences = new ConcurrentHashMap<>();
     private final long lookMillis;

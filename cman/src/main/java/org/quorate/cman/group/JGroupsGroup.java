@@ -99,6 +99,7 @@ public final class JGroupsGroup implements GroupTransport {
         long resend = Math.clamp(settings.nodes() * RESEND_MILLIS_A_NODE, RESEND_MILLIS,
                 Math.max(RESEND_MILLIS, settings.token().toMillis() / 10));
         stack.addAll(List.of(
+                new StallGuard(System::nanoTime),
                 settings.transport() == Transport.UDPU
                         ? new TCPPING().setPortRange(0).setInitialHosts2(settings.hosts().addresses())
                         : new PING(),

@@ -110,6 +110,22 @@ class BrokenNodeTest {
                 () -> machines.sh(survivor, "cat /run/override").contains("status 1"));
     }
 
+    @Test
+    void fencesTheNodeWhoseDiskHangs() {
+        Needs.programs("bindfs");
+        machines.sh(broken, "for d in /var/lib/cluster /var/log/cluster; do mkdir -p $d $d.disk;"
+                + " setsid bindfs -f $d.disk $d >/dev/null 2>&1 & echo $! >> /run/disks; done");
+        machines.await("both are mounted", () -> broken.run("sh", "-c",
+                "mountpoint /var/lib/cluster && mountpoint /var/log/cluster").success());
+        start();
+
+        machines.sh(broken, "kill -STOP $(cat /run/disks)");
+        // A new epoch must be written down.
+        machines.machine(3).signal("fenced", "KILL");
+
+        awaitFencedAlone("its disk hangs");
+    }
+
     /** The node that will break joins first, which makes it the coordinator of views, and gets the service. */
     private void start() {
         machines.sh(broken, "/etc/init.d/ccsd start && cman_tool join -w");
