@@ -51,7 +51,7 @@ final class VictimProgress {
     Optional<Moment> workedOnSince = Optional.empty();
     /** The node that the log last named as fencing it instead, so that this is logged once. */
     Optional<NodeId> deferredTo = Optional.empty();
-    /** Whether its fence device said so before it counted as failed. */
+    /** Whether its fence device has reported it off. */
     boolean off;
     /** What its fence device says of it; asked only where that can spare it, or spare us the wait. */
     final PowerQuery power;

@@ -135,7 +135,7 @@ final class Victims {
                 continue;
             }
             if (view.mayFence() && progress.off) {
-                foundOff(view, progress, todo);
+                foundOff(view, claims, progress, todo);
                 continue;
             }
             if (view.mayFence() && progress.power.isDue(now)) {
@@ -264,7 +264,7 @@ final class Victims {
             return;
         }
         if (power == Power.OFF) {
-            foundOff(view, progress, todo);
+            progress.off = true;
             return;
         }
         if (news && progress.power.isStranger()) {
@@ -275,11 +275,14 @@ final class Victims {
         wakeFor(view, progress, now, todo);
     }
 
-    private static void foundOff(DomainView view, VictimProgress progress, List<FenceEffect> todo) {
+    private static void foundOff(DomainView view, Claims claims, VictimProgress progress, List<FenceEffect> todo) {
         progress.cutOff(view.epoch().number());
         todo.add(new ReportFenced(progress.node(), progress.victim.name(), progress.through, "agent", Reason.FOUND_OFF,
                 ""));
-        todo.add(new SwitchOn(progress.node(), progress.victim.name()));
+        // The agent of a running fence_node has switched it off, and waits to see it off.
+        if (claims.holder(progress.node()).isEmpty()) {
+            todo.add(new SwitchOn(progress.node(), progress.victim.name()));
+        }
     }
 
     /** A person says that it is off: there is no use in waiting for it. */
