@@ -96,6 +96,9 @@ slot() {
     mkdir -p $disk/etc/cluster $disk/usr/sbin $disk/var/log
     cp -R --preserve=mode "$conf/disk/." $disk
     echo "$name" > $disk/etc/hostname
+    # All blades share this machine's processors, so ricci starts only where a console is wanted.
+    mkdir -p $disk/etc/default
+    echo RICCI_START=no >> $disk/etc/default/cman
     chmod 640 $disk/etc/cluster/cluster.conf 2>/dev/null || :     # a site may have none
     cp -p $here/authkey $disk/etc/cluster/authkey
     echo '# No name server here: who asks for one is refused at once instead of waiting.' > $disk/etc/resolv.conf

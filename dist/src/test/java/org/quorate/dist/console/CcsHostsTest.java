@@ -52,7 +52,8 @@ class CcsHostsTest {
             assertThat(machines.sh(one, "ccs --checkconf --status --stopall"))
                     .contains("All nodes in sync.", "quorate=\"true\"", "running=\"true\"", "Stopped amcluster2");
 
-            machines.sh(two, "/etc/init.d/ricci stop && ! ls /run/cluster/ricci* && /etc/init.d/cman start");
+            machines.sh(two, "/etc/init.d/ricci stop && ! ls /run/cluster/ricci*"
+                    + " && rm /etc/default/cman && /etc/init.d/cman start");
             machines.await("ricci started by cman", () -> one.run("ccs", "-h", "amcluster2", "--lsnodes").success());
             machines.sh(two, "ricci_admin revoke ccs@am1");
             assertThat(machines.sh(one, "! ccs -h amcluster2 --lsnodes")).contains("Not yet authenticated");
