@@ -1,21 +1,17 @@
 #!/bin/bash
 # the web console on the demo's two nodes: first page, delay of live state, memory, and a large overview
 #
-# Needs root, Chromium, and "npm ci" in conga/web.
+# Needs root, OpenSSL, Chromium, and "npm ci" in conga/web.
 set -euo pipefail
 home=$1 tree=$2
 work=$(mktemp -d)
 java=$(sh "$home/dist/src/main/package/java.sh" "$tree/usr/lib/quorate/launch")
 
-coproc demo {
-    exec "$java" -Xmx64m -Dquorate.source="$home" -Dquorate.claim="$work/claim" \
-        -cp "$tree/usr/lib/quorate/quorate-dist.jar" org.quorate.dist.demo.Demo up --console
-}
-trap 'kill "$demo_PID"; wait; rm -rf "$work"' EXIT
-until [[ ${line:-} = One-time* ]]; do
-    read -r line <&"${demo[0]}"
-done
+trap '[ -z "${holder:-}" ] || kill -KILL "$holder"; rm -rf "$work"' EXIT
+"$java" -Xmx64m -Dquorate.source="$home" -Dquorate.claim="$work/claim" \
+    -cp "$tree/usr/lib/quorate/quorate-dist.jar" org.quorate.dist.demo.Demo up --console > "$work/out"
 . "$work/claim/site"
+line=$(grep ^One-time "$work/out")
 nsenter -t "$ground" -m -n -p sh /run/quorate-site/ground/site.sh at client \
     node "$home/benchmarks/src/main/console/measure.mjs" "$(command -v chromium)" "${line##* }"
 echo "load average: $(cut -d' ' -f1 /proc/loadavg) on $(nproc) cores"

@@ -57,7 +57,7 @@ public final class Demo {
     /** Runs it. */
     public static void main(String[] words) throws IOException {
         List<String> wishes = List.of(words);
-        boolean keep = wishes.contains("--keep") || wishes.contains("up");
+        boolean keep = wishes.contains("--keep") || wishes.contains("up") || wishes.contains("--console");
         Site.Plan plan = Site.Plan.amha(Path.of(System.getProperty("quorate.source", ".")).toAbsolutePath());
         int status = 1;
         try (Site site = Site.build(plan)) {
@@ -68,8 +68,8 @@ public final class Demo {
             status = wishes.contains("up") ? demo.up() : demo.all();
             if (status == 0 && wishes.contains("--console")) {
                 status = 1;
-                new DemoConsole(site, plan.tree()).serve(System.out);
-                System.exit(0);
+                new DemoConsole(site, plan.tree()).start(System.out);
+                status = 0;
             }
             Runtime.getRuntime().removeShutdownHook(closing);
             if (keep) {

@@ -25,7 +25,8 @@ public final class Station {
         return new ProcessBuilder(asking(command)).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     }
 
-    private List<String> asking(String... command) {
+    /** The command line that runs a command at it. */
+    List<String> asking(String... command) {
         return ground.asking(Stream.concat(Stream.of("at", name), Stream.of(command)).toArray(String[]::new));
     }
 }
