@@ -4,10 +4,12 @@ import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { formatTime, language, setLanguage, t, toggleTheme } from './i18n';
 import { Account, Audit, Users } from './pages/access';
 import { Activity, describeTask, Logs } from './pages/activity';
+import { Certificate } from './pages/certificate';
 import { Clusters, ClusterWizard } from './pages/clusters';
 import { Domains, Fencing, Quorum, Resources, Settings } from './pages/configuration';
 import { Versions } from './pages/history';
 import { Login, PasswordAgain } from './pages/login';
+import { Management } from './pages/management';
 import { Nodes } from './pages/nodes';
 import { Overview, problems } from './pages/overview';
 import { Review } from './pages/review';
@@ -42,10 +44,16 @@ function navigation(): Page[][] {
   if (!clusterName.value) {
     return [
       [page('', t('Clusters'), 'topology', Clusters), page('account', t('Account'), 'settings', Account)],
-      may('ADMIN') ? [page('users', t('Users'), 'access', Users), page('audit', t('Audit'), 'history', Audit)] : [],
+      may('ADMIN')
+        ? [
+            page('users', t('Users'), 'access', Users),
+            page('audit', t('Audit'), 'history', Audit),
+            page('certificate', t('Certificate'), 'file', Certificate),
+          ]
+        : [],
     ];
   }
-  return [
+  const groups = [
     [
       page('', t('Overview'), 'overview', Overview),
       page('activity', t('Activity'), 'activity', Activity),
@@ -66,6 +74,7 @@ function navigation(): Page[][] {
       page('history', t('History'), 'history', Versions),
     ],
   ].map((group) => group.filter((one) => one.needs || !isFile()));
+  return session.value?.member ? [[page('', t('Management'), 'overview', Management, 'text')], ...groups] : groups;
 }
 
 export function App() {

@@ -25,6 +25,7 @@ export interface Service {
 }
 
 export interface Status {
+  cluster: string;
   node: string;
   configVersion: number;
   nodes: ClusterNode[];
@@ -141,6 +142,7 @@ export interface Session {
   permissions: Record<string, string[]>;
   csrf?: string;
   system?: boolean;
+  method?: string;
   file?: string;
   member?: boolean;
 }

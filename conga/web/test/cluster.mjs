@@ -15,29 +15,14 @@ import {
   scenario,
   see,
 } from './browser.mjs';
+import { addFencing, apply, enrol, PASSWORD, sh } from './console.mjs';
 
-const PASSWORD = 'correct horse battery';
-const sh = (machine, line) => request('sh', machine, line);
 const seat = (number) =>
   page
     .locator('.board tbody tr')
     .first()
     .locator('td')
     .nth(number - 1);
-
-async function enrol(number) {
-  await press('Show fingerprint');
-  const [, fingerprint, , code] = (await sh(number, 'ricci_admin enrol')).split(/\s+/);
-  await see(fingerprint, dialog);
-  await answer({ 'The fingerprints are the same': true, Code: code }, 'Connect');
-}
-
-async function apply(version, reason) {
-  await fill({ Reason: reason });
-  await press('Apply');
-  await see(`Version ${version} is applied.`);
-  await press('Dismiss');
-}
 
 async function createsTheUsers() {
   const token = (await sh(1, 'luci_admin init')).trim().split(' ').at(-1);
@@ -47,7 +32,7 @@ async function createsTheUsers() {
   await press('Create and log in');
   await open('Users');
   await press('Add user…');
-  await answer({ Name: 'vera', 'System account of this machine': true, 'All clusters': 'VIEWER' }, 'Save');
+  await answer({ Name: '@watchers', 'All clusters': 'VIEWER' }, 'Save');
   await inspect('users');
 }
 
@@ -67,15 +52,11 @@ async function createsAClusterOfThree() {
 }
 
 async function addsFencingAndAService() {
-  await open('Fencing');
-  await add('Add fence device…', { name: 'AMM', agent: 'fence_bladecenter' });
-  await fill({ ip: '192.168.110.47', username: 'USERID', password: 'PASSW0RD' });
-  for (const number of ['1', '2', '3']) {
-    await open('Nodes', 'amcluster' + number);
-    await add('Add fence method…', { Port: number });
-  }
+  await addFencing('1', '2', '3');
   await inspect('node');
   await open('Fencing', 'AMM');
+  await page.getByRole('button', { name: /^More settings/ }).click();
+  await fill({ power_wait: '0' });
   await press('Test connection');
   await dialog.getByRole('row', { name: /^amcluster3 on/ }).waitFor();
   await press('Close');
@@ -154,7 +135,7 @@ async function replacesTheMachine() {
 }
 
 async function refusesAViewer() {
-  await sh(1, `useradd vera && echo 'vera:${PASSWORD}' | chpasswd`);
+  await sh(1, `groupadd watchers && useradd -G watchers vera && echo 'vera:${PASSWORD}' | chpasswd`);
   await press('Log out');
   await fill({ User: 'vera', Password: 'not her password' });
   await press('Log in');
@@ -193,6 +174,7 @@ async function stopsTheCluster() {
   await inspect('account');
   await open('Audit');
   await see('POST /clusters/factory/stop');
+  await see('verified');
 }
 
 await scenario(

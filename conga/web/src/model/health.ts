@@ -17,6 +17,7 @@ const TONES: Attributes = {
   quorate: 'ok',
   succeeded: 'ok',
   on: 'ok',
+  verified: 'ok',
   lost: 'error',
   failed: 'error',
   inquorate: 'error',
@@ -54,14 +55,14 @@ export function problemsOf(state: ClusterState, root?: Tree): Problem[] {
         : { tone: 'error', title: t('The cluster is stopped'), advice: t('Start it under Nodes.'), page: ['nodes'] },
     ];
   }
-  const all = [...clusterProblems(state), ...nodeProblems(state, root), ...serviceProblems(state)];
+  const all = [...clusterProblems(state, root), ...nodeProblems(state, root), ...serviceProblems(state)];
   return ['error', 'warn', 'busy'].flatMap((tone) => all.filter((problem) => problem.tone === tone));
 }
 
 const since = (state: ClusterState, subject: string, word: string) =>
   state.events.find((event) => event.subject === subject && event.state === word)?.atMs;
 
-function* clusterProblems(state: ClusterState): Iterable<Problem> {
+function* clusterProblems(state: ClusterState, root?: Tree): Iterable<Problem> {
   const { quorum, locked, servicesKnown } = state.status;
   const page = ['nodes'];
   if (!quorum.quorate) {
@@ -78,6 +79,16 @@ function* clusterProblems(state: ClusterState): Iterable<Problem> {
       page,
       title: t('The state of the services is unknown'),
       advice: t('rgmanager is stopped or still starting.'),
+    };
+  }
+  if (findAll(root, 'quorumd').some((disk) => disk.attributes.votes !== '0') && quorum.deviceVotes <= 0) {
+    yield {
+      tone: 'warn',
+      page: ['logs'],
+      title: t('The quorum disk gives no votes'),
+      advice: t(
+        'Fewer nodes may fail than planned. For a new disk, press Start all under Nodes; otherwise read the log of qdiskd.',
+      ),
     };
   }
   if (locked) {
@@ -142,7 +153,13 @@ function* serviceProblems({ status, tasks }: ClusterState): Iterable<Problem> {
         t('{0} has failed', name),
         t('It could not be stopped. Remove the cause, disable it, then enable it.'),
       );
-    } else if ((state === 'stopped' && !moving.includes(service.name)) || state === 'unknown') {
+    } else if (state === 'unknown') {
+      yield problem(
+        'error',
+        t('{0} is out of reach', name),
+        t('It starts elsewhere once {0} is fenced.', service.owner),
+      );
+    } else if (state === 'stopped' && !moving.includes(service.name)) {
       yield problem('error', t('{0} is down', name), t('Its page says what it waits for.'));
     } else if (service.frozen) {
       yield problem('warn', t('{0} is frozen', name), t('It is not checked or recovered until you unfreeze it.'));

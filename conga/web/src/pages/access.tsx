@@ -12,6 +12,16 @@ interface User {
   roles: Attributes;
 }
 
+interface Token {
+  id: string;
+  name: string;
+  expiresMs: number;
+  roles: Attributes;
+  sources: string[];
+  usedMs: number;
+  usedFrom: string;
+}
+
 const roleNames = (): Attributes => ({
   VIEWER: t('Viewer'),
   PLANNER: t('Planner'),
@@ -24,17 +34,31 @@ const roleNames = (): Attributes => ({
 });
 const scopeName = (scope: string) => (scope === '*' ? t('All clusters') : scope);
 
+const Roles = ({ roles }: { roles: Attributes }) => (
+  <>
+    {Object.entries(roles).map(([scope, role]) => (
+      <p>
+        {scopeName(scope)}: {roleNames()[role]}
+      </p>
+    ))}
+  </>
+);
+
 function UserDialog({ user, clusters, onSaved }: { user?: User; clusters: ClusterState[]; onSaved: () => void }) {
   const scopes = [...new Set(['*', ...clusters.map((cluster) => cluster.name), ...Object.keys(user?.roles ?? {})])];
   function save({ name = user!.name, password, system, ...chosen }: Attributes) {
     const roles = Object.fromEntries(
       scopes.map((scope) => [scope, chosen['role ' + scope]]).filter(([, role]) => role),
     );
-    return api('PUT', '/users/' + encodeURIComponent(name), { password, system: !!system, roles }).then(onSaved);
+    return api('PUT', '/users/' + encodeURIComponent(name), {
+      password,
+      system: !!system || name.startsWith('@'),
+      roles,
+    }).then(onSaved);
   }
   return (
     <Dialog title={user?.name ?? t('Add user')} verb={t('Save')} onSubmit={save}>
-      {!user && <Input name="name" label={t('Name')} />}
+      {!user && <Input name="name" label={t('Name')} help={t('Or @group, for all members of a system group.')} />}
       <Check name="system" label={t('System account of this machine')} on={user?.system} />
       <Input
         name="password"
@@ -70,12 +94,8 @@ export const Users = () => (
           items={users}
           row={(user) => [
             user.name,
-            user.system ? t('system') : t('local'),
-            Object.entries(user.roles).map(([scope, role]) => (
-              <p>
-                {scopeName(scope)}: {roleNames()[role]}
-              </p>
-            )),
+            user.name.startsWith('@') ? t('system group') : user.system ? t('system') : t('local'),
+            <Roles roles={user.roles} />,
             <div class="actions">
               <Button onClick={() => ask(<UserDialog user={user} clusters={clusters} onSaved={reload} />)}>
                 {t('Change…')}
@@ -87,7 +107,7 @@ export const Users = () => (
                       title={t('Remove {0}', user.name)}
                       verb={t('Remove')}
                       danger
-                      onSubmit={() => api('DELETE', '/users/' + user.name).then(reload)}
+                      onSubmit={() => api('DELETE', '/users/' + encodeURIComponent(user.name)).then(reload)}
                     />,
                   )
                 }
@@ -108,8 +128,18 @@ export function Audit() {
     <Loaded from={() => api<{ entries: Attributes[]; intact: boolean }>('GET', '/audit')}>
       {({ entries, intact }) => (
         <>
-          <Head title={t('Audit')} lead={t('The latest changes and refused attempts.')}>
+          <Head
+            title={t('Audit')}
+            state={intact ? 'verified' : undefined}
+            lead={t('The latest changes and refused attempts.')}
+          >
             <Filter onInput={setFilter} />
+            <a class="button" href="/api/v1/audit/csv" download>
+              {t('Export {0}', 'CSV')}
+            </a>
+            <a class="button" href="/api/v1/audit/jsonl" download>
+              {t('Export {0}', 'JSON')}
+            </a>
           </Head>
           {!intact && <Note tone="error">{t('Entries were changed or lost. Compare them with syslog.')}</Note>}
           <Table
@@ -117,10 +147,12 @@ export function Audit() {
             items={entries.filter((one) => Object.values(one).join(' ').toLowerCase().includes(filter))}
             row={(one) => [
               <Time ms={Date.parse(one.at)} />,
-              one.user,
+              <>
+                {one.user} <span class="muted">{one.method && `(${t(one.method)})`}</span>
+              </>,
               one.address,
               <>
-                <code>{one.action.replace('/api/v1', '')}</code> {one.detail}
+                <code title={one.request}>{one.action.replace('/api/v1', '')}</code> {one.detail}
               </>,
               <State word={one.result} tone={one.result === 'allowed' ? 'ok' : 'warn'} />,
             ]}
@@ -132,10 +164,11 @@ export function Audit() {
 }
 
 function TokenDialog({ onCreated }: { onCreated: () => void }) {
-  async function create({ name, days, role, cluster }: Attributes) {
+  async function create({ name, days, role, cluster, sources }: Attributes) {
     const { token } = await api<Attributes>('POST', '/tokens', {
       name,
       days: Number(days),
+      sources: sources.split(/[\s,]+/).filter(Boolean),
       roles: { [cluster || '*']: role },
     });
     onCreated();
@@ -152,6 +185,12 @@ function TokenDialog({ onCreated }: { onCreated: () => void }) {
       <Input name="days" label={t('Valid for days')} initial="90" />
       <Choice name="role" label={t('Roles')} options={Object.entries(roleNames())} />
       <Input name="cluster" label={t('Cluster')} optional help={t('Leave it empty for all clusters.')} />
+      <Input
+        name="sources"
+        label={t('Addresses')}
+        optional
+        help={t('Only from these addresses or networks, such as 10.0.0.0/24.')}
+      />
     </Dialog>
   );
 }
@@ -182,17 +221,22 @@ export function Account() {
             </Section>
           )}
         </Loaded>
-        <Loaded from={() => api<{ id: string; name: string; expiresMs: number }[]>('GET', '/tokens')}>
+        <Loaded from={() => api<Token[]>('GET', '/tokens')}>
           {(all, reload) => (
             <Section
               title={t('API tokens')}
               action={<Button onClick={() => ask(<TokenDialog onCreated={reload} />)}>{t('Add token')}…</Button>}
             >
               <Table
-                heads={[t('Name'), t('Expires'), t('Action')]}
+                heads={[t('Name'), t('Roles'), t('Addresses'), t('Last used'), t('Expires'), t('Action')]}
                 items={all}
                 row={(one) => [
                   one.name,
+                  <Roles roles={one.roles} />,
+                  one.sources.join(', '),
+                  <>
+                    <Time ms={one.usedMs} /> {one.usedFrom}
+                  </>,
                   new Date(one.expiresMs).toLocaleDateString(language.value),
                   revoke('/tokens/' + one.id, reload),
                 ]}

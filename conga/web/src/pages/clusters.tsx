@@ -72,14 +72,18 @@ function Enrol({
   name,
   onEnrolled,
   children,
-}: Parent & { base: string; name?: string; onEnrolled: (node: string, agent: AgentAddress) => unknown }) {
-  async function probe({ node = name!, host, port }: Attributes) {
+}: Parent & {
+  base: string;
+  name?: string;
+  onEnrolled: (node: string, agent: AgentAddress, atBoot: boolean) => unknown;
+}) {
+  async function probe({ node = name!, host, port, atBoot }: Attributes) {
     const agent = await api<AgentAddress>('POST', base + '/agents/probe', { host: host || node, port: Number(port) });
     let enrolled = false;
     async function enrol({ secret }: Attributes) {
       if (!enrolled) await api('POST', base + '/agents/enrol', { ...agent, secret });
       enrolled = true;
-      await onEnrolled(node, agent);
+      await onEnrolled(node, agent, !!atBoot);
     }
     ask(
       <Dialog title={t('Connect {0}', node)} verb={t('Connect')} onSubmit={enrol}>
@@ -109,9 +113,12 @@ export const ConnectNode = ({ name }: { name: string }) => (
   <Enrol
     base={inCluster('')}
     name={name}
-    onEnrolled={(node, agent) => api('PUT', inCluster(`/nodes/${encodeURIComponent(node)}/agent`), agent)}
+    onEnrolled={(node, agent, atBoot) =>
+      api('PUT', inCluster(`/nodes/${encodeURIComponent(node)}/agent?atBoot=${atBoot}`), agent)
+    }
   >
     <p>{t('A new or reinstalled machine receives cluster.conf and the cluster key, and joins as this node.')}</p>
+    <Check name="atBoot" label={t('Start the cluster when a node boots')} on />
   </Enrol>
 );
 

@@ -1,18 +1,18 @@
 // Logging in, creating the first administrator, and entering the password again.
 import { t } from '../i18n';
-import { about, api, isFile, loadSession, passwordWanted } from '../state/api';
+import { about, api, isFile, loadSession, passwordWanted, session } from '../state/api';
 import { go, pageName } from '../state/router';
-import { type Attributes } from '../types';
 import { Dialog, Input, SubmitForm } from '../ui/dialog';
 import { Head } from '../ui/parts';
 
 export function Login() {
   const setup = about.value.setup || pageName.value === 'setup';
-  async function enter(values: Attributes) {
+  async function enter(values: object) {
     await api('POST', setup ? '/setup' : '/session', values);
-    await loadSession();
     about.value = { ...about.value, setup: false };
     if (pageName.value === 'setup') go('/');
+    // After a group was made administrator, one of its members logs in.
+    if (!('user' in values && String(values.user).startsWith('@'))) await loadSession();
   }
   if (isFile())
     return (
@@ -24,7 +24,10 @@ export function Login() {
   return (
     <>
       <Head title={setup ? t('Create an administrator') : t('Log in')} />
-      <SubmitForm verb={setup ? t('Create and log in') : t('Log in')} onSubmit={enter}>
+      {about.value.certificate && !setup && (
+        <SubmitForm verb={t('Log in with your certificate')} onSubmit={() => enter({ certificate: true })} />
+      )}
+      <SubmitForm key={setup} verb={setup ? t('Create and log in') : t('Log in')} onSubmit={enter}>
         {setup && (
           <Input
             name="token"
@@ -32,7 +35,12 @@ export function Login() {
             help={t('Run luci_admin init on this machine to get one.')}
           />
         )}
-        <Input name="user" label={t('User')} complete="username" />
+        <Input
+          name="user"
+          label={t('User')}
+          complete="username"
+          help={setup ? t('Or @group, for all members of a system group.') : undefined}
+        />
         <Input
           name="password"
           label={t('Password')}
@@ -48,17 +56,18 @@ export function Login() {
 
 export function PasswordAgain() {
   const answer = passwordWanted.value;
+  const certificate = session.value?.method === 'CERTIFICATE';
   return answer ? (
     <Dialog
-      title={t('Enter your password again')}
+      title={certificate ? t('Confirm with your certificate') : t('Enter your password again')}
       verb={t('Continue')}
-      onSubmit={(values) => api('POST', '/session/fresh', values).then(() => answer(true))}
+      onSubmit={(values) => api('POST', '/session/fresh', { ...values, certificate }).then(() => answer(true))}
       onClose={() => {
         answer(false);
         passwordWanted.value = undefined;
       }}
     >
-      <Input name="password" label={t('Password')} secret complete="current-password" />
+      {!certificate && <Input name="password" label={t('Password')} secret complete="current-password" />}
     </Dialog>
   ) : null;
 }

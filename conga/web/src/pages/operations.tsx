@@ -1,5 +1,7 @@
 // Immediate actions on services and nodes. Each says what it will do before it is done.
+import { useState } from 'preact/hooks';
 import { t } from '../i18n';
+import { commandOf } from '../model/commands';
 import { shortName } from '../model/tree';
 import { api, inCluster } from '../state/api';
 import { live, nodeStatus } from '../state/live';
@@ -20,6 +22,7 @@ interface Operation {
 }
 
 function Confirm({ group, action, subjects, verb, outcome, targets }: Operation) {
+  const [chosen, choose] = useState(targets?.[0]);
   const start = ({ target }: Attributes) =>
     Promise.all(subjects.map((subject) => api('POST', inCluster(`/${group}-actions`), { action, subject, target })));
   return (
@@ -32,8 +35,16 @@ function Confirm({ group, action, subjects, verb, outcome, targets }: Operation)
     >
       <p>{outcome}</p>
       {targets && (
-        <Choice name="target" label={t('Node')} options={targets.map((name) => [name, name || t('the best one')])} />
+        <Choice
+          name="target"
+          onChange={choose}
+          label={t('Node')}
+          options={targets.map((name) => [name, name || t('the best one')])}
+        />
       )}
+      <p class="muted">
+        {t('In a shell:')} <code>{subjects.map((one) => commandOf(action, one, chosen)).join(' & ')}</code>
+      </p>
     </Dialog>
   );
 }

@@ -198,7 +198,8 @@ function Board({ status }: { status: Status }) {
       <tr key={service.name}>
         <th scope="row">
           <a href={link('services', service.name)}>{shortName(service.name)}</a>
-          {!service.owner && <State word={state} />}
+          {/* The owner's column may be scrolled out of sight. */}
+          {service.owner ? <small class="owner muted">{service.owner}</small> : <State word={state} />}
         </th>
         {status.nodes.map((node) => (
           <td class={shade(node)}>{seat(service, state, node, rankIn(domain, node.name) < Infinity)}</td>

@@ -12,6 +12,13 @@ export const isStale = computed(() => !!live.value && now.value - heardAt.value 
 
 setInterval(() => (now.value = Date.now()), 1000);
 
+/** A patch is a whole state, except that it has only the services that changed. */
+function patched(before: ClusterState, patch: ClusterState) {
+  const changed = new Map(patch.status.services.map((one) => [one.name, one]));
+  patch.status.services = before.status.services.map((one) => changed.get(one.name) ?? one);
+  return patch;
+}
+
 /** Follows the open cluster until the result is called. */
 export function followCluster() {
   let source: EventSource;
@@ -23,8 +30,11 @@ export function followCluster() {
   };
   const connect = () => {
     source = new EventSource('/api/v1' + inCluster('/stream'));
-    source.addEventListener('snapshot', (event) => accept(JSON.parse(event.data)));
-    source.addEventListener('alive', () => accept(live.peek()));
+    // Patches follow the stream's own state; a poll may have shown another meanwhile.
+    let streamed: ClusterState;
+    source.addEventListener('snapshot', (event) => accept((streamed = JSON.parse(event.data))));
+    source.addEventListener('patch', (event) => accept((streamed = patched(streamed, JSON.parse(event.data)))));
+    source.addEventListener('alive', () => accept(streamed));
   };
   const timer = setInterval(() => {
     if (source.readyState === EventSource.OPEN && !isStale.peek()) return;

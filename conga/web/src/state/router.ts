@@ -21,7 +21,7 @@ export function go(address: string, replace = false) {
 addEventListener('popstate', () => (route.value = readAddress()));
 addEventListener('click', (event) => {
   const address = (event.target as Element).closest('a')?.getAttribute('href');
-  if (address?.startsWith('/') && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
+  if (address?.startsWith('/') && !address.startsWith('/api/') && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
     event.preventDefault();
     go(address);
   }

@@ -14,7 +14,7 @@ import org.quorate.conga.security.Permission;
 import org.quorate.conga.security.Tokens;
 
 /**
- * A user of the console.
+ * A user of the console, or a system group if the name begins with {@code @}.
  *
  * @param hash  {@code rounds:salt:PBKDF2} of the password; empty for a system account, which PAM checks
  * @param roles by cluster name, or by {@code *} for all clusters and the console itself
@@ -22,13 +22,24 @@ import org.quorate.conga.security.Tokens;
 record Account(String name, String hash, Map<String, Role> roles, List<ApiToken> tokens) {
     static final String EVERYWHERE = "*";
 
+    static final String USER_NAME = "\\w[\\w.@-]{0,63}";
     private static final int ROUNDS = 600_000;
 
-    /** A token may do what both its user's roles and its own allow. */
-    record ApiToken(String id, String name, String digest, long expiresMs, Map<String, Role> roles) {}
-
     Account {
-        ApiException.require(name, "\\w[\\w.@-]{0,63}", "a user name has 1 to 64 letters, digits, or . _ @ -");
+        ApiException.require(name, USER_NAME + "|@\\w[\\w .@-]{0,63}",
+                "a name has 1 to 64 letters, digits, or . _ @ -");
+        if (name.startsWith("@") && !hash.isEmpty()) {
+            throw ApiException.invalid("a group has no password; leave it empty");
+        }
+    }
+
+    boolean isGroup() {
+        return name.startsWith("@");
+    }
+
+    /** How its password is checked. */
+    LoginPolicy.Method method() {
+        return hash.isEmpty() ? LoginPolicy.Method.SYSTEM : LoginPolicy.Method.LOCAL;
     }
 
     boolean may(Permission permission, String cluster) {
@@ -53,9 +64,8 @@ record Account(String name, String hash, Map<String, Role> roles, List<ApiToken>
         return derive(password, ROUNDS, Tokens.random(26));
     }
 
-    /** Does the same work for an empty hash, so that the time does not tell which local accounts exist. */
     static boolean matches(String password, String hash) {
-        var parts = (hash.isEmpty() ? ROUNDS + ":none" : hash).split(":");
+        var parts = hash.split(":");
         return Tokens.matches(derive(password, Integer.parseInt(parts[0]), parts[1]), hash);
     }
 

@@ -28,7 +28,14 @@ final class AccountApi {
 
     private record Password(String password) {}
 
-    private record NewToken(String name, int days, Map<String, Role> roles) {}
+    private record NewToken(String name, int days, Map<String, Role> roles, List<String> sources) {}
+
+    private record Secret(String token) {}
+
+    private record ListedUser(String name, boolean system, Map<String, Role> roles) {}
+
+    private record ListedToken(String id, String name, long expiresMs, Map<String, Role> roles, List<String> sources,
+            long usedMs, String usedFrom) {}
 
     AccountApi(Router<Permission> router, Guard guard, Accounts accounts, Sessions sessions, InstantSource clock) {
         this.guard = guard;
@@ -36,18 +43,25 @@ final class AccountApi {
         this.sessions = sessions;
         this.clock = clock;
         router.add("GET", "/api/v1/users", Permission.ADMIN, _ -> accounts.all().stream()
-                .map(one -> Map.of("name", one.name(), "system", one.hash().isEmpty(), "roles", one.roles())).toList());
-        router.action("PUT", "/api/v1/users/{user}", Permission.ADMIN, this::putUser);
+                .map(one -> new ListedUser(one.name(), one.hash().isEmpty(), one.roles())).toList())
+                .summary("The users and groups").returns(ListedUser[].class);
+        router.action("PUT", "/api/v1/users/{user}", Permission.ADMIN, this::putUser)
+                .summary("Create or change a user or @group").takes(User.class);
         router.action("DELETE", "/api/v1/users/{user}", Permission.ADMIN, call -> {
             accounts.change(call.parameter("user"), _ -> Optional.empty());
             sessions.end(call.parameter("user"), _ -> true);
-        });
-        router.action("PUT", "/api/v1/password", Permission.SELF, this::changePassword);
+        }).summary("Remove a user or @group");
+        router.action("PUT", "/api/v1/password", Permission.SELF, this::changePassword)
+                .summary("Change your password").takes(Password.class);
         router.add("GET", "/api/v1/tokens", Permission.SELF, call -> guard.account(call).tokens().stream()
-                .map(one -> Map.of("id", one.id(), "name", one.name(), "expiresMs", one.expiresMs())).toList());
-        router.add("POST", "/api/v1/tokens", Permission.SELF, this::createToken);
+                .map(one -> new ListedToken(one.id(), one.name(), one.expiresMs(), one.roles(), one.sources(),
+                        one.usedMs(), one.usedFrom())).toList())
+                .summary("Your tokens").returns(ListedToken[].class);
+        router.add("POST", "/api/v1/tokens", Permission.SELF, this::createToken)
+                .summary("Create a token").takes(NewToken.class).returns(Secret.class);
         router.action("DELETE", "/api/v1/tokens/{id}", Permission.SELF,
-                call -> changeTokens(call, tokens -> tokens.filter(one -> !one.id().equals(call.parameter("id")))));
+                call -> changeTokens(call, tokens -> tokens.filter(one -> !one.id().equals(call.parameter("id")))))
+                .summary("Revoke a token");
     }
 
     private void putUser(Exchange call) throws IOException {
@@ -88,14 +102,16 @@ final class AccountApi {
         }
         String id = Tokens.random(8);
         String secret = "rhc_" + id + "_" + Tokens.secret();
-        var token = new Account.ApiToken(id, wanted.name(), Tokens.digest(secret),
-                clock.millis() + Duration.ofDays(wanted.days()).toMillis(), wanted.roles());
+        var token = new ApiToken(id, wanted.name(), Tokens.digest(secret),
+                clock.millis() + Duration.ofDays(wanted.days()).toMillis(), wanted.roles(), wanted.sources(), 0, "");
         changeTokens(call, tokens -> Stream.concat(tokens, Stream.of(token)));
-        return Map.of("token", secret);
+        return new Secret(secret);
     }
 
-    private void changeTokens(Exchange call, UnaryOperator<Stream<Account.ApiToken>> change) throws IOException {
-        accounts.change(call.user(),
-                old -> old.map(account -> account.withTokens(change.apply(account.tokens().stream()).toList())));
+    private void changeTokens(Exchange call, UnaryOperator<Stream<ApiToken>> change) throws IOException {
+        String user = guard.login(call).user();
+        // A member of a group has no stored account until its first token.
+        accounts.change(user, old -> old.or(() -> Optional.of(new Account(user, "", Map.of(), List.of())))
+                .map(account -> account.withTokens(change.apply(account.tokens().stream()).toList())));
     }
 }

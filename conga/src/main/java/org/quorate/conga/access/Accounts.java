@@ -11,7 +11,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Json;
-import org.quorate.conga.security.Pam;
 import org.quorate.conga.security.Permission;
 import org.quorate.conga.security.Tokens;
 
@@ -52,12 +51,6 @@ public final class Accounts {
         }
         Json.store(folder.resolve("users.json"), next);
         all = next;
-    }
-
-    boolean accepts(String name, String password) {
-        var account = find(name);
-        return Account.matches(password, account.map(Account::hash).orElse(""))
-                || account.filter(one -> one.hash().isEmpty()).isPresent() && Pam.accepts("luci", name, password);
     }
 
     /** Makes a one-time password. Only its digest is stored. */

@@ -1,28 +1,40 @@
 package org.quorate.conga.access;
 
+import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import org.quorate.conga.host.SystemAccounts;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Router;
 import org.quorate.conga.security.Permission;
 import org.quorate.conga.security.Throttle;
 import org.quorate.conga.security.Tokens;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Authenticates a request and checks the permission of its route. Whatever is not granted is refused. */
 public final class Guard {
-    static final String COOKIE = "__Host-console";
+    /** The name of the session cookie. */
+    public static final String COOKIE = "__Host-console";
+    private static final Logger LOG = LoggerFactory.getLogger(Guard.class);
+    /** A token's last use is written at most this often. */
+    private static final Duration USE_PRECISION = Duration.ofMinutes(1);
 
     private final Accounts accounts;
+    private final Users users;
     private final Sessions sessions;
     private final InstantSource clock;
 
     /** Creates the guard and adds the routes for sessions and accounts. */
-    public Guard(Router<Permission> router, Accounts accounts, InstantSource clock, SessionLimits limits) {
+    public Guard(Router<Permission> router, Accounts accounts, SystemAccounts system, InstantSource clock,
+            LoginPolicy policy) {
         this.accounts = accounts;
         this.clock = clock;
-        sessions = new Sessions(clock, limits);
-        new SessionApi(router, this, accounts, sessions, new Throttle(clock));
+        sessions = new Sessions(clock, policy);
+        users = new Users(accounts, system, clock);
+        new SessionApi(router, this, accounts, sessions, new Authenticator(users, policy, new Throttle(clock)));
         new AccountApi(router, this, accounts, sessions, clock);
     }
 
@@ -33,8 +45,12 @@ public final class Guard {
             return;
         }
         var account = account(call);
-        call.authenticatedAs(account.name());
+        findToken(call, account).ifPresent(token -> {
+            call.authenticatedAs(account.name(), "token " + token.id());
+            recordUse(call, token);
+        });
         findLogin(call).ifPresent(login -> {
+            call.authenticatedAs(account.name(), login.proof().methodName());
             if (call.writes() && !Tokens.matches(call.header("X-CSRF-Token"), login.csrf())) {
                 throw new ApiException(403, "csrf", "send the X-CSRF-Token of GET /api/v1/session");
             }
@@ -49,6 +65,17 @@ public final class Guard {
         }
         if (call.writes() && permission.needsFreshLogin()) {
             requireFresh(call);
+        }
+    }
+
+    private void recordUse(Exchange call, ApiToken token) {
+        try {
+            if (clock.millis() - token.usedMs() >= USE_PRECISION.toMillis()) {
+                accounts.change(call.user(), old -> old.map(account -> account.withTokens(account.tokens().stream()
+                        .map(one -> one.equals(token) ? one.used(call.address(), clock.millis()) : one).toList())));
+            }
+        } catch (IOException failed) {
+            LOG.warn("cannot record the use of token {}: {}", token.id(), failed.getMessage());
         }
     }
 
@@ -77,20 +104,22 @@ public final class Guard {
 
     private Optional<Account> findAccount(Exchange call) {
         if (!call.header("Authorization").startsWith("Bearer ")) {
-            return findLogin(call).flatMap(login -> accounts.find(login.user()));
+            return findLogin(call).flatMap(login -> users.find(login.user()));
         }
         return accounts.all().stream().filter(account -> findToken(call, account).isPresent()).findFirst();
     }
 
-    private Optional<Account.ApiToken> findToken(Exchange call, Account account) {
+    private Optional<ApiToken> findToken(Exchange call, Account account) {
         String digest = Tokens.digest(call.header("Authorization").replaceFirst("^Bearer ", ""));
         return account.tokens().stream()
-                .filter(one -> Tokens.matches(digest, one.digest()) && clock.millis() < one.expiresMs()).findFirst();
+                .filter(one -> Tokens.matches(digest, one.digest()) && one.admits(call.address(), clock.millis()))
+                .findFirst();
     }
 
     private boolean may(Exchange call, Account account, Permission permission, String cluster) {
-        return account.may(permission, cluster) && (call.header("Authorization").isEmpty() || findToken(call, account)
-                .filter(token -> Account.allows(token.roles(), permission, cluster)).isPresent());
+        return users.may(account, permission, cluster) && (call.header("Authorization").isEmpty()
+                || findToken(call, account).filter(token -> Account.allows(token.roles(), permission, cluster))
+                        .isPresent());
     }
 
     private static ApiException notLoggedIn() {

@@ -4,13 +4,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Router;
 import org.quorate.conga.security.Permission;
-import org.quorate.conga.security.Throttle;
-import org.quorate.conga.security.Tokens;
 
 /** The routes for the first administrator, logging in and out, and a user's own sessions. */
 final class SessionApi {
@@ -20,72 +17,74 @@ final class SessionApi {
     private final Guard guard;
     private final Accounts accounts;
     private final Sessions sessions;
-    private final Throttle throttle;
-
-    private record Credentials(String user, String password) {}
+    private final Authenticator authenticator;
 
     private record Setup(String token, String user, String password) {}
 
-    SessionApi(Router<Permission> router, Guard guard, Accounts accounts, Sessions sessions, Throttle throttle) {
+    private record Session(String user, boolean system, LoginPolicy.Method method, String csrf,
+            Map<String, Set<Permission>> permissions) {}
+
+    private record Listed(String id, String address, long beganMs) {}
+
+    SessionApi(Router<Permission> router, Guard guard, Accounts accounts, Sessions sessions,
+            Authenticator authenticator) {
         this.guard = guard;
         this.accounts = accounts;
         this.sessions = sessions;
-        this.throttle = throttle;
-        router.action("POST", "/api/v1/setup", Permission.PUBLIC, this::setUp);
-        router.action("POST", SESSION, Permission.PUBLIC, call -> {
-            var given = call.body(Credentials.class);
-            verify(call, given.user(), given.password());
-            begin(call, given.user());
-        });
-        router.add("GET", SESSION, Permission.SELF, this::describe);
+        this.authenticator = authenticator;
+        router.action("POST", "/api/v1/setup", Permission.PUBLIC, this::setUp)
+                .summary("Make a user or @group administrator, with the one-time password").takes(Setup.class);
+        router.action("POST", SESSION, Permission.PUBLIC,
+                call -> begin(call, authenticator.verify(call, call.body(Authenticator.Credentials.class))))
+                .summary("Log in").takes(Authenticator.Credentials.class);
+        router.add("GET", SESSION, Permission.SELF, this::describe)
+                .summary("Your permissions and CSRF token").returns(Session.class);
         router.action("DELETE", SESSION, Permission.SELF, call -> {
             end(call.user(), guard.login(call).id());
             call.respondWith("Set-Cookie", Guard.COOKIE + "=; Max-Age=0" + COOKIE_RULES);
-        });
-        router.action("POST", SESSION + "/fresh", Permission.SELF, call -> {
-            verify(call, call.user(), call.body(Credentials.class).password());
-            sessions.touch(guard.login(call), true);
-        });
+        }).summary("Log out");
+        router.action("POST", SESSION + "/fresh", Permission.SELF, this::refresh)
+                .summary("Give your password or certificate again").takes(Authenticator.Credentials.class);
         router.add("GET", SESSION + "/list", Permission.SELF, call -> sessions.of(call.user()).stream()
-                .map(one -> Map.of("id", one.id(), "address", one.address(), "beganMs", one.began().toEpochMilli()))
-                .toList());
+                .map(one -> new Listed(one.id(), one.address(), one.began().toEpochMilli())).toList())
+                .summary("Your sessions").returns(Listed[].class);
         router.action("DELETE", SESSION + "/list/{id}", Permission.SELF,
-                call -> end(call.user(), call.parameter("id")));
+                call -> end(guard.login(call).user(), call.parameter("id"))).summary("End one of your sessions");
     }
 
     private void setUp(Exchange call) throws IOException, InterruptedException {
         var setup = call.body(Setup.class);
-        if (!throttle.attempt(List.of(call.address()),
+        if (!authenticator.throttle().attempt(List.of(call.address()),
                 () -> accounts.setUp(setup.token().strip(), setup.user(), setup.password()))) {
             throw new ApiException(401, "wrong-token", "wrong one-time password; 'luci_admin init' prints a new one");
         }
         sessions.end(setup.user(), _ -> true);
-        begin(call, setup.user());
+        accounts.find(setup.user()).filter(one -> !one.isGroup())
+                .ifPresent(user -> begin(call, new Authenticator.Proof(user.name(), user.method())));
+        call.authenticatedAs(setup.user(), "one-time password");
     }
 
-    private void verify(Exchange call, String user, String password) throws IOException, InterruptedException {
-        // An unknown name may be a password typed into the wrong field.
-        call.describe(accounts.find(user).map(Account::name).orElse("unknown user"));
-        if (!throttle.attempt(List.of(call.address(), Tokens.digest(user)), () -> accounts.accepts(user, password))) {
-            throw new ApiException(401, "wrong-password", "wrong user or password");
-        }
+    private void refresh(Exchange call) throws IOException, InterruptedException {
+        var login = guard.login(call);
+        var given = call.body(Authenticator.Credentials.class);
+        authenticator.verify(call, new Authenticator.Credentials(login.user(), given.password(), given.certificate()));
+        sessions.touch(login, true);
     }
 
-    private void begin(Exchange call, String user) {
+    private void begin(Exchange call, Authenticator.Proof proof) {
         sessions.find(call.cookie(Guard.COOKIE)).ifPresent(old -> end(old.user(), old.id()));
-        call.authenticatedAs(user);
-        call.respondWith("Set-Cookie", Guard.COOKIE + "=" + sessions.open(user, call.address()) + COOKIE_RULES);
+        call.authenticatedAs(proof.user(), proof.methodName());
+        call.respondWith("Set-Cookie", Guard.COOKIE + "=" + sessions.open(proof, call.address()) + COOKIE_RULES);
     }
 
     private void end(String user, String id) {
         sessions.end(user, login -> login.id().equals(id));
     }
 
-    private Object describe(Exchange call) {
+    private Session describe(Exchange call) {
         var account = guard.account(call);
-        var permissions = new TreeMap<String, Set<Permission>>();
-        account.roles().forEach((scope, role) -> permissions.put(scope, role.permissions()));
-        return Map.of("user", account.name(), "system", account.hash().isEmpty(), "csrf", guard.login(call).csrf(),
-                "permissions", permissions);
+        var login = guard.login(call);
+        return new Session(account.name(), account.hash().isEmpty(), login.proof().method(), login.csrf(),
+                authenticator.users().permissions(account));
     }
 }

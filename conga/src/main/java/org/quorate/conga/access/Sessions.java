@@ -16,24 +16,29 @@ final class Sessions {
     private static final int PER_USER = 20;
 
     private final InstantSource clock;
-    private final SessionLimits limits;
+    private final LoginPolicy limits;
     private final SequencedMap<String, Login> logins = new LinkedHashMap<>();
 
     /** A session; {@code proven} is when its password was last entered. */
-    record Login(String id, String user, String address, String csrf, Instant began, Instant used, Instant proven) {}
+    record Login(String id, Authenticator.Proof proof, String address, String csrf, Instant began, Instant used,
+            Instant proven) {
+        String user() {
+            return proof.user();
+        }
+    }
 
-    Sessions(InstantSource clock, SessionLimits limits) {
+    Sessions(InstantSource clock, LoginPolicy limits) {
         this.limits = limits;
         this.clock = clock;
     }
 
     /** Begins a session and returns its cookie. */
-    synchronized String open(String user, String address) {
+    synchronized String open(Authenticator.Proof proof, String address) {
         logins.values().removeIf(this::expired);
-        of(user).reversed().stream().skip(PER_USER - 1).forEach(old -> logins.remove(old.id()));
+        of(proof.user()).reversed().stream().skip(PER_USER - 1).forEach(old -> logins.remove(old.id()));
         String cookie = Tokens.secret();
         var now = clock.instant();
-        var login = new Login(Tokens.digest(cookie), user, address, Tokens.secret(), now, now, now);
+        var login = new Login(Tokens.digest(cookie), proof, address, Tokens.secret(), now, now, now);
         logins.put(login.id(), login);
         return cookie;
     }
@@ -49,7 +54,7 @@ final class Sessions {
     synchronized void touch(Login login, boolean proven) {
         var now = clock.instant();
         logins.computeIfPresent(login.id(), (id, old) ->
-                new Login(id, old.user(), old.address(), old.csrf(), old.began(), now, proven ? now : old.proven()));
+                new Login(id, old.proof(), old.address(), old.csrf(), old.began(), now, proven ? now : old.proven()));
     }
 
     synchronized void end(String user, Predicate<Login> which) {

@@ -9,6 +9,7 @@ import org.quorate.config.xml.Element;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.Edit;
 import org.quorate.conga.config.Finding;
+import org.quorate.conga.config.Form;
 import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
@@ -31,10 +32,11 @@ public final class DraftApi {
     private final SecretMask mask;
 
     /** The roots are absent where the text is malformed; {@code base} also if nothing is changed. */
-    private record View(String revision, String text, List<Tree> root, List<Tree> base, List<Finding> findings,
+    public record View(String revision, String text, List<Tree> root, List<Tree> base, List<Finding> findings,
             List<String> difference, boolean outdated, boolean canUndo) {}
 
-    private record Tree(String name, int line, Map<String, String> attributes, List<Tree> children) {
+    /** An element and its children. */
+    public record Tree(String name, int line, Map<String, String> attributes, List<Tree> children) {
         static Tree of(Element element) {
             var attributes = new LinkedHashMap<String, String>();
             element.attributes().forEach(one -> attributes.put(one.name(), one.value()));
@@ -49,6 +51,8 @@ public final class DraftApi {
 
     private record Apply(String revision, String comment, boolean force) {}
 
+    private record Applied(int version, List<String> warnings) {}
+
     private record Device(String device) {}
 
     @FunctionalInterface
@@ -59,26 +63,38 @@ public final class DraftApi {
     public DraftApi(Router<Permission> router, SecretMask mask, Function<Exchange, ConfigTarget> targets) {
         this.targets = targets;
         this.mask = mask;
-        router.add("GET", CLUSTER + "/forms", Permission.VIEW, call -> targets.apply(call).catalogue());
+        router.add("GET", CLUSTER + "/forms", Permission.VIEW, call -> targets.apply(call).catalogue())
+                .summary("The elements and attributes of cluster.conf").returns(NodeAgents.Catalogue.class);
         router.add("GET", CLUSTER + "/forms/{agent}", Permission.VIEW,
-                call -> targets.apply(call).fenceForm(call.parameter("agent")));
+                call -> targets.apply(call).fenceForm(call.parameter("agent")))
+                .summary("The parameters of a fence agent").returns(Form.class);
         router.add("POST", CLUSTER + "/fence-test", Permission.FENCE,
-                call -> test(call, targets.apply(call).current()));
+                call -> test(call, targets.apply(call).current()))
+                .summary("Query a fence device").takes(Device.class).returns(NodeAgents.Power[].class);
         String path = CLUSTER + "/draft";
-        router.add("GET", path, Permission.VIEW, call -> view(call, (_, _) -> { }));
-        router.add("PUT", path, Permission.EDIT, this::replace);
-        router.add("PATCH", path, Permission.EDIT, this::edit);
-        router.add("DELETE", path, Permission.EDIT, call -> view(call, Draft::reset));
-        router.add("POST", path + "/undo", Permission.EDIT, call -> view(call, (draft, _) -> draft.undo()));
-        router.add("POST", path + "/rebase", Permission.EDIT, call -> view(call, Draft::rebase));
-        router.add("POST", path + "/preview", Permission.EDIT, this::preview);
-        router.add("POST", path + "/apply", Permission.APPLY, this::apply);
+        router.add("GET", path, Permission.VIEW, call -> view(call, (_, _) -> { }))
+                .summary("Your draft, or else the active configuration").returns(View.class);
+        router.add("PUT", path, Permission.EDIT, this::replace)
+                .summary("Replace the draft's text").takes(Text.class).returns(View.class);
+        router.add("PATCH", path, Permission.EDIT, this::edit)
+                .summary("Change elements of the draft").takes(Edits.class).returns(View.class);
+        router.add("DELETE", path, Permission.EDIT, call -> view(call, Draft::reset))
+                .summary("Discard the draft").returns(View.class);
+        router.add("POST", path + "/undo", Permission.EDIT, call -> view(call, (draft, _) -> draft.undo()))
+                .summary("Undo the last change").returns(View.class);
+        router.add("POST", path + "/rebase", Permission.EDIT, call -> view(call, Draft::rebase))
+                .summary("Merge the draft with a newer configuration").returns(View.class);
+        router.add("POST", path + "/preview", Permission.EDIT, this::preview)
+                .summary("Predict the draft's effect").returns(Impact.class);
+        router.add("POST", path + "/apply", Permission.APPLY, this::apply)
+                .summary("Activate the draft").takes(Apply.class).returns(Applied.class);
         // A draft can name any program as an agent, so testing it is as powerful as applying it.
-        router.add("POST", path + "/fence-test", Permission.APPLY, call -> test(call, next(call)));
+        router.add("POST", path + "/fence-test", Permission.APPLY, call -> test(call, next(call)))
+                .summary("Query a fence device of the draft").takes(Device.class).returns(NodeAgents.Power[].class);
     }
 
     /** Replaces the caller's draft with an earlier configuration. */
-    public Object restore(Exchange call, ConfigText earlier) throws IOException {
+    public View restore(Exchange call, ConfigText earlier) throws IOException {
         return view(call, (draft, current) -> {
             if (draft.changed()) {
                 throw ApiException.conflict("you have a draft; apply or discard it first");
@@ -167,7 +183,7 @@ public final class DraftApi {
             var warnings = target.apply(
                     new NodeConfiguration.Update(next.text(), call.user(), body.comment(), body.force()));
             draft.reset(next);
-            return Map.of("version", next.version(), "warnings", warnings);
+            return new Applied(next.version(), warnings);
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.quorate.conga.cli.PortNumber;
 import org.quorate.conga.cli.Program;
 import org.quorate.conga.config.SecretMask;
@@ -23,6 +24,7 @@ import org.quorate.conga.node.NodeAgents;
 import org.quorate.conga.node.NodeConfiguration;
 import org.quorate.conga.security.Permission;
 import org.quorate.conga.security.Tokens;
+import org.quorate.daemon.Signals;
 import org.quorate.system.Paths;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,6 +43,7 @@ public final class SystemConfigCluster implements Closeable {
     private final String bearer = Tokens.secret();
     private final CountDownLatch quit = new CountDownLatch(1);
     private final String user = System.getProperty("user.name");
+    private final ManagementApi management;
     private final WebServer server;
 
     private record Ticket(String token) {}
@@ -65,7 +68,13 @@ public final class SystemConfigCluster implements Closeable {
                 .filtered(SecretMask.scrubber(List.of(target.current(), cluster.read("active")))));
         router.add("POST", "/api/v1/send", Permission.APPLY,
                 _ -> cluster.activate(new NodeConfiguration.Update(target.current().text(), user, "", false)));
-        server = new WebServer(new InetSocketAddress("127.0.0.1", port), this::handle).start();
+        management = new ManagementApi(router, paths);
+        try {
+            server = new WebServer(new InetSocketAddress("127.0.0.1", port), this::handle).start();
+        } catch (IOException failed) {
+            management.close();
+            throw failed;
+        }
     }
 
     public static void main(String[] arguments) {
@@ -87,6 +96,7 @@ public final class SystemConfigCluster implements Closeable {
         @Override
         public Integer call() throws IOException, InterruptedException {
             try (var editor = new SystemConfigCluster(Paths.ofSystem(), file.toAbsolutePath(), port)) {
+                Stream.of("INT", "TERM", "HUP").forEach(signal -> Signals.on(signal, editor.quit::countDown));
                 System.out.println("Editing " + file + ". This address works once; Ctrl-C quits.");
                 System.out.println(editor.address());
                 if (!printOnly) {
@@ -131,7 +141,7 @@ public final class SystemConfigCluster implements Closeable {
         if (route.access() != Permission.PUBLIC && !Tokens.matches(call.header("Authorization"), "Bearer " + bearer)) {
             throw notAdmitted();
         }
-        call.authenticatedAs(user);
+        call.authenticatedAs(user, "token");
         return route.endpoint().handle(call);
     }
 
@@ -142,5 +152,6 @@ public final class SystemConfigCluster implements Closeable {
     @Override
     public void close() throws IOException {
         server.close();
+        management.close();
     }
 }

@@ -1,5 +1,6 @@
 package org.quorate.conga.http;
 
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -7,10 +8,14 @@ import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
@@ -26,13 +31,22 @@ public final class Exchange {
     private final Request request;
     private final Response response;
     private final Map<String, String> parameters = new HashMap<>();
+    private final String id;
     private String user = "";
+    private String authentication = "";
     private String detail = "";
     private boolean bodyRead;
 
     Exchange(Request request, Response response) {
         this.request = request;
         this.response = response;
+        id = header("X-Request-Id").matches("[\\w.-]{1,64}") ? header("X-Request-Id")
+                : HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+    }
+
+    /** The request's id in the response and the audit log: the client's own if it is usable. */
+    public String id() {
+        return id;
     }
 
     public String method() {
@@ -83,10 +97,10 @@ public final class Exchange {
         parameters.putAll(variables);
     }
 
-    /** The client's certificate, on a server that requires one. */
-    public X509Certificate certificate() {
-        return ((EndPoint.SslSessionData) request.getAttribute(EndPoint.SslSessionData.ATTRIBUTE))
-                .peerCertificates()[0];
+    /** The client's certificate, if the server asked for one and got it. */
+    public Optional<X509Certificate> certificate() {
+        return Optional.ofNullable((EndPoint.SslSessionData) request.getAttribute(EndPoint.SslSessionData.ATTRIBUTE))
+                .map(EndPoint.SslSessionData::peerCertificates).flatMap(chain -> Stream.of(chain).findFirst());
     }
 
     /** The authenticated caller, or an empty string. */
@@ -94,7 +108,13 @@ public final class Exchange {
         return user;
     }
 
-    public void authenticatedAs(String name) {
+    /** How the caller was authenticated. */
+    public String authentication() {
+        return authentication;
+    }
+
+    public void authenticatedAs(String name, String how) {
+        authentication = how;
         user = name;
     }
 
@@ -162,6 +182,12 @@ public final class Exchange {
         response.setStatus(status);
         respondWith("Content-Type", type);
         Content.Sink.write(response, true, ByteBuffer.wrap(body));
+    }
+
+    /** Begins a response of unknown length. Closing the stream ends it. */
+    public OutputStream download(String type) {
+        respondWith("Content-Type", type);
+        return new BufferedOutputStream(Content.Sink.asOutputStream(response));
     }
 
     /** An unread body makes Jetty reset the stream, and the client may then miss the response. */

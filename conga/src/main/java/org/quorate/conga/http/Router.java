@@ -32,14 +32,15 @@ public final class Router<A> {
     }
 
     /** A route; its path has variables in braces. */
-    public record Route<A>(String method, String path, A access, Endpoint endpoint) {}
+    public record Route<A>(String method, String path, A access, Endpoint endpoint, RouteDescription description) {}
 
-    public void add(String method, String path, A access, Endpoint endpoint) {
-        routes.add(new Route<>(method, path, Objects.requireNonNull(access), endpoint));
+    public RouteDescription add(String method, String path, A access, Endpoint endpoint) {
+        routes.add(new Route<>(method, path, Objects.requireNonNull(access), endpoint, new RouteDescription()));
+        return routes.getLast().description();
     }
 
-    public void action(String method, String path, A access, Action action) {
-        add(method, path, access, exchange -> {
+    public RouteDescription action(String method, String path, A access, Action action) {
+        return add(method, path, access, exchange -> {
             action.handle(exchange);
             return Map.of();
         });

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -51,6 +50,12 @@ public final class WebServer implements Closeable {
     private final Router.Endpoint endpoint;
     private final SslContextFactory.Server tls = new SslContextFactory.Server();
 
+    /** Whether the handshake asks for the client's certificate. */
+    public enum ClientCertificates { NONE, WANTED, REQUIRED }
+
+    /** The body of an error (RFC 9457). */
+    record Problem(int status, String code, String title, String requestId) {}
+
     /** A server for plain HTTP that does not listen yet. */
     public WebServer(InetSocketAddress address, Router.Endpoint endpoint) {
         this.endpoint = endpoint;
@@ -89,9 +94,9 @@ public final class WebServer implements Closeable {
      *
      * @param withoutAlpn serves clients that name no protocol in their handshake; if empty, they get HTTP/1.1
      */
-    public WebServer secure(SSLContext context, boolean mutual, Optional<RawConnection.Dialogue> withoutAlpn) {
-        tls.setSslContext(context);
-        tls.setNeedClientAuth(mutual);
+    public WebServer secure(SSLContext context, ClientCertificates clients,
+            Optional<RawConnection.Dialogue> withoutAlpn) {
+        use(context, clients);
         tls.setIncludeProtocols("TLSv1.3", "TLSv1.2");
         var alpn = new ALPNServerConnectionFactory("h2", "http/1.1");
         alpn.setDefaultProtocol(withoutAlpn.isPresent() ? "raw" : "http/1.1");
@@ -108,10 +113,16 @@ public final class WebServer implements Closeable {
         return this;
     }
 
+    private void use(SSLContext context, ClientCertificates clients) {
+        tls.setSslContext(context);
+        tls.setWantClientAuth(clients == ClientCertificates.WANTED);
+        tls.setNeedClientAuth(clients == ClientCertificates.REQUIRED);
+    }
+
     /** Uses another certificate for new connections. */
-    public void reload(SSLContext context) throws IOException {
+    public void reload(SSLContext context, ClientCertificates clients) throws IOException {
         try {
-            tls.reload(factory -> factory.setSslContext(context));
+            tls.reload(_ -> use(context, clients));
         } catch (Exception failed) {
             throw new IOException(failed.getMessage(), failed);
         }
@@ -141,6 +152,7 @@ public final class WebServer implements Closeable {
 
     private void serve(Request request, Response response, Callback callback) {
         var exchange = new Exchange(request, response);
+        exchange.respondWith("X-Request-Id", exchange.id());
         exchange.respondWith("Content-Security-Policy", POLICY);
         exchange.respondWith("X-Content-Type-Options", "nosniff");
         exchange.respondWith("Referrer-Policy", "no-referrer");
@@ -171,7 +183,7 @@ public final class WebServer implements Closeable {
         } catch (IOException failed) {
             refuse(exchange, new ApiException(503, "unavailable", String.valueOf(failed.getMessage())));
         } catch (RuntimeException bug) {
-            LOG.error("{} {}", exchange.method(), exchange.path(), bug);
+            LOG.error("{} {}, request {}", exchange.method(), exchange.path(), exchange.id(), bug);
             refuse(exchange, new ApiException(500, "internal", "internal error; see the server's log"));
         } finally {
             requests.release();
@@ -183,7 +195,7 @@ public final class WebServer implements Closeable {
             throw new IOException(why);
         }
         exchange.send(why.status(), "application/problem+json",
-                Json.bytes(Map.of("status", why.status(), "code", why.code(), "title", why.getMessage())));
+                Json.bytes(new Problem(why.status(), why.code(), why.getMessage(), exchange.id())));
     }
 
     @Override

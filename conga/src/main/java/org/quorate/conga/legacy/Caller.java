@@ -1,7 +1,7 @@
 package org.quorate.conga.legacy;
 
 import java.io.IOException;
-import org.quorate.conga.security.AuditLog;
+import org.quorate.conga.audit.AuditLog;
 import org.quorate.conga.security.Clients;
 
 /** A client of ricci 1.0. */
@@ -16,6 +16,10 @@ record Caller(String fingerprint, String address) {
     }
 
     void record(AuditLog audit, String action, String detail) {
-        audit.add(name(), address, action, detail, "allowed");
+        audit.add(new AuditLog.Origin(name(), "certificate", address, ""), action, detail, "allowed");
+    }
+
+    void recordRefusal(AuditLog audit, String action, String code) {
+        audit.add(new AuditLog.Origin("", "", address, ""), action, fingerprint, "denied: " + code);
     }
 }

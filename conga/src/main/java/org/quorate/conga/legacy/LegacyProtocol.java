@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
+import org.quorate.conga.audit.AuditLog;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.RawConnection;
 import org.quorate.conga.node.ManagedNode;
-import org.quorate.conga.security.AuditLog;
 import org.quorate.conga.security.Clients;
 import org.quorate.conga.security.Identity;
 
@@ -124,7 +124,7 @@ public final class LegacyProtocol implements RawConnection.Dialogue, Closeable {
             return new Answer(message.version.isEmpty() ? MISSING_VERSION : UNSUPPORTED_VERSION);
         }
         if (!List.of("", "authenticate").contains(function) && !trusted(caller)) {
-            audit.add("", caller.address(), function, caller.fingerprint(), "denied: not-enrolled");
+            caller.recordRefusal(audit, function, "not-enrolled");
             return new Answer(AUTHENTICATION_NEEDED);
         }
         return switch (function) {
@@ -157,8 +157,11 @@ public final class LegacyProtocol implements RawConnection.Dialogue, Closeable {
         } catch (ApiException throttled) {
             accepted = false;
         }
-        audit.add(accepted ? caller.name() : "", caller.address(), "authenticate", caller.fingerprint(),
-                accepted ? "allowed" : "denied: wrong-code");
+        if (accepted) {
+            caller.record(audit, "authenticate", caller.fingerprint());
+        } else {
+            caller.recordRefusal(audit, "authenticate", "wrong-code");
+        }
         return new Answer(accepted ? OK : AUTHENTICATION_FAILED);
     }
 

@@ -1,7 +1,5 @@
 package org.quorate.conga.luci;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,7 +14,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.editor.ConfigTarget;
 import org.quorate.conga.http.ApiException;
-import org.quorate.conga.http.Json;
 import org.quorate.conga.node.Changes;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.conga.security.Identity;
@@ -31,15 +28,14 @@ final class Cluster implements Closeable {
     private final ClusterTarget target;
     private final Changes changes = new Changes();
     private final SortedMap<String, AgentLink> links = new ConcurrentSkipListMap<>();
-    private volatile ClusterState state;
-    /** The state as a server-sent event, encoded once for all streams. */
-    private volatile byte[] event;
+    private volatile Publication latest;
 
     Cluster(String name, Identity identity, Path folder) throws IOException {
         this.name = name;
         this.identity = identity;
         timeline = new Timeline(folder.resolve("events.json"));
         target = new ClusterTarget(this, folder);
+        latest = new Publication(new ClusterState(name, NodeStatus.stopped(List.of()), Map.of(), List.of(), List.of()));
         merge();
     }
 
@@ -66,9 +62,8 @@ final class Cluster implements Closeable {
         timeline.observe(status, System.currentTimeMillis());
         var next = new ClusterState(name, status, agents, tasks.stream().limit(SHOWN).toList(),
                 timeline.events().stream().limit(SHOWN).toList());
-        if (!next.equals(state)) {
-            state = next;
-            event = ("event: snapshot\ndata: " + new String(Json.bytes(next), UTF_8) + "\n\n").getBytes(UTF_8);
+        if (!next.equals(state())) {
+            latest = latest.next(next);
             changes.signal();
         }
     }
@@ -99,11 +94,11 @@ final class Cluster implements Closeable {
     }
 
     ClusterState state() {
-        return state;
+        return latest.state();
     }
 
-    byte[] event() {
-        return event;
+    Publication latest() {
+        return latest;
     }
 
     Changes changes() {

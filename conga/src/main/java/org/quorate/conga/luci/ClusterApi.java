@@ -2,11 +2,12 @@ package org.quorate.conga.luci;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.util.Map;
+import java.util.List;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.quorate.api.ccs.Change;
+import org.quorate.api.rgmanager.Explanation;
 import org.quorate.conga.access.Guard;
 import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.config.ConfigText;
@@ -28,32 +29,52 @@ final class ClusterApi {
     private final Clusters clusters;
     private final SecretMask mask = new SecretMask();
 
+    private record Version(int version, long atMs, String by, String how) {}
+
+    private record Difference(List<String> difference) {}
+
     ClusterApi(Router<Permission> router, Clusters clusters, Guard guard) {
         this.clusters = clusters;
         var drafts = new DraftApi(router, mask, call -> clusters.of(call).target());
         router.add("GET", "/api/v1/clusters", Permission.SELF, call -> clusters.all().stream()
-                .filter(one -> guard.mayView(call, one.name())).map(Cluster::state).toList());
-        router.add("GET", CLUSTER + "/state", Permission.VIEW, call -> clusters.of(call).state());
-        router.action("GET", CLUSTER + "/stream", Permission.VIEW, new StateStreams(clusters, guard));
-        router.add("GET", CLUSTER + "/events", Permission.VIEW, call -> clusters.of(call).timeline().events());
+                .filter(one -> guard.mayView(call, one.name())).map(Cluster::state).toList())
+                .summary("The clusters that you may view").returns(ClusterState[].class);
+        router.add("GET", CLUSTER + "/state", Permission.VIEW, call -> clusters.of(call).state())
+                .summary("Nodes, services and recent tasks").returns(ClusterState.class);
+        router.action("GET", CLUSTER + "/stream", Permission.VIEW, new StateStreams(clusters, guard))
+                .summary("The state as events: snapshot, patch and alive").returnsText("text/event-stream");
+        router.add("GET", CLUSTER + "/events", Permission.VIEW, call -> clusters.of(call).timeline().events())
+                .summary("The changes that luci has seen").returns(Timeline.Event[].class);
         router.add("GET", CLUSTER + "/explain", Permission.VIEW, call -> clusters.of(call).any()
-                .get("explain?service=" + RicciClient.encode(call.parameter("service")), JsonNode.class));
+                .get("explain?service=" + RicciClient.encode(call.parameter("service")), JsonNode.class))
+                .summary("Why a service is where it is").query("service").returns(Explanation.class);
         router.add("GET", CLUSTER + "/nodes/{node}/log", Permission.LOGS,
-                call -> clusters.of(call).on(call.parameter("node")).get("log", String[].class));
-        router.add("GET", CLUSTER + "/versions", Permission.VIEW, this::versions);
-        router.add("GET", CLUSTER + "/versions/{version}", Permission.VIEW, call -> Map.of("difference",
+                call -> clusters.of(call).on(call.parameter("node")).get("log", String[].class))
+                .summary("The latest log lines of a node").returns(String[].class);
+        router.add("GET", CLUSTER + "/versions", Permission.VIEW, this::versions)
+                .summary("The history of cluster.conf").returns(Version[].class);
+        router.add("GET", CLUSTER + "/versions/{version}", Permission.VIEW, call -> new Difference(
                 mask.hide(version(call, "version")).differenceFrom(
-                        call.parameter("from").isEmpty() ? new ConfigText("") : mask.hide(version(call, "from")))));
+                        call.parameter("from").isEmpty() ? new ConfigText("") : mask.hide(version(call, "from")))))
+                .summary("A version as a unified diff").query("from").returns(Difference.class);
         router.add("POST", CLUSTER + "/versions/{version}/rollback", Permission.APPLY,
-                call -> drafts.restore(call, version(call, "version")));
+                call -> drafts.restore(call, version(call, "version")))
+                .summary("Make a draft of an earlier version").returns(DraftApi.View.class);
         router.add("POST", CLUSTER + "/service-actions", Permission.SERVICE, call -> start(call,
-                String.join("|", new TreeSet<>(Operation.SERVICE_ACTIONS.keySet())), (cluster, _) -> cluster.any()));
+                String.join("|", new TreeSet<>(Operation.SERVICE_ACTIONS.keySet())), (cluster, _) -> cluster.any()))
+                .summary("enable, disable, stop, restart, relocate, migrate, freeze, unfreeze or convalesce")
+                .takes(Operation.class).returns(Task.class);
         router.add("POST", CLUSTER + "/node-actions", Permission.NODE,
-                call -> start(call, "join|leave|reboot|boot-on|boot-off", Cluster::on));
+                call -> start(call, "join|leave|reboot|boot-on|boot-off", Cluster::on))
+                .summary("join, leave, reboot, boot-on or boot-off").takes(Operation.class).returns(Task.class);
         router.add("POST", CLUSTER + "/cluster-actions", Permission.NODE,
-                call -> start(call, "lock|unlock|maintenance-on|maintenance-off", (cluster, _) -> cluster.any()));
-        router.add("POST", CLUSTER + "/fence-actions", Permission.FENCE, this::fence);
-        router.action("POST", CLUSTER + "/stop", Permission.NODE, this::stop);
+                call -> start(call, "lock|unlock|maintenance-on|maintenance-off", (cluster, _) -> cluster.any()))
+                .summary("lock, unlock, maintenance-on or maintenance-off").takes(Operation.class).returns(Task.class);
+        router.add("POST", CLUSTER + "/fence-actions", Permission.FENCE, this::fence)
+                .summary("fence, or confirm-off, which returns an empty object").takes(Operation.class)
+                .returns(Task.class);
+        router.action("POST", CLUSTER + "/stop", Permission.NODE, this::stop)
+                .summary("Stop all services, then all members");
     }
 
     private Object fence(Exchange call) throws IOException {
@@ -81,8 +102,7 @@ final class ClusterApi {
     /** Without the digests, against which a viewer could try passwords. */
     private Object versions(Exchange call) throws IOException {
         return Stream.of(clusters.of(call).any().get("history", Change[].class)).map(one ->
-                Map.of("version", one.version(), "atMs", one.atMillis(), "by", one.by(), "how", one.how()))
-                .toList().reversed();
+                new Version(one.version(), one.atMillis(), one.by(), one.how())).toList().reversed();
     }
 
     private ConfigText version(Exchange call, String parameter) throws IOException {

@@ -8,25 +8,25 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.quorate.conga.access.Accounts;
 import org.quorate.conga.access.Guard;
-import org.quorate.conga.access.SessionLimits;
-import org.quorate.conga.cli.Program;
+import org.quorate.conga.access.LoginPolicy;
+import org.quorate.conga.audit.AuditExport;
+import org.quorate.conga.audit.AuditLog;
 import org.quorate.conga.editor.Pages;
+import org.quorate.conga.host.SystemAccounts;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
+import org.quorate.conga.http.OpenApi;
 import org.quorate.conga.http.Router;
 import org.quorate.conga.http.WebServer;
-import org.quorate.conga.security.AuditLog;
 import org.quorate.conga.security.HostCertificate;
 import org.quorate.conga.security.Identity;
 import org.quorate.conga.security.Permission;
-import org.quorate.daemon.Signals;
 import org.quorate.system.Paths;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,51 +34,58 @@ import org.slf4j.LoggerFactory;
 /** The web console, luci(8). */
 public final class Luci implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Luci.class);
+    private static final Map<String, Object> SECURITY_SCHEMES = Map.of(
+            "token", Map.of("type", "http", "scheme", "bearer"),
+            "session", Map.of("type", "apiKey", "in", "cookie", "name", Guard.COOKIE,
+                    "description", "Writes also need the header X-CSRF-Token, from GET /api/v1/session."));
 
     private final Router<Permission> router = new Router<>();
     private final Pages pages = new Pages();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    private final Path folder;
     private final List<String> names;
     private final AuditLog audit;
     private final Guard guard;
     private final Clusters clusters;
     private final WebServer server;
-    private volatile Identity certificate;
+    private final ServerCertificate certificate;
+
+    /** {@code certificate} says whether this connection has one to log in with. */
+    private record About(String mode, boolean setup, String fingerprint, boolean certificate) {}
 
     /** Starts to listen. */
-    Luci(Path folder, InetSocketAddress address, List<String> moreNames, InstantSource clock, SessionLimits limits)
-            throws IOException {
-        this.folder = folder;
+    Luci(Path folder, InetSocketAddress address, List<String> moreNames, InstantSource clock, LoginPolicy policy,
+            SystemAccounts system) throws IOException {
         names = Stream.concat(Stream.of("localhost", HostCertificate.hostName()), moreNames.stream())
                 .map(name -> name.toLowerCase(Locale.ROOT)).toList();
-        certificate = Identity.open(folder.resolve("server.pem"), names);
+        server = new WebServer(address, this::handle);
+        certificate = new ServerCertificate(router, folder, names, server);
         var identity = identity(folder);
         var accounts = new Accounts(folder);
-        audit = new AuditLog(folder.resolve("audit"));
-        guard = new Guard(router, accounts, clock, limits);
+        audit = new AuditLog(folder.resolve("audit"), identity, clock);
+        guard = new Guard(router, accounts, system, clock, policy);
         clusters = new Clusters(folder, identity);
         new ClusterApi(router, clusters, guard);
         new MembershipApi(router, clusters, identity);
-        router.add("GET", "/api/v1/about", Permission.PUBLIC,
-                _ -> Map.of("mode", "console", "setup", accounts.isEmpty(), "fingerprint", certificate.fingerprint()));
-        router.add("GET", "/api/v1/audit", Permission.AUDIT, _ -> audit.recent());
-        server = new WebServer(address, this::handle).secure(certificate.context(_ -> false), false, Optional.empty())
-                .start();
+        boolean byCertificate = policy.methods().contains(LoginPolicy.Method.CERTIFICATE);
+        router.add("GET", "/api/v1/about", Permission.PUBLIC, call -> new About("console", accounts.isEmpty(),
+                certificate.fingerprint(), byCertificate && call.certificate().isPresent()))
+                .summary("The ways to log in").returns(About.class);
+        router.add("GET", "/api/v1/openapi.json", Permission.SELF,
+                _ -> OpenApi.of("luci", router, Permission.PUBLIC, SECURITY_SCHEMES)).summary("This document");
+        router.add("GET", "/api/v1/audit", Permission.AUDIT, _ -> audit.recent())
+                .summary("The latest audit entries").returns(AuditLog.Recent.class);
+        router.action("GET", "/api/v1/audit/{format}", Permission.AUDIT, new AuditExport(audit))
+                .summary("The audit log as csv or jsonl").query("from", "to")
+                .returnsText("text/csv", "application/jsonl");
+        server.start();
+        timer.scheduleWithFixedDelay(audit::sealFinishedDay, 1, 1, TimeUnit.MINUTES);
         timer.scheduleWithFixedDelay(this::saveEvents, 10, 10, TimeUnit.SECONDS);
         LOG.info("listening on port {}, fingerprint {}{}", port(), certificate.fingerprint(),
                 accounts.isEmpty() ? "; run 'luci_admin init' for the first log-in" : "");
     }
 
     public static void main(String[] arguments) {
-        var options = new LuciOptions();
-        Program.parse(options, arguments);
-        options.server.serve("luci", (paths, address) -> {
-            var luci = new Luci(folder(paths), address, options.names, InstantSource.system(),
-                    new SessionLimits(options.idle, options.total));
-            Signals.on("HUP", luci::reloadCertificate);
-            return luci;
-        });
+        new LuciCommand().run(arguments);
     }
 
     static Path folder(Paths paths) {
@@ -114,14 +121,7 @@ public final class Luci implements Closeable {
     }
 
     void reloadCertificate() {
-        try {
-            var next = Identity.open(folder.resolve("server.pem"), names);
-            server.reload(next.context(_ -> false));
-            certificate = next;
-            LOG.info("certificate reloaded, fingerprint {}", next.fingerprint());
-        } catch (IOException unusable) {
-            LOG.error("keeping the old certificate: {}", unusable.getMessage());
-        }
+        certificate.reload();
     }
 
     private void saveEvents() {

@@ -8,6 +8,8 @@ import java.util.Optional;
 import org.quorate.conga.access.Accounts;
 import org.quorate.conga.cli.Program;
 import org.quorate.conga.client.RicciClient;
+import org.quorate.conga.host.PasswordChecker;
+import org.quorate.conga.host.ServiceUser;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.security.Identity;
 import org.quorate.system.Paths;
@@ -47,8 +49,20 @@ public final class LuciAdmin {
         Registration.load(folder, cluster).with(node, Optional.of(agent)).store(folder);
     }
 
+    /** For luci, which is not root. */
+    @Command(name = "check-password", hidden = true)
+    int checkPassword() throws IOException {
+        return PasswordChecker.check("luci", System.in) ? 0 : 1;
+    }
+
+    /** Switches to luci's user, so that luci can read what is written. */
     private static Path openFolder() throws IOException {
         var folder = Luci.folder(Paths.ofSystem());
+        var user = ServiceUser.find("luci", Paths.ofSystem());
+        if (user.isPresent()) {
+            user.get().takeOver(folder);
+            user.get().become();
+        }
         Luci.identity(folder);
         return folder;
     }

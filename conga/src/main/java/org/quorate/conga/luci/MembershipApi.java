@@ -15,6 +15,7 @@ import org.quorate.conga.editor.DraftApi;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Router;
+import org.quorate.conga.node.ManagedNode;
 import org.quorate.conga.node.NodeConfiguration;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.conga.node.Operation;
@@ -42,15 +43,24 @@ final class MembershipApi {
         this.identity = identity;
         Map.of("/api/v1", Permission.CREATE, DraftApi.CLUSTER, Permission.MEMBERSHIP).forEach((base, permission) -> {
             router.add("POST", base + "/agents/probe", permission,
-                    call -> RicciClient.probe(identity, call.body(RicciClient.Address.class)));
-            router.add("POST", base + "/agents/enrol", permission, this::enrol);
+                    call -> RicciClient.probe(identity, call.body(RicciClient.Address.class)))
+                    .summary("Get the fingerprint of a ricci").takes(RicciClient.Address.class)
+                    .returns(RicciClient.Address.class);
+            router.add("POST", base + "/agents/enrol", permission, this::enrol)
+                    .summary("Make a ricci trust this console").takes(Enrolment.class)
+                    .returns(ManagedNode.Greeting.class);
         });
-        router.add("POST", "/api/v1/clusters", Permission.CREATE, this::create);
-        router.add("POST", "/api/v1/import", Permission.CREATE, this::importCluster);
-        router.action("DELETE", DraftApi.CLUSTER, Permission.FORGET, call -> clusters.forget(clusters.of(call)));
-        router.action("PUT", DraftApi.CLUSTER + "/nodes/{node}/agent", Permission.MEMBERSHIP, this::connect);
+        router.add("POST", "/api/v1/clusters", Permission.CREATE, this::create)
+                .summary("Create and start a cluster").takes(NewCluster.class).returns(ClusterState.class);
+        router.add("POST", "/api/v1/import", Permission.CREATE, this::importCluster)
+                .summary("Manage an existing cluster").takes(Import.class).returns(ClusterState.class);
+        router.action("DELETE", DraftApi.CLUSTER, Permission.FORGET, call -> clusters.forget(clusters.of(call)))
+                .summary("Forget a cluster; it keeps running");
+        router.action("PUT", DraftApi.CLUSTER + "/nodes/{node}/agent", Permission.MEMBERSHIP, this::connect)
+                .summary("Connect a node; a bare machine also joins").takes(RicciClient.Address.class).query("atBoot");
         router.action("DELETE", DraftApi.CLUSTER + "/nodes/{node}/agent", Permission.MEMBERSHIP,
-                call -> clusters.connect(clusters.of(call), call.parameter("node"), Optional.empty()));
+                call -> clusters.connect(clusters.of(call), call.parameter("node"), Optional.empty()))
+                .summary("Disconnect a node from the console");
     }
 
     private Object enrol(Exchange call) throws IOException {
@@ -144,6 +154,9 @@ final class MembershipApi {
                 requireVacant(source.status(), node);
                 agent.install(source.key(), source.config("active"));
                 agent.start(new Operation("join", node, ""), call.user());
+                if (call.parameter("atBoot").equals("true")) {
+                    agent.start(new Operation("boot-on", node, ""), call.user());
+                }
             } else {
                 requireNodeOf(cluster.name(), node, agent);
             }

@@ -36,10 +36,11 @@ final class StateStreams implements Router.Action {
         try {
             long sent = -1;
             while (guard.mayView(call, cluster.name()) && clusters.all().contains(cluster)) {
-                long latest = cluster.changes().count();
-                call.stream(latest == sent ? ALIVE : cluster.event());
-                sent = latest;
-                cluster.changes().await(sent, HEARTBEAT);
+                long changes = cluster.changes().count();
+                var latest = cluster.latest();
+                call.stream(latest.number() == sent ? ALIVE : latest.eventAfter(sent));
+                sent = latest.number();
+                cluster.changes().await(changes, HEARTBEAT);
             }
         } finally {
             release(call.user());

@@ -37,6 +37,10 @@ public record NodeStatus(String cluster, String node, int configVersion, Quorum 
         return servicesKnown && ownerPresent ? service.state() : "unknown";
     }
 
+    public NodeStatus withServices(List<Service> some) {
+        return new NodeStatus(cluster, node, configVersion, quorum, nodes, servicesKnown, locked, some, tasks);
+    }
+
     public boolean member() {
         return !node.isEmpty();
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.util.List;
+import org.quorate.conga.audit.AuditLog;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.http.ApiException;
@@ -13,7 +14,6 @@ import org.quorate.conga.node.ManagedNode;
 import org.quorate.conga.node.NodeAgents;
 import org.quorate.conga.node.NodeConfiguration;
 import org.quorate.conga.node.Task;
-import org.quorate.conga.security.AuditLog;
 import org.quorate.conga.security.Clients;
 import org.quorate.conga.security.Identity;
 
@@ -87,7 +87,7 @@ final class AgentApi implements Router.Endpoint {
         Router.Endpoint guarded = call -> {
             if (route.access() != Access.ANY_CERTIFICATE) {
                 var client = client(call);
-                call.authenticatedAs(client.name() + " " + client.fingerprint().substring(0, 12));
+                call.authenticatedAs(client.name() + " " + client.fingerprint().substring(0, 12), "certificate");
                 if (client.readOnly() && route.access() == Access.FULL) {
                     throw new ApiException(403, "read-only", "this client is enrolled read-only; enrol it again");
                 }
@@ -104,7 +104,7 @@ final class AgentApi implements Router.Endpoint {
     }
 
     private static String fingerprint(Exchange call) {
-        return Identity.fingerprint(call.certificate());
+        return Identity.fingerprint(call.certificate().orElseThrow());
     }
 
     private void enrol(Exchange call) throws IOException, InterruptedException {
@@ -114,7 +114,7 @@ final class AgentApi implements Router.Endpoint {
         if (!clients.enrol(fingerprint(call), request.name(), call.address(), request.secret())) {
             throw new ApiException(401, "wrong-code", "wrong code or password; 'ricci_admin enrol' prints a new code");
         }
-        call.authenticatedAs(request.name());
+        call.authenticatedAs(request.name(), "code or password");
     }
 
     private ConfigText readConfig(Exchange call) throws IOException {

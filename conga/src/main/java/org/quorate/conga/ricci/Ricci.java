@@ -7,16 +7,16 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.conga.audit.AuditLog;
 import org.quorate.conga.cli.Program;
 import org.quorate.conga.cli.ServerOptions;
 import org.quorate.conga.client.RicciClient;
+import org.quorate.conga.host.Pam;
 import org.quorate.conga.http.WebServer;
 import org.quorate.conga.legacy.LegacyProtocol;
 import org.quorate.conga.node.ManagedNode;
-import org.quorate.conga.security.AuditLog;
 import org.quorate.conga.security.Clients;
 import org.quorate.conga.security.Identity;
-import org.quorate.conga.security.Pam;
 import org.quorate.system.Paths;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,15 +45,15 @@ public final class Ricci implements Closeable {
     public Ricci(Paths paths, InetSocketAddress address, boolean legacy) throws IOException {
         var identity = identity(paths);
         var clients = clients(paths);
-        var audit = new AuditLog(folder(paths).resolve("audit"));
+        var audit = new AuditLog(folder(paths).resolve("audit"), identity, InstantSource.system());
         node = ManagedNode.open(paths, folder(paths).resolve("tasks"));
         versionOne = new LegacyProtocol(folder(paths).resolve("queue"), node, clients, audit);
         if (legacy) {
             versionOne.resume();
         }
         // Any certificate passes the handshake, so that it can enrol. Each request checks whether it is trusted.
-        server = new WebServer(address, new AgentApi(node, clients, audit)).secure(identity.context(_ -> true), true,
-                legacy ? Optional.of(versionOne) : Optional.empty()).start();
+        server = new WebServer(address, new AgentApi(node, clients, audit)).secure(identity.context(_ -> true),
+                WebServer.ClientCertificates.REQUIRED, legacy ? Optional.of(versionOne) : Optional.empty()).start();
         LOG.info("listening on port {}, fingerprint {}", port(), identity.fingerprint());
     }
 

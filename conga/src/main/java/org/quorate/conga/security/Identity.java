@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -15,11 +14,15 @@ import java.security.KeyException;
 import java.security.KeyFactory;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.SignatureException;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -29,6 +32,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
 import org.quorate.system.AtomicFile;
 
 /** A private key with its certificate chain, kept in one PEM file. */
@@ -41,16 +45,37 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
             if (!Files.exists(file)) {
                 create(file, names);
             }
-            var chain = certificates(file);
-            var keys = blocks(file, "PRIVATE KEY");
-            if (keys.isEmpty()) {
-                throw new KeyException("no unencrypted PKCS #8 key");
-            }
-            return new Identity(KeyFactory.getInstance(chain.getFirst().getPublicKey().getAlgorithm())
-                    .generatePrivate(new PKCS8EncodedKeySpec(keys.getFirst())), chain);
-        } catch (GeneralSecurityException | IllegalArgumentException unusable) {
+            return parse(read(file));
+        } catch (GeneralSecurityException unusable) {
             throw new IOException(file + ": " + unusable.getMessage() + "; replace it, or remove it for a new key");
         }
+    }
+
+    /** Reads PEM text, and checks that the key belongs to the first certificate. */
+    public static Identity parse(String pem) throws GeneralSecurityException {
+        var chain = certificates(pem);
+        var key = blocks(pem, "PRIVATE KEY").stream().findFirst()
+                .orElseThrow(() -> new KeyException("no unencrypted PKCS #8 key"));
+        var publicKey = chain.getFirst().getPublicKey();
+        try {
+            var identity = new Identity(KeyFactory.getInstance(publicKey.getAlgorithm())
+                    .generatePrivate(new PKCS8EncodedKeySpec(key)), chain);
+            var signature = identity.signature();
+            signature.initSign(identity.key());
+            byte[] signed = signature.sign();
+            signature.initVerify(publicKey);
+            if (!signature.verify(signed)) {
+                throw new SignatureException();
+            }
+            return identity;
+        } catch (InvalidKeySpecException | SignatureException mismatch) {
+            throw new KeyException("the key does not belong to the first certificate", mismatch);
+        }
+    }
+
+    /** A signature with SHA-256 for this kind of key, not yet initialised. */
+    public Signature signature() throws NoSuchAlgorithmException {
+        return Signature.getInstance("SHA256with" + (key.getAlgorithm().equals("EC") ? "ECDSA" : key.getAlgorithm()));
     }
 
     private static void create(Path file, List<String> names) throws IOException, GeneralSecurityException {
@@ -72,23 +97,35 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     /** The certificates in a PEM file; at least one. */
     public static List<X509Certificate> certificates(Path file) throws IOException {
         try {
-            var chain = new ArrayList<X509Certificate>();
-            for (var block : blocks(file, "CERTIFICATE")) {
-                chain.add((X509Certificate) CertificateFactory.getInstance("X.509")
-                        .generateCertificate(new ByteArrayInputStream(block)));
-            }
-            if (chain.isEmpty()) {
-                throw new CertificateException();
-            }
-            return chain;
-        } catch (CertificateException | IllegalArgumentException | CharacterCodingException unusable) {
+            return certificates(read(file));
+        } catch (CertificateException unusable) {
             throw new IOException(file + " holds no certificate in PEM format; replace it", unusable);
         }
     }
 
-    private static List<byte[]> blocks(Path file, String kind) throws IOException {
-        return PEM.matcher(Files.readString(file)).results().filter(block -> block.group(1).equals(kind))
-                .map(block -> Base64.getMimeDecoder().decode(block.group(2))).toList();
+    private static List<X509Certificate> certificates(String pem) throws CertificateException {
+        var chain = new ArrayList<X509Certificate>();
+        for (var block : blocks(pem, "CERTIFICATE")) {
+            chain.add((X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(new ByteArrayInputStream(block)));
+        }
+        if (chain.isEmpty()) {
+            throw new CertificateException("no certificate in PEM format");
+        }
+        return chain;
+    }
+
+    private static String read(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), UTF_8);
+    }
+
+    private static List<byte[]> blocks(String pem, String kind) throws CertificateException {
+        try {
+            return PEM.matcher(pem).results().filter(block -> block.group(1).equals(kind))
+                    .map(block -> Base64.getMimeDecoder().decode(block.group(2))).toList();
+        } catch (IllegalArgumentException malformed) {
+            throw new CertificateException("damaged PEM text", malformed);
+        }
     }
 
     private static String pem(String kind, byte[] der) {
@@ -119,6 +156,26 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
 
     /** A TLS context that presents this identity, and accepts the peers whose fingerprint passes the test. */
     public SSLContext context(Predicate<String> accepted) {
+        return contextWith(new FingerprintTrust(accepted));
+    }
+
+    /** A TLS context that presents this identity, and accepts the peers that one of the authorities has certified. */
+    public SSLContext contextTrusting(List<X509Certificate> authorities) {
+        try {
+            var store = KeyStore.getInstance("JKS");
+            store.load(null, null);
+            for (var authority : authorities) {
+                store.setCertificateEntry(fingerprint(authority), authority);
+            }
+            var trust = TrustManagerFactory.getInstance("PKIX");
+            trust.init(store);
+            return contextWith(trust.getTrustManagers());
+        } catch (GeneralSecurityException | IOException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    private SSLContext contextWith(TrustManager... trust) {
         try {
             var store = KeyStore.getInstance("JKS");
             store.load(null, null);
@@ -126,7 +183,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
             var keys = KeyManagerFactory.getInstance("SunX509");
             keys.init(store, new char[0]);
             var context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), new TrustManager[] {new FingerprintTrust(accepted)}, null);
+            context.init(keys.getKeyManagers(), trust, null);
             context.getServerSessionContext().setSessionCacheSize(256);
             return context;
         } catch (GeneralSecurityException | IOException impossible) {

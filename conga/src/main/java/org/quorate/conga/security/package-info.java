@@ -1,2 +1,2 @@
-/** Keys, passwords, permissions and the audit log. Knows nothing about clusters. */
+/** Keys, secrets and permissions. Knows nothing about clusters. */
 package org.quorate.conga.security;

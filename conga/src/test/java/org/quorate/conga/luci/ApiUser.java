@@ -21,6 +21,7 @@ final class ApiUser {
 
     private final HttpClient http;
     private final int port;
+    private final ApiContract contract;
     private final Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/json"));
 
     record Reply(int status, JsonNode json, HttpHeaders headers) {
@@ -34,20 +35,25 @@ final class ApiUser {
         }
     }
 
-    ApiUser(HttpClient http, int port) {
+    ApiUser(HttpClient http, int port, ApiContract contract) {
+        this.contract = contract;
         this.http = http;
         this.port = port;
     }
 
     ApiUser with(String header, String value) {
-        var copy = new ApiUser(http, port);
+        var copy = new ApiUser(http, port, contract);
         copy.headers.putAll(headers);
         copy.headers.put(header, value);
         return copy;
     }
 
     ApiUser logIn(String user) throws Exception {
-        var reply = call("POST", "/session", Map.of("user", user, "password", PASSWORD));
+        return logIn(Map.of("user", user, "password", PASSWORD));
+    }
+
+    ApiUser logIn(Map<String, ?> credentials) throws Exception {
+        var reply = call("POST", "/session", credentials);
         reply.ok();
         String cookie = reply.headers().firstValue("Set-Cookie").orElseThrow();
         assertThat(cookie).startsWith("__Host-").contains("Secure", "HttpOnly", "SameSite=Strict");
@@ -63,8 +69,11 @@ final class ApiUser {
         var response = open(method, path, body);
         try (var in = response.body()) {
             boolean stream = response.headers().allValues("Content-Type").contains("text/event-stream");
-            return new Reply(response.statusCode(),
-                    Json.read(stream ? Json.bytes(Map.of()) : in.readAllBytes(), JsonNode.class), response.headers());
+            var json = Json.read(stream ? Json.bytes(Map.of()) : in.readAllBytes(), JsonNode.class);
+            if (!stream) {
+                contract.check(method, path, body, response.statusCode(), json);
+            }
+            return new Reply(response.statusCode(), json, response.headers());
         }
     }
 

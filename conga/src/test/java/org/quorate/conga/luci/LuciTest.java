@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -31,15 +32,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.conga.access.Accounts;
+import org.quorate.conga.access.LoginPolicy;
 import org.quorate.conga.access.Role;
-import org.quorate.conga.access.SessionLimits;
 import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.Edit;
+import org.quorate.conga.host.SystemAccounts;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.node.NodeConfiguration;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.conga.ricci.Ricci;
+import org.quorate.conga.security.HostCertificate;
 import org.quorate.conga.security.Identity;
 import org.quorate.system.Paths;
 
@@ -59,7 +62,7 @@ class LuciTest {
             all: GET /session, DELETE /session, POST /session/fresh, GET /session/list, DELETE /session/list/{id}
             all: PUT /password, GET /tokens, POST /tokens, DELETE /tokens/{id}, GET /clusters
             all: GET ~/state, GET ~/stream, GET ~/events, GET ~/explain, GET ~/versions, GET ~/versions/{version}
-            all: GET ~/forms, GET ~/forms/{agent}, GET ~/draft
+            all: GET ~/forms, GET ~/forms/{agent}, GET ~/draft, GET /openapi.json
             PLANNER CONFIGURATOR CLUSTER_ADMIN: PUT ~/draft, PATCH ~/draft, DELETE ~/draft, POST ~/draft/undo
             PLANNER CONFIGURATOR CLUSTER_ADMIN: POST ~/draft/rebase, POST ~/draft/preview
             CONFIGURATOR CLUSTER_ADMIN: POST ~/draft/apply, POST ~/draft/fence-test, POST ~/versions/{version}/rollback
@@ -70,10 +73,13 @@ class LuciTest {
             CLUSTER_ADMIN: POST ~/agents/probe, POST ~/agents/enrol, PUT ~/nodes/{node}/agent, DELETE ~
             CLUSTER_ADMIN: DELETE ~/nodes/{node}/agent, POST /agents/probe, POST /agents/enrol
             CLUSTER_ADMIN: POST /clusters, POST /import
-            CONSOLE_ADMIN: GET /users, PUT /users/{user}, DELETE /users/{user}, GET /audit
+            CONSOLE_ADMIN: GET /users, PUT /users/{user}, DELETE /users/{user}, GET /audit, GET /audit/{format}
+            CONSOLE_ADMIN: GET /certificate, PUT /certificate
             """;
     private static final String DRAFT = "/clusters/alpha/draft";
     private static final AtomicLong SECONDS = new AtomicLong(1_800_000_000);
+    private static final ApiContract CONTRACT = new ApiContract();
+    private static final ListedAccounts SYSTEM = new ListedAccounts(new ConcurrentHashMap<>());
 
     @TempDir
     static Path folder;
@@ -86,21 +92,36 @@ class LuciTest {
     private static ApiUser ann;
     private static ApiUser bob;
 
+    /** System accounts with their groups. */
+    private record ListedAccounts(Map<String, List<String>> groups) implements SystemAccounts {
+        @Override
+        public boolean accepts(String user, String password) {
+            return password.equals(ApiUser.PASSWORD);
+        }
+
+        @Override
+        public List<String> groupsOf(String user) {
+            return groups.getOrDefault(user, List.of());
+        }
+    }
+
     @BeforeAll
     static void start() throws Exception {
         node = new Paths(folder);
         new NodeConfiguration(node).write(new ConfigText(CONF));
         var loopback = new InetSocketAddress("127.0.0.1", 0);
         ricci = new Ricci(node, loopback, false);
+        var usual = LoginPolicy.DEFAULT;
         luci = new Luci(Luci.folder(node), loopback, List.of(), () -> Instant.ofEpochSecond(SECONDS.get()),
-                SessionLimits.DEFAULT);
+                new LoginPolicy(usual.methods(), usual.idle(), usual.total(), Duration.ZERO), SYSTEM);
         http = HttpClient.newBuilder().sslContext(Ricci.identity(node).context(_ -> true)).build();
-        nobody = new ApiUser(http, luci.port());
+        nobody = new ApiUser(http, luci.port(), CONTRACT);
         var setup = Map.of("token", new Accounts(Luci.folder(node)).newSetupToken(), "user", "ann",
                 "password", ApiUser.PASSWORD);
         nobody.call("POST", "/setup", setup).ok();
         assertThat(nobody.call("POST", "/setup", setup).code()).isEqualTo("wrong-token");
         ann = nobody.logIn("ann");
+        CONTRACT.use(ann.get("/openapi.json").ok());
         ann.call("PUT", "/users/bob", Map.of("password", ApiUser.PASSWORD)).ok();
         bob = nobody.logIn("bob");
         agent = new RicciClient.Address("127.0.0.1", ricci.port(), Ricci.identity(node).fingerprint());
@@ -220,6 +241,92 @@ class LuciTest {
         luci.reloadCertificate();
         assertThat(RicciClient.probe(Ricci.identity(node), new RicciClient.Address("127.0.0.1", luci.port(), ""))
                 .fingerprint()).isEqualTo(next);
+    }
+
+    @Test
+    void replacesItsCertificateOnlyWithAMatchingPair() throws Exception {
+        var file = folder.resolve("upload/server.pem");
+        String next = Identity.open(file, List.of()).fingerprint();
+        String pem = Files.readString(file);
+        String before = Files.readString(Luci.folder(node).resolve("server.pem"));
+        String other = Ricci.identity(node).certificatePem();
+        for (String bad : List.of("", other, other + pem, pem.replace("\nM", "\n="), pem.replace("\nM", "\nA"))) {
+            assertThat(ann.call("PUT", "/certificate", Map.of("pem", bad)).status()).isEqualTo(400);
+        }
+        assertThat(Luci.folder(node).resolve("server.pem")).hasContent(before);
+        ann.call("PUT", "/certificate", Map.of("pem", pem)).ok();
+        assertThat(RicciClient.probe(Ricci.identity(node), new RicciClient.Address("127.0.0.1", luci.port(), ""))
+                .fingerprint()).isEqualTo(next).isEqualTo(ann.get("/certificate").ok().get("fingerprint").asText());
+    }
+
+    @Test
+    void logsInWithATrustedCertificateOfAKnownUser() throws Exception {
+        var trusted = Identity.open(folder.resolve("browser/identity.pem"), List.of());
+        var authority = Files.writeString(Luci.folder(node).resolve("client-ca.pem"), trusted.certificatePem());
+        var byCertificate = Map.of("certificate", true);
+        assertThat(nobody.call("POST", "/session", byCertificate).code()).isEqualTo("wrong-certificate");
+        luci.reloadCertificate();
+        try (var own = HttpClient.newBuilder().sslContext(trusted.context(_ -> true)).build();
+                var sameName = HttpClient.newBuilder().sslContext(Ricci.identity(node).context(_ -> true)).build()) {
+            var browser = new ApiUser(own, luci.port(), CONTRACT);
+            assertThat(browser.call("POST", "/session", byCertificate).code()).isEqualTo("wrong-certificate");
+            ann.call("PUT", "/users/" + HostCertificate.hostName(), Map.of("system", true)).ok();
+            assertThat(browser.get("/clusters").status()).as("a certificate alone is no session").isEqualTo(401);
+            browser.logIn(byCertificate).call("POST", "/session/fresh", byCertificate).ok();
+            assertThat(browser.logIn("bob").call("POST", "/session/fresh", byCertificate).status()).isEqualTo(401);
+            assertThatThrownBy(() -> new ApiUser(sameName, luci.port(), CONTRACT).logIn(byCertificate))
+                    .isInstanceOf(IOException.class);
+        } finally {
+            Files.delete(authority);
+            luci.reloadCertificate();
+        }
+    }
+
+    @Test
+    void groupGivesItsRoleToSystemAccountsWhileTheyAreMembers() throws Exception {
+        SYSTEM.groups().putAll(Map.of("cleo", List.of("night shift"), "bob", List.of("night shift")));
+        ann.call("PUT", "/users/@night%20shift", Map.of("system", true, "roles", Map.of("alpha", Role.PLANNER))).ok();
+        for (String name : List.of("dan", "@night shift")) {
+            assertThat(nobody.call("POST", "/session", Map.of("user", name, "password", ApiUser.PASSWORD)).code())
+                    .isEqualTo("wrong-password");
+        }
+        grantBob("beta", Role.VIEWER);
+        assertThat(bob.get(DRAFT).code()).as("a local account of the same name").isEqualTo("forbidden");
+        var cleo = nobody.logIn("cleo");
+        var token = tokenOf(cleo, Role.CONSOLE_ADMIN);
+        token.call("DELETE", DRAFT, "").ok();
+        assertThat(cleo.call("POST", DRAFT + "/apply", "").code()).isEqualTo("forbidden");
+        SYSTEM.groups().clear();
+        SECONDS.addAndGet(60);
+        assertThat(List.of(cleo.get(DRAFT).code(), token.get(DRAFT).code())).containsOnly("forbidden");
+        ann = nobody.logIn("ann");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"127.0.0.0/8, 200, 127.0.0.1", "127.0.0.2, 401, ''"})
+    void tokenWorksOnlyFromItsSourcesAndRecordsItsUse(String source, int status, String usedFrom) throws Exception {
+        var token = nobody.with("Authorization", "Bearer " + ann.call("POST", "/tokens",
+                Map.of("name", source, "days", 1, "sources", List.of(source))).ok().get("token").asText());
+        assertThat(token.get("/clusters").status()).isEqualTo(status);
+        var listed = ann.get("/tokens").ok().valueStream().toList().getLast();
+        assertThat(listed.get("usedFrom").asText()).isEqualTo(usedFrom);
+        assertThat(token.call("DELETE", "/tokens/" + listed.get("id").asText(), "").status()).isEqualTo(401);
+    }
+
+    @Test
+    void exportsTheAuditLogWithRequestIdsAndWithoutFormulas() throws Exception {
+        var reply = ann.with("X-Request-Id", "job-7").call("POST", "/tokens", Map.of("name", "=\"a\"", "days", 0));
+        assertThat(reply.headers().allValues("X-Request-Id")).containsExactly("job-7");
+        assertThat(download("/audit/csv")).endsWith("""
+                "ann","local","127.0.0.1","job-7","POST /api/v1/tokens","'=""a""\","failed: invalid"\r
+                """);
+        assertThat(download("/audit/jsonl?from=2000-01-01")).contains("\"request\":\"job-7\"");
+        assertThat(download("/audit/jsonl?to=2000-01-01")).isEmpty();
+        assertThat(ann.get("/audit/csv?to=yesterday").status()).isEqualTo(400);
+    }
+
+    private static String download(String path) throws Exception {
+        return new String(ann.open("GET", path, "").body().readAllBytes(), UTF_8);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.time.LocalDateTime;
 import java.util.List;
 import javax.net.ssl.SSLSocket;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.conga.audit.AuditLog;
 import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.http.ApiException;
@@ -28,7 +30,6 @@ import org.quorate.conga.node.ManagedNode;
 import org.quorate.conga.node.NodeConfiguration;
 import org.quorate.conga.node.Operation;
 import org.quorate.conga.node.Task;
-import org.quorate.conga.security.AuditLog;
 import org.quorate.conga.security.Identity;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
@@ -209,7 +210,7 @@ class RicciTest {
     }
 
     private AuditLog auditLog() throws IOException {
-        return new AuditLog(Ricci.folder(paths).resolve("audit"));
+        return new AuditLog(Ricci.folder(paths).resolve("audit"), Ricci.identity(paths), InstantSource.system());
     }
 
     private OldClient trustedClient() throws IOException {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.dist.kit.Build;
-import org.quorate.dist.site.Site;
+import org.quorate.dist.site.Station;
 
 /** Runs a scenario of {@code conga/web/test} in Chromium. Its pictures go to {@code dist/target/console}. */
 final class Browser {
@@ -32,9 +32,9 @@ final class Browser {
                 .filter(Files::isExecutable).map(Path::toString).findFirst();
     }
 
-    /** Runs it at the site's client, and answers its requests: the lines that begin with {@code @}. */
-    static void run(Site site, String scenario, UnaryOperator<String> requests) throws Exception {
-        var process = site.client().start("timeout", "600", onPath("node").orElseThrow(),
+    /** Runs it in the network of a station, and answers its requests: the lines that begin with {@code @}. */
+    static void run(Station station, String scenario, UnaryOperator<String> requests) throws Exception {
+        var process = station.start("timeout", "600", onPath("node").orElseThrow(),
                 WEB.resolve("test/" + scenario).toString(), onPath("chromium").orElseThrow(), PICTURES.toString());
         try (var out = process.inputReader(); var in = new PrintWriter(process.outputWriter(), true)) {
             for (String line = out.readLine(); line != null; line = out.readLine()) {

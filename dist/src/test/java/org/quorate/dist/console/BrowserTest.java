@@ -1,8 +1,12 @@
 package org.quorate.dist.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,6 +18,7 @@ import org.quorate.dist.kit.Build;
 import org.quorate.dist.kit.Machines;
 import org.quorate.dist.kit.Needs;
 import org.quorate.dist.kit.Sites;
+import org.quorate.system.AtomicFile;
 
 class BrowserTest {
     /** The forms use the names of today's fence agents. */
@@ -38,7 +43,7 @@ class BrowserTest {
                     Build.TREE.resolve("usr/sbin/system-config-cluster").toString(), "-n", file.toString());
             String address = editor.inputReader().lines().filter(line -> line.startsWith("http")).findFirst()
                     .orElseThrow();
-            Browser.run(site, "editor.mjs", _ -> address);
+            Browser.run(site.client(), "editor.mjs", _ -> address);
             assertThat(editor.waitFor(30, TimeUnit.SECONDS)).as("Quit ends the editor").isTrue();
         }
         var amha = Build.HOME.resolve("dist/src/main/site/amha/disk/etc/cluster/cluster.conf");
@@ -59,14 +64,46 @@ class BrowserTest {
                 machines.install(Build.TREE, machine);
             }
             try {
-                machines.everywhere("/etc/init.d/ricci start");
-                machines.sh(machines.machine(1), "/etc/init.d/luci start");
-                Browser.run(machines.site(), "cluster.mjs", line -> serve(machines, line.split(" ", 3)));
+                machines.everywhere("rm /etc/default/cman && /etc/init.d/ricci start");
+                machines.sh(machines.machine(1), "id luci || useradd -r luci; /etc/init.d/luci start");
+                assertThat(machines.sh(machines.machine(1),
+                        "stat -c %U /proc/$(cat /run/cluster/luci.pid)/task/* | sort -u")).isEqualTo("luci\n");
+                Browser.run(machines.site().client(), "cluster.mjs", line -> serve(machines, line.split(" ", 3)));
                 assertThat(machines.twice()).isEmpty();
                 assertThat(machines.sh(machines.machine(1), "cat /var/log/cluster/luci.log /var/log/cluster/ricci.log"))
                         .doesNotContain("\tat ", "PASSW0RD", "correct horse");
+                machines.sh(machines.machine(1), "/etc/init.d/luci stop && ! ls /run/cluster/luci*");
             } finally {
                 machines.report(Browser.PICTURES);
+            }
+        }
+    }
+
+    @Test
+    void consoleGrowsFencesAndRebootsAClusterUnderSystemd() throws Exception {
+        assumeTrue(Boolean.getBoolean("quorate.tour"), "takes minutes; add -Dquorate.tour=true");
+        var sites = Build.HOME.resolve("dist/src/test/site");
+        var disks = Sites.barePlan(folder, 3, false).disks();
+        // The guides' systemd, without their host names and firewall.
+        AtomicFile.write(disks.resolve("disk/etc/boot"), Files.readString(sites.resolve("guides/disk/etc/boot"))
+                .replaceAll("(?m)^(sed|nft) .*", "").replace("/quorate-", "/quorate-console-").getBytes(UTF_8), 0755);
+        for (String file : List.of("disk/usr/sbin/virsh", "disk/etc/libvirt/qemu/guest.xml")) {
+            Files.createDirectories(disks.resolve(file).getParent());
+            Files.copy(sites.resolve("trio/" + file), disks.resolve(file));
+        }
+        try (var machines = Machines.bootBareWithSystemd(folder, disks, 3)) {
+            for (var machine : machines.all()) {
+                machines.await("systemd", () -> machine.run("systemctl", "is-active", "multi-user.target").success());
+                machines.install(Build.TREE, machine);
+            }
+            try {
+                machines.everywhere("rm /etc/default/cman; systemctl daemon-reload && systemctl start ricci");
+                machines.sh(machines.machine(1), "id luci || useradd -r luci; systemctl start luci");
+                Browser.run(machines.machine(1).place(), "tour.mjs", line -> serve(machines, line.split(" ", 3)));
+                assertThat(machines.switched()).as("only on request").containsExactly("blade 3 off", "blade 3 on");
+                machines.sh(machines.machine(1), "systemctl stop luci && ! ls /run/cluster/luci* && ! pgrep -u luci");
+            } finally {
+                machines.report(Browser.PICTURES.resolve("tour"));
             }
         }
     }

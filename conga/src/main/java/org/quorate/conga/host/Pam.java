@@ -1,4 +1,4 @@
-package org.quorate.conga.security;
+package org.quorate.conga.host;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;

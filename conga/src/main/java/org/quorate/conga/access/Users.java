@@ -1,0 +1,81 @@
+package org.quorate.conga.access;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.quorate.conga.host.SystemAccounts;
+import org.quorate.conga.security.Permission;
+
+/** Those who may log in: the stored accounts, and the members of system groups that have a role. */
+final class Users {
+    private static final Duration GROUPS_KEPT = Duration.ofMinutes(1);
+
+    private final Accounts accounts;
+    private final SystemAccounts system;
+    private final InstantSource clock;
+    private final Map<String, Groups> cache = new ConcurrentHashMap<>();
+
+    private record Groups(List<String> names, Instant read) {}
+
+    Users(Accounts accounts, SystemAccounts system, InstantSource clock) {
+        this.accounts = accounts;
+        this.system = system;
+        this.clock = clock;
+    }
+
+    Optional<Account> find(String name) {
+        if (!name.matches(Account.USER_NAME)) {
+            return Optional.empty();
+        }
+        return accounts.find(name).or(() -> Optional.of(new Account(name, "", Map.of(), List.of()))
+                .filter(member -> !groupsOf(member).isEmpty()));
+    }
+
+    /** By scope, from the user's own roles and those of its groups. */
+    Map<String, Set<Permission>> permissions(Account user) {
+        var all = new TreeMap<String, Set<Permission>>();
+        holders(user).forEach(one -> one.roles().forEach((scope, role) ->
+                all.computeIfAbsent(scope, _ -> new TreeSet<>()).addAll(role.permissions())));
+        return all;
+    }
+
+    boolean may(Account user, Permission permission, String cluster) {
+        return holders(user).anyMatch(one -> one.may(permission, cluster));
+    }
+
+    boolean accepts(String name, String password, Set<LoginPolicy.Method> methods) throws IOException {
+        var user = find(name).filter(one -> methods.contains(one.method()));
+        return user.isPresent() && (user.get().hash().isEmpty() ? system.accepts(name, password)
+                : Account.matches(password, user.get().hash()));
+    }
+
+    private Stream<Account> holders(Account user) {
+        return Stream.concat(Stream.of(user), groupsOf(user).stream());
+    }
+
+    /** A local account has no groups, even if a system account has its name. */
+    private List<Account> groupsOf(Account user) {
+        return accounts.all().stream().filter(one -> user.hash().isEmpty() && one.isGroup()
+                && systemGroups(user.name()).contains(one.name().substring(1))).toList();
+    }
+
+    private List<String> systemGroups(String user) {
+        var now = clock.instant();
+        cache.values().removeIf(old -> Duration.between(old.read(), now).abs().compareTo(GROUPS_KEPT) >= 0);
+        var known = cache.get(user);
+        if (known == null) {
+            known = new Groups(system.groupsOf(user), now);
+            cache.put(user, known);
+        }
+        return known.names();
+    }
+}
