@@ -5,14 +5,20 @@ import { readFileSync } from 'node:fs';
 import { connect } from 'node:http2';
 import { setTimeout as pause } from 'node:timers/promises';
 import { chromium } from '../../../../conga/web/node_modules/playwright-core/index.mjs';
+import { simulate } from './agents.mjs';
 
 const [executablePath, token] = process.argv.slice(2);
 const ORIGIN = 'https://127.0.0.1:8084';
 const password = 'benchmark password';
 const onNode = (line) => execFileSync('sh', ['/run/quorate-site/ground/site.sh', 'enter', 'am1', 'sh', '-c', line]);
 const pss = (rollup) => `${Math.round(/Pss:\s+(\d+)/.exec(rollup)[1] / 1024)} MiB PSS`;
-const luciMemory = () =>
-  pss(readFileSync(`/proc/${Number(readFileSync('/run/console/run/cluster/luci.pid'))}/smaps_rollup`));
+const luci = `/proc/${Number(readFileSync('/run/console/run/cluster/luci.pid'))}`;
+const luciMemory = () => pss(readFileSync(`${luci}/smaps_rollup`));
+const luciCpuMs = () =>
+  readFileSync(`${luci}/stat`, 'utf8')
+    .split(' ')
+    .slice(13, 15)
+    .reduce((sum, ticks) => sum + 10 * ticks, 0);
 
 async function sample(what, rounds, measure) {
   const values = [];
@@ -41,52 +47,51 @@ await sample('overview in a new browser profile', 5, async () => {
   return ms;
 });
 
-await page.evaluate(() =>
-  new MutationObserver(() => (window.changedAt = Date.now())).observe(document.querySelector('h1'), {
-    subtree: true,
-    characterData: true,
-    childList: true,
-  }),
+/** Runs an action that freezes or unfreezes a service and returns when it began. Returns the time until that is drawn. */
+async function untilShown(round, action) {
+  await pause(500);
+  await page.evaluate(
+    (text) => {
+      window.shown = new Promise((done) => {
+        const observer = new MutationObserver(() => {
+          if (!document.querySelector('h1').textContent.endsWith(text)) return;
+          observer.disconnect();
+          requestAnimationFrame(() => setTimeout(() => done(Date.now())));
+        });
+        observer.observe(document.body, { subtree: true, characterData: true, childList: true });
+      });
+    },
+    round % 2 ? 'All is well' : 'is frozen',
+  );
+  const began = action();
+  return (await page.evaluate('shown')) - began;
+}
+
+await sample('start of clusvcadm on a node until the page shows it', 10, (round) =>
+  untilShown(round, () => Number(onNode(`date +%s%3N; clusvcadm -q ${round % 2 ? '-U' : '-Z'} AMHA`))),
 );
-await sample('start of clusvcadm on a node until the page shows it', 10, async (round) => {
-  const began = Number(onNode(`date +%s%3N; clusvcadm -q ${round % 2 ? '-U' : '-Z'} AMHA`));
-  await page.getByRole('heading', { name: round % 2 ? 'All is well' : 'AMHA is frozen' }).waitFor();
-  return (await page.evaluate('changedAt')) - began;
-});
 console.log('ricci:', pss(onNode('cat /proc/$(cat /run/cluster/ricci.pid)/smaps_rollup')));
 console.log('luci with one page:', luciMemory());
 
-// The large cluster is made up: this measures the page, not the servers.
-const state = await (await page.request.get('/api/v1/clusters/AMHA/state')).json();
-const { status } = state;
-status.nodes = Array.from({ length: 16 }, (_, i) => ({ ...status.nodes[0], name: `node${i}` }));
-status.services = Array.from({ length: 1600 }, (_, i) => ({ ...status.services[0], name: `service:s${i}` }));
-await page.addInitScript(
-  () =>
-    (window.EventSource = class extends EventTarget {
-      self = (window.stream = this);
-    }),
-);
-await page.reload();
-await page.waitForFunction(() => window.stream);
-await sample('redrawing 16 nodes with 100 services each, all moved', 10, (round) => {
-  status.services.forEach((service, i) => (service.owner = `node${(i + round) % 16}`));
-  return page.evaluate(async (data) => {
-    const began = performance.now();
-    window.stream.dispatchEvent(new MessageEvent('snapshot', { data }));
-    await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
-    if (!document.querySelector('.seat.here')) throw new Error('the board was not drawn');
-    return performance.now() - began;
-  }, JSON.stringify(state));
-});
+const read = async (path) => (await page.request.get('/api/v1' + path)).json();
+const headers = { 'X-CSRF-Token': (await read('/session')).csrf };
+const write = (method, path, data) =>
+  page.request.fetch('/api/v1' + path, { method, headers, data, failOnStatusCode: true });
 
-// 25 users with 8 pages each. A browser uses one connection for all its pages.
-const headers = { 'X-CSRF-Token': (await (await page.request.get('/api/v1/session')).json()).csrf };
+const { agents, change } = await simulate(
+  (await read('/clusters/AMHA/state')).status,
+  await read('/clusters/AMHA/forms'),
+);
+for (const agent of Object.values(agents)) await write('POST', '/agents/enrol', agent);
+await write('POST', '/import', { agents });
+await page.goto('/c/large');
+await page.getByText('All is well').waitFor();
+
+// 25 users with 8 pages each, less the real page. A browser uses one connection for all its pages.
 const users = Array.from({ length: 25 }, (_, i) => `viewer${i}`);
-await page.request.post('/api/v1/session/fresh', { headers, data: { password } });
-for (const user of users)
-  await page.request.put(`/api/v1/users/${user}`, { headers, data: { password, roles: { '*': 'VIEWER' } } });
-await browser.close();
+await write('POST', '/session/fresh', { password });
+for (const user of users) await write('PUT', `/users/${user}`, { password, roles: { '*': 'VIEWER' } });
+let streams = 1;
 for (const user of users) {
   const connection = connect(ORIGIN, { rejectUnauthorized: false });
   const [answer] = await once(
@@ -97,15 +102,27 @@ for (const user of users) {
     'response',
   );
   const cookie = answer['set-cookie'][0].split(';')[0];
-  for (let i = 0; i < 8; i++) {
+  for (let i = 0; i < 8 && streams < 200; i++, streams++) {
     const [opened] = await once(
-      connection.request({ ':path': '/api/v1/clusters/AMHA/stream', cookie }).resume(),
+      connection
+        .request({ ':path': '/api/v1/clusters/large/stream', cookie })
+        .on('close', () => streams--)
+        .resume(),
       'response',
     );
     if (opened[':status'] !== 200) throw new Error(`stream refused with ${opened[':status']}`);
   }
 }
-onNode('clusvcadm -Z AMHA && clusvcadm -U AMHA');
-await pause(10_000);
-console.log('luci with 200 streams:', luciMemory());
+await pause(3000);
+const cpuBefore = luciCpuMs();
+await sample('16 simulated nodes with 100 services each: 100 move, until the page shows it', 20, (round) =>
+  untilShown(round, () => {
+    change();
+    return Date.now();
+  }),
+);
+console.log(
+  `luci with ${streams} streams: ${luciMemory()}, ${(luciCpuMs() - cpuBefore) / 20} ms of CPU for each change`,
+);
+await browser.close();
 process.exit();
