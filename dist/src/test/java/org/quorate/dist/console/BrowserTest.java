@@ -1,6 +1,5 @@
 package org.quorate.dist.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -18,7 +17,6 @@ import org.quorate.dist.kit.Build;
 import org.quorate.dist.kit.Machines;
 import org.quorate.dist.kit.Needs;
 import org.quorate.dist.kit.Sites;
-import org.quorate.system.AtomicFile;
 
 class BrowserTest {
     /** The forms use the names of today's fence agents. */
@@ -83,15 +81,14 @@ class BrowserTest {
     void consoleGrowsFencesAndRebootsAClusterUnderSystemd() throws Exception {
         assumeTrue(Boolean.getBoolean("quorate.tour"), "takes minutes; add -Dquorate.tour=true");
         var sites = Build.HOME.resolve("dist/src/test/site");
-        var disks = Sites.barePlan(folder, 3, false).disks();
-        // The guides' systemd, without their host names and firewall.
-        AtomicFile.write(disks.resolve("disk/etc/boot"), Files.readString(sites.resolve("guides/disk/etc/boot"))
-                .replaceAll("(?m)^(sed|nft) .*", "").replace("/quorate-", "/quorate-console-").getBytes(UTF_8), 0755);
-        for (String file : List.of("disk/usr/sbin/virsh", "disk/etc/libvirt/qemu/guest.xml")) {
-            Files.createDirectories(disks.resolve(file).getParent());
-            Files.copy(sites.resolve("trio/" + file), disks.resolve(file));
+        var plan = Sites.barePlan(folder, 3, false);
+        for (String file : List.of("console/disk/etc/boot", "trio/disk/usr/sbin/virsh",
+                "trio/disk/etc/libvirt/qemu/guest.xml")) {
+            var copy = plan.disks().resolve(file.split("/", 2)[1]);
+            Files.createDirectories(copy.getParent());
+            Files.copy(sites.resolve(file), copy);
         }
-        try (var machines = Machines.bootBareWithSystemd(folder, disks, 3)) {
+        try (var machines = Machines.bootWithSystemd(plan)) {
             for (var machine : machines.all()) {
                 machines.await("systemd", () -> machine.run("systemctl", "is-active", "multi-user.target").success());
                 machines.install(Build.TREE, machine);

@@ -75,6 +75,13 @@ public final class Machines implements AutoCloseable {
         return new Machines(Sites.installed(folder, Build.HOME.resolve("dist/src/test/site/systemd"), 2), true);
     }
 
+    /** Boots the machines of a plan whose {@code /etc/boot} starts systemd. */
+    public static Machines bootWithSystemd(Site.Plan plan) throws IOException {
+        Needs.programs("/usr/lib/systemd/systemd");
+        ControlGroups.require();
+        return new Machines(Sites.build(plan), true);
+    }
+
     /** Boots machines from a {@link DebianRoot} and {@code disks/disk}, whose {@code /etc/boot} starts systemd. */
     public static Machines bootDebianWithSystemd(Path folder, Path disks, int count) throws IOException {
         ControlGroups.require();
