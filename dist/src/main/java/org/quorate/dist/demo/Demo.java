@@ -57,7 +57,7 @@ public final class Demo {
     /** Runs it. */
     public static void main(String[] words) throws IOException {
         List<String> wishes = List.of(words);
-        boolean keep = wishes.contains("--keep") || wishes.contains("up") || wishes.contains("--console");
+        boolean keep = wishes.contains("--keep") || wishes.contains("up");
         Site.Plan plan = Site.Plan.amha(Path.of(System.getProperty("quorate.source", ".")).toAbsolutePath());
         int status = 1;
         try (Site site = Site.build(plan)) {
@@ -69,6 +69,11 @@ public final class Demo {
             if (status == 0 && wishes.contains("--console")) {
                 status = 1;
                 new DemoConsole(site, plan.tree()).start(System.out);
+                if (!keep) {
+                    System.out.println("Ctrl-C ends the demo.");
+                    site.client().start("sleep", "infinity").onExit().join();
+                    System.exit(0);
+                }
                 status = 0;
             }
             Runtime.getRuntime().removeShutdownHook(closing);
