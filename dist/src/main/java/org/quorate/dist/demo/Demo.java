@@ -79,7 +79,7 @@ public final class Demo {
             Runtime.getRuntime().removeShutdownHook(closing);
             if (keep) {
                 site.leave();
-                System.out.println("The site stands: ./quorate shell am1 enters a blade, ./quorate down ends it.");
+                System.out.println("The demo is running: ./quorate shell am1 enters it, ./quorate down stops it.");
                 System.exit(status);
             }
         } catch (IllegalStateException | IOException refused) {
@@ -96,7 +96,7 @@ public final class Demo {
     private int all() throws IOException {
         try (Client client = new Client(site.client(), SERVICE)) {
             site.blades().forEach(Blade::powerOn);
-            say("two blades have power and run their start scripts");
+            say("both nodes are powered on and starting the cluster");
             Blade owner = starts(client);
             Blade other = other(owner);
             powerCut(client, owner, other);
@@ -105,8 +105,8 @@ public final class Demo {
             table();
             return 0;
         } catch (Missing missing) {
-            say("NOT SEEN: " + missing.getMessage());
-            site.blades().stream().filter(Blade::isOn).forEach(this::confess);
+            say("FAILED: timed out waiting for " + missing.getMessage());
+            site.blades().stream().filter(Blade::isOn).forEach(this::printLogs);
             table();
             return 1;
         }
@@ -114,10 +114,10 @@ public final class Demo {
 
     private Blade starts(Client client) throws Missing {
         Client.Seen first = client.await(began, Client.Seen::answered, BOOT)
-                .orElseThrow(() -> new Missing("an answer of the service after the start"));
-        figure("start of the cluster until the service answers", began, first.nanos());
+                .orElseThrow(() -> new Missing("the service to answer"));
+        figure("cluster started, service answers", began, first.nanos());
         Blade owner = site.blade(first.who());
-        await("both nodes as members", REJOIN, () -> members(owner) == site.blades().size());
+        await("both nodes to join", REJOIN, () -> members(owner) == site.blades().size());
         show(owner, "clustat");
         return owner;
     }
@@ -125,51 +125,51 @@ public final class Demo {
     private void powerCut(Client client, Blade victim, Blade survivor) throws Missing {
         String node = node(victim);
         long cut;
-        try (LogWatch watch = new LogWatch(survivor, onTheWayBack(node), this::milestone)) {
+        try (LogWatch watch = new LogWatch(survivor, failoverMilestones(node), this::milestone)) {
             cut = System.nanoTime();
             began(watch);
             victim.powerOff();
-            say(victim + " has lost its power");
+            say("cut the power of " + victim);
             Client.Seen back = client.await(cut, s -> s.who().equals(survivor.name()), FAILOVER)
-                    .orElseThrow(() -> new Missing("an answer of the service from " + survivor));
-            site.switchedSince(cut).forEach(s -> figure("the console switches: " + s.what(), cut, s.nanos()));
-            figure("the service answers from " + survivor, cut, back.nanos());
-            mustHaveCome(watch);
+                    .orElseThrow(() -> new Missing("the service to answer from " + survivor));
+            site.switchedSince(cut).forEach(s -> figure("fence device: " + s.what(), cut, s.nanos()));
+            figure("service answers from " + survivor, cut, back.nanos());
+            awaitLogged(watch);
         }
         show(survivor, "clustat");
-        await(node + " as a member again", REJOIN, () -> members(survivor) == site.blades().size());
-        figure(node + " is a member again", cut, System.nanoTime());
+        await(node + " to rejoin", REJOIN, () -> members(survivor) == site.blades().size());
+        figure(node + " rejoined", cut, System.nanoTime());
     }
 
     /** What the survivor of a power failure logs until the service answers, in this order. */
-    private static Map<String, String> onTheWayBack(String node) {
+    private static Map<String, String> failoverMilestones(String node) {
         Map<String, String> milestones = new LinkedHashMap<>();
-        milestones.put("its heartbeat is missed", "cmand .*epoch .*" + node + " failed");
-        milestones.put("it is being fenced", "fenced .*(fencing node|fence) " + node);
-        milestones.put("it is known to be off, or has restarted", "cmand .*" + node + " (is fenced|needs no fencing)");
-        milestones.put("its locks are free, the service is taken over",
+        milestones.put("failure detected", "cmand .*epoch .*" + node + " failed");
+        milestones.put("fencing started", "fenced .*(fencing node|fence) " + node);
+        milestones.put("node confirmed off or restarted", "cmand .*" + node + " (is fenced|needs no fencing)");
+        milestones.put("locks released, service taken over",
                 "rgmanager .*(Taking over|Starting stopped) service");
-        milestones.put("the address is there", "rgmanager .*added " + SERVICE);
-        milestones.put("the service is started", "rgmanager .*Service service:AMHA started");
+        milestones.put("IP address added", "rgmanager .*added " + SERVICE);
+        milestones.put("service started", "rgmanager .*Service service:AMHA started");
         return milestones;
     }
 
     private void daemonKilled(Blade victim, Blade survivor) throws Missing {
         String node = node(victim);
-        Map<String, String> noticed = Map.of("the death of cmand alone is noticed",
+        Map<String, String> noticed = Map.of("cmand killed: failure detected",
                 "cmand .*epoch .*" + node + " failed");
         long kill;
         try (LogWatch watch = new LogWatch(survivor, noticed, this::milestone)) {
             kill = System.nanoTime();
             began(watch);
             victim.signal("cmand", "KILL");
-            say("cmand of " + victim + " is killed");
-            await("that the death of cmand is noticed", FAILOVER, () -> watch.missing().isEmpty());
+            say("killed cmand on " + victim);
+            await("the failure of cmand to be detected", FAILOVER, () -> watch.missing().isEmpty());
         }
-        await(node + " fenced", FAILOVER, () -> site.switchedSince(kill).stream().anyMatch(Site.Switched::on));
-        site.switchedSince(kill).forEach(s -> figure("after that, the console switches: " + s.what(), kill, s.nanos()));
-        await(node + " as a member again", REJOIN, () -> members(survivor) == site.blades().size());
-        figure("after that, " + node + " is a member again", kill, System.nanoTime());
+        await(node + " to be fenced", FAILOVER, () -> site.switchedSince(kill).stream().anyMatch(Site.Switched::on));
+        site.switchedSince(kill).forEach(s -> figure("cmand killed: fence device: " + s.what(), kill, s.nanos()));
+        await(node + " to rejoin", REJOIN, () -> members(survivor) == site.blades().size());
+        figure("cmand killed: " + node + " rejoined", kill, System.nanoTime());
     }
 
     private void moved(Client client, Blade from, Blade to) throws Missing {
@@ -179,8 +179,8 @@ public final class Demo {
         Output answer = to.run(Duration.ofSeconds(60), "clusvcadm", "-r", "AMHA", "-m", node(to));
         say("clusvcadm: " + answer.out().strip().replaceAll("\\s+", " "));
         Client.Seen there = client.await(asked, s -> s.who().equals(to.name()), FAILOVER)
-                .orElseThrow(() -> new Missing("an answer of the service from " + to + " after clusvcadm -r"));
-        String figure = "moved from " + from + " to " + to + ": outage seen by the client";
+                .orElseThrow(() -> new Missing("the service to answer from " + to + " after clusvcadm -r"));
+        String figure = "relocated from " + from + " to " + to + ": outage seen by the client";
         figures.put(figure, client.silenceMillis(there) + " ms");
         say(figure + ": " + figures.get(figure));
         show(to, "clustat");
@@ -196,8 +196,8 @@ public final class Demo {
     }
 
     /** What is logged last may come after the service was seen to answer. */
-    private void mustHaveCome(LogWatch watch) throws Missing {
-        await("in the logs all that leads to it", LOGGED, () -> watch.missing().isEmpty());
+    private void awaitLogged(LogWatch watch) throws Missing {
+        await("the log lines of the failover", LOGGED, () -> watch.missing().isEmpty());
     }
 
     private void await(String what, Duration limit, BooleanSupplier come) throws Missing {
@@ -226,13 +226,13 @@ public final class Demo {
         out.println(blade.run(command).out().stripTrailing() + "\n");
     }
 
-    private void confess(Blade blade) {
-        out.println("--- " + blade + ": /var/log/boot.log and the last of /var/log/cluster");
+    private void printLogs(Blade blade) {
+        out.println("--- " + blade + ": /var/log/boot.log and the end of the logs in /var/log/cluster");
         out.println(blade.run("sh", "-c", "tail -n 20 /var/log/boot.log; tail -n 15 /var/log/cluster/*.log").out());
     }
 
     private void table() {
-        out.println("\nFigures");
+        out.println("\nTimings");
         int wide = figures.keySet().stream().mapToInt(String::length).max().orElse(0);
         List<String> lines = new ArrayList<>();
         figures.forEach((what, value) -> lines.add(String.format("  %-" + wide + "s  %10s", what, value)));

@@ -24,7 +24,7 @@ final class SiteLock {
     static SiteLock take(Path folder) throws IOException {
         SiteLock claim = new SiteLock(folder);
         claim.holder().ifPresent(pid -> {
-            throw new IllegalStateException("a site stands already (process " + pid + "): ./quorate down ends it");
+            throw new IllegalStateException("a demo is running (process " + pid + "): ./quorate down ends it");
         });
         claim.release();
         try {
@@ -32,7 +32,7 @@ final class SiteLock {
             Files.createDirectory(folder, PosixFilePermissions.asFileAttribute(
                     PosixFilePermissions.fromString("rwx------")));
         } catch (FileAlreadyExistsException e) {
-            throw new IllegalStateException("another site is being built (" + folder + ")", e);
+            throw new IllegalStateException("another demo is starting (" + folder + ")", e);
         }
         Files.writeString(claim.file(), "holder=" + ProcessHandle.current().pid() + "\n");
         return claim;

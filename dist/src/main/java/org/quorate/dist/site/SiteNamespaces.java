@@ -49,7 +49,7 @@ public final class SiteNamespaces implements AutoCloseable {
         if (answer == null || !answer.startsWith("up ")) {
             String complaint = new String(holder.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             holder.destroyForcibly();
-            throw new IOException("no ground for a site: " + complaint);
+            throw new IOException("cannot create the namespaces: " + complaint);
         }
         return new SiteNamespaces(holder, Long.parseLong(answer.substring(3)), userNamespace);
     }

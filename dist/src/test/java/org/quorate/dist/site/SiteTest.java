@@ -95,7 +95,7 @@ class SiteTest {
         try (Site site = Sites.bare(folder)) {
             assertThat(site.blades()).hasSize(2);
             assertThatThrownBy(() -> Site.build(Sites.barePlan(folder, 2, false)))
-                    .hasMessageStartingWith("a site stands already").hasMessageContaining("quorate down");
+                    .hasMessageStartingWith("a demo is running").hasMessageContaining("quorate down");
         }
         assertThat(folder.resolve("claim")).doesNotExist();
     }
