@@ -36,8 +36,8 @@ class LauncherTest {
         Files.writeString(lib.resolve("programs"), """
                 # a comment
                 calm daemon 8m Calm
-                wild warden 8m Wild
-                rgmanager warden 8m org.quorate.rgmanager.Rgmanager
+                wild respawn 8m Wild
+                rgmanager respawn 8m org.quorate.rgmanager.Rgmanager
                 word tool 8m Word
                 """);
         sbin = Files.createDirectories(folder.resolve("usr/sbin"));
