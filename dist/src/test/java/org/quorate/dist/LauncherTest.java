@@ -140,6 +140,8 @@ class LauncherTest {
 
     @Test
     void supervisorRestartsAfterACrashButNotAfterAnExit() throws Exception {
+        Path hungSyslog = Files.writeString(sbin.resolve("logger"), "#!/bin/sh\nexec sleep 20\n");
+        assertThat(hungSyslog.toFile().setExecutable(true)).isTrue();
         java("25.0.1", "echo $$ >> " + folder + "/starts; echo $$ > " + folder + "/pid; trap 'exit 0' TERM;"
                 + "echo ready > " + ready() + " 2>/dev/null; while :; do sleep 0.1; done");
         assertThat(run("wild").status()).isZero();
@@ -284,7 +286,7 @@ class LauncherTest {
     private Ended run(List<String> command) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(Map.of("JAVA_HOME", folder.resolve("jdk").toString(), "LC_ALL", "C",
-                "QUORATE_ROOT", folder.toString()));
+                "QUORATE_ROOT", folder.toString(), "PATH", sbin + ":" + System.getenv("PATH")));
         Path out = folder.resolve("out");
         Path err = folder.resolve("err");
         // Files, not pipes: a daemon that kept a pipe open would be found out by its being seen here.
