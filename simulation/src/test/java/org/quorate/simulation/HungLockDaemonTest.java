@@ -89,7 +89,7 @@ class HungLockDaemonTest {
     }
 
     @Test
-    void ofTwoLockDaemonsThatDoNotHearEachOtherOneGoes() {
+    void removesOneOfTwoDisconnectedLockDaemons() {
         run("two-nodes.conf", site -> {
             block(site, 1, 2);
             block(site, 2, 1);
@@ -127,7 +127,7 @@ class HungLockDaemonTest {
     }
 
     @Test
-    void nobodyIsKilledWithoutWhomThereIsNoQuorum() {
+    void keepsANodeThatQuorumNeeds() {
         run("three-nodes.conf", site -> {
             site.node(new NodeId(1)).shutDown(Duration.ofSeconds(30));
             site.world().time().after(Duration.ofSeconds(3), () -> stop(site, 3, Duration.ofSeconds(20)));

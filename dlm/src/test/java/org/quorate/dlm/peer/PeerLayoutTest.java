@@ -76,7 +76,7 @@ class PeerLayoutTest {
     }
 
     @Test
-    void whateverTheBytesReadingThemEndsInAMessageOrARefusal() {
+    void randomInputIsAMessageOrRefused() {
         var layout = new PeerLayout();
         var random = new Random(1);
         for (var message : messages()) {
