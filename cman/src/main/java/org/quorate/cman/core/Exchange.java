@@ -14,7 +14,7 @@ import org.quorate.cman.core.message.ViewId;
 import org.quorate.time.Moment;
 
 /**
- * Who has said what of itself in the present view and round. It is complete when all have been heard but those without
+ * The members' reports in the current view and round. It is complete when all have been heard but those without
  * whom all others want to go on.
  */
 final class Exchange {

@@ -2,7 +2,7 @@ package org.quorate.api.cman;
 
 import java.util.List;
 
-/** What cmand can be asked or told. All but queries want root. */
+/** A request to cmand. All but queries want root. */
 public sealed interface CmanRequest {
     /**
      * Sends this client all {@link CmanEvent}s from now on, the present epoch first. Answered with

@@ -8,7 +8,7 @@ import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.message.ViewId;
 import org.quorate.cman.core.quorum.Settings;
 
-/** What the membership is told. */
+/** An input to the membership core. */
 public sealed interface MembershipEvent {
     /**
      * The transport has a new view. From now on, what is multicast goes to these peers, the sender included.
