@@ -39,6 +39,8 @@ class SystemdStatesTest {
 
     private int asked(String action, String active, String sub) throws IOException {
         try (var node = new Installed(folder)) {
+            // The agent writes a drop-in there, which must not reach the host.
+            node.sh("mount -t tmpfs run /run");
             node.program("systemctl", "case $1 in show) printf 'LoadState=loaded\\nActiveState=" + active
                     + "\\nSubState=" + sub + "\\n' ;; start) exit 1 ;; esac\n");
             node.program("journalctl", "exit 0\n");
