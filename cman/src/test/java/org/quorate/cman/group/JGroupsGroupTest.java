@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
@@ -85,16 +86,41 @@ class JGroupsGroupTest {
         await().atMost(LIMIT).until(() -> one.view().orElseThrow().members().size() == 1);
     }
 
+    @Test
+    void dropsAMemberWhoseDeliveryIsStuck() throws Exception {
+        var disk = new Semaphore(0);
+        var one = join("one", Optional.of(OURS));
+        var two = join("two", Optional.of(OURS), disk::acquireUninterruptibly);
+        await().atMost(LIMIT).until(() -> sees(one, two) && sees(two, one));
+
+        one.group().sendTo(two.group().self(), new CmanMessage.Activate(1));
+
+        try {
+            await().atMost(LIMIT).until(() -> !sees(one, two));
+        } finally {
+            disk.release();
+        }
+    }
+
     private static boolean sees(Heard one, Heard other) {
         return one.view().filter(view -> view.members().contains(other.group().self())).isPresent();
     }
 
     private Heard join(String node, Optional<SecretKey> key) throws Exception {
+        return join(node, key, () -> { });
+    }
+
+    private Heard join(String node, Optional<SecretKey> key, Runnable onMessage) throws Exception {
         var group = JGroupsGroup.prepare(new GroupSettings("test", node, NetworkInterface.getByInetAddress(LOOPBACK),
                 LOOPBACK, LOOPBACK, InetAddress.ofLiteral("239.192.77.1"), 5477, 0, Duration.ofSeconds(10), key));
         open.add(group);
         var heard = new Heard(group, new CopyOnWriteArrayList<>());
-        group.connect(heard.events()::add);
+        group.connect(event -> {
+            if (event instanceof Received) {
+                onMessage.run();
+            }
+            heard.events().add(event);
+        });
         return heard;
     }
 
