@@ -36,7 +36,9 @@ mkdir -p etc/default etc/sysconfig
 : > etc/resolv.conf
 (umask 277; head -c 128 /dev/urandom > etc/cluster/authkey)
 for file in /etc/* /etc/init.d/*; do
-    [ -e ".$file" ] || ln -s "/system-${file#/}" ".$file"
+    # ricci's init script has this suffix until dpkg has configured its package.
+    link=.${file%.dpkg-new}
+    [ -e "$link" ] || [ -L "$link" ] || ln -s "/system-${file#/}" "$link"
 done
 
 for device in null zero random urandom; do
