@@ -229,7 +229,10 @@ function ClusterPage({ current: { View, needs, path } }: { current: Page }) {
       draft.value = catalogue.value = undefined;
     };
   }, []);
-  useEffect(() => void load(), [live.value?.status.configVersion, path === 'review']);
+  useEffect(
+    () => void load(),
+    [live.value?.status.configVersion, live.value?.status.quorum.deviceVotes, path === 'review'],
+  );
   if (needs ? !draft.value || !catalogue.value : !live.value) {
     return failure ? (
       <Note tone="error" action={<Button onClick={load}>{t('Try again')}</Button>}>

@@ -165,7 +165,7 @@ async function showsTheLists() {
   await open('Audit');
   await inspect('audit');
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByText('Export CSV').click()]);
-  assert.match(readFileSync(await download.path(), 'utf8'), /"ann","system".*"fence amcluster3"/);
+  assert.match(readFileSync(await download.path(), 'utf8'), /"ann","system".*"fence amcluster3, task/);
 }
 
 async function operatesAServiceInTheEditor() {

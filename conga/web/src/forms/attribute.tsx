@@ -40,7 +40,7 @@ export function AttributeField({ element, field }: { element: Tree; field: Field
     <div class={before === stored ? undefined : 'changed'}>
       <div class="label-row">
         <label for={id}>{field.name}</label>
-        <code>{field.choices.length ? '' : field.type}</code>
+        <code>{field.choices.length ? '' : field.type.replace(/^(\d+) (or more|to 2147483647)/, '≥$1')}</code>
       </div>
       {field.choices.length && field.name !== 'agent' ? (
         <select {...control} disabled={!editable}>

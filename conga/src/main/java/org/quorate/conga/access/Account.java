@@ -6,6 +6,7 @@ import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -69,7 +70,13 @@ record Account(String name, String hash, Map<String, Role> roles, List<ApiToken>
         return Tokens.matches(derive(password, Integer.parseInt(parts[0]), parts[1]), hash);
     }
 
+    /** On a thread of its own: virtual threads are not preempted, so two log-ins could stall all other requests. */
     private static String derive(String password, int rounds, String salt) {
+        return CompletableFuture.supplyAsync(() -> pbkdf2(password, rounds, salt),
+                task -> Thread.ofPlatform().name("password").daemon().start(task)).join();
+    }
+
+    private static String pbkdf2(String password, int rounds, String salt) {
         try {
             var key = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
                     .generateSecret(new PBEKeySpec(password.toCharArray(), salt.getBytes(UTF_8), rounds, 256));

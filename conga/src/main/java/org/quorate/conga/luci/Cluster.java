@@ -59,7 +59,9 @@ final class Cluster implements Closeable {
         });
         tasks.sort(Comparator.comparingLong(one -> -one.task().atMs()));
         var status = best("").map(link -> link.report().status()).orElse(NodeStatus.stopped(List.of()));
-        timeline.observe(status, System.currentTimeMillis());
+        // During an update, the node with the newest epoch may still have the old version.
+        int version = links.values().stream().mapToInt(link -> link.report().status().configVersion()).max().orElse(0);
+        timeline.observe(status, version, System.currentTimeMillis());
         var next = new ClusterState(name, status, agents, tasks.stream().limit(SHOWN).toList(),
                 timeline.events().stream().limit(SHOWN).toList());
         if (!next.equals(state())) {

@@ -82,7 +82,7 @@ final class ClusterApi {
         call.describe(operation.line());
         var agent = clusters.of(call).otherThan(operation.subject());
         return switch (operation.action()) {
-            case "fence" -> agent.start(operation, call.user());
+            case "fence" -> start(call, operation, agent);
             case "confirm-off" -> agent.send("POST", "confirm-off",
                     new ManagedNode.Confirmation(operation.subject(), call.user()), JsonNode.class);
             default -> throw ApiException.invalid("the action must be fence or confirm-off");
@@ -115,7 +115,11 @@ final class ClusterApi {
         var operation = call.body(Operation.class);
         call.describe(operation.line());
         ApiException.require(operation.action(), actions, "the action must be one of " + actions);
-        var task = where.apply(clusters.of(call), operation.subject()).start(operation, call.user());
+        return start(call, operation, where.apply(clusters.of(call), operation.subject()));
+    }
+
+    private static Task start(Exchange call, Operation operation, RicciClient agent) throws IOException {
+        var task = agent.start(operation, call.user());
         call.describe(operation.line() + ", task " + task.id());
         return task;
     }

@@ -35,13 +35,13 @@ final class Timeline {
     }
 
     /** Records the differences from what was seen before. For one thread at a time. */
-    void observe(NodeStatus status, long now) {
+    void observe(NodeStatus status, int configVersion, long now) {
         if (!status.member()) {
             record(unknown("node|service|quorum", now));
             return;
         }
         var seen = new ArrayList<Event>();
-        seen.add(new Event(now, "config", "", String.valueOf(status.configVersion()), ""));
+        seen.add(new Event(now, "config", "", String.valueOf(configVersion), ""));
         status.nodes().forEach(node -> seen.add(new Event(now, "node", node.name(), node.state(), "")));
         seen.add(new Event(now, "quorum", "", status.quorum().quorate() ? "quorate" : "inquorate", ""));
         if (status.servicesKnown()) {
