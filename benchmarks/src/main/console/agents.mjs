@@ -5,7 +5,10 @@ import { EventEmitter, once } from 'node:events';
 import { createSecureServer } from 'node:http2';
 
 const names = Array.from({ length: 16 }, (_, i) => `node${i}`);
-const NEW_KEY = 'openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=node -keyout -';
+const NEW_KEY = 'openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout - -subj /CN=';
+
+/** A key and its certificate, in PEM. */
+export const newIdentity = (name) => execSync(NEW_KEY + name, { stdio: 'pipe' });
 
 /** The status and forms of a real cluster are the pattern. */
 export async function simulate(real, forms) {
@@ -34,7 +37,7 @@ export async function simulate(real, forms) {
 
   const agents = {};
   for (const node of names) {
-    const pem = execSync(NEW_KEY, { stdio: 'pipe' });
+    const pem = newIdentity(node);
     const server = createSecureServer({ key: pem, cert: pem }, async (request, response) => {
       await once(request.resume(), 'end');
       response.end(JSON.stringify(await answer(node, ...request.url.replace('/agent/v1/', '').split('?tag='))));

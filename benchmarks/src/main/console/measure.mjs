@@ -1,18 +1,19 @@
 // Runs at the client of the demo's site, beside luci. See ../sh/console.sh.
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:http2';
 import { setTimeout as pause } from 'node:timers/promises';
 import { chromium } from '../../../../conga/web/node_modules/playwright-core/index.mjs';
-import { simulate } from './agents.mjs';
+import { newIdentity, simulate } from './agents.mjs';
 
 const [executablePath, token] = process.argv.slice(2);
 const ORIGIN = 'https://127.0.0.1:8084';
 const password = 'benchmark password';
 const onNode = (line) => execFileSync('sh', ['/run/quorate-site/ground/site.sh', 'enter', 'am1', 'sh', '-c', line]);
 const pss = (rollup) => `${Math.round(/Pss:\s+(\d+)/.exec(rollup)[1] / 1024)} MiB PSS`;
-const luci = `/proc/${Number(readFileSync('/run/console/run/cluster/luci.pid'))}`;
+const luciPid = Number(readFileSync('/run/console/run/cluster/luci.pid'));
+const luci = `/proc/${luciPid}`;
 const luciMemory = () => pss(readFileSync(`${luci}/smaps_rollup`));
 const luciCpuMs = () =>
   readFileSync(`${luci}/stat`, 'utf8')
@@ -89,15 +90,19 @@ await page.getByText('All is well').waitFor();
 
 // 25 users with 8 pages each, less the real page. A browser uses one connection for all its pages.
 const users = Array.from({ length: 25 }, (_, i) => `viewer${i}`);
+// They log in by certificate, because hashing 50 passwords would take longer than all the rest.
+const identities = users.map(newIdentity);
+writeFileSync('/run/console/var/lib/luci/client-ca.pem', identities.join(''));
+process.kill(luciPid, 'SIGHUP');
 await write('POST', '/session/fresh', { password });
-for (const user of users) await write('PUT', `/users/${user}`, { password, roles: { '*': 'VIEWER' } });
+for (const user of users) await write('PUT', `/users/${user}`, { system: true, roles: { '*': 'VIEWER' } });
 let streams = 1;
-for (const user of users) {
-  const connection = connect(ORIGIN, { rejectUnauthorized: false });
+for (const pem of identities) {
+  const connection = connect(ORIGIN, { rejectUnauthorized: false, key: pem, cert: pem });
   const [answer] = await once(
     connection
       .request({ ':method': 'POST', ':path': '/api/v1/session', 'content-type': 'application/json' })
-      .end(JSON.stringify({ user, password }))
+      .end(JSON.stringify({ certificate: true }))
       .resume(),
     'response',
   );
