@@ -9,7 +9,7 @@ import org.quorate.simulation.fault.DiskFaults;
 import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.Faults;
 import org.quorate.simulation.invariant.OneDiskMaster;
-import org.quorate.simulation.world.Chance;
+import org.quorate.time.Chance;
 
 /** The simulator's clusters with a quorum disk added. */
 final class QuorumDiskScenario {

@@ -23,8 +23,8 @@ import org.quorate.simulation.invariant.NoTwoHolders;
 import org.quorate.simulation.invariant.NoTwoOwners;
 import org.quorate.simulation.invariant.OneQuorum;
 import org.quorate.simulation.invariant.OneResourceOneNode;
-import org.quorate.simulation.world.Chance;
 import org.quorate.simulation.world.WorldEvent;
+import org.quorate.time.Chance;
 import org.quorate.time.Moment;
 
 /** Services are renamed, taken apart, frozen and removed while everything else goes wrong as well. */

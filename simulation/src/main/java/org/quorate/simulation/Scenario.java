@@ -26,7 +26,7 @@ import org.quorate.simulation.lasting.TheOthersGoOn;
 import org.quorate.simulation.policy.AdministrativeHolds;
 import org.quorate.simulation.policy.EveryServiceWhereItsPolicySays;
 import org.quorate.simulation.policy.NothingElseRuns;
-import org.quorate.simulation.world.Chance;
+import org.quorate.time.Chance;
 import org.quorate.time.Moment;
 
 /** The simulation that a seed alone stands for: everything that can go wrong, everything that must hold. */

@@ -18,9 +18,9 @@ import org.quorate.simulation.fault.Administrator;
 import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.FaultContext;
 import org.quorate.simulation.invariant.Invariant;
-import org.quorate.simulation.world.Chance;
 import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
+import org.quorate.time.Chance;
 import org.quorate.time.Moment;
 
 /**

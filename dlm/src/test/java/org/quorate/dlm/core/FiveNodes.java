@@ -1,7 +1,6 @@
 package org.quorate.dlm.core;
 
 import java.util.List;
-import java.util.Random;
 import java.util.stream.IntStream;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockFlag;
@@ -18,7 +17,7 @@ final class FiveNodes {
             .mapToObj(number -> new LockResource(SimulatedCluster.SPACE, "r" + number))
             .filter(one -> Rendezvous.directoryOf(one, NODES).equals(DIRECTORY)).findFirst().orElseThrow();
 
-    final SimulatedCluster cluster = new SimulatedCluster(new Random(1), 5, 3);
+    final SimulatedCluster cluster = new SimulatedCluster(1, 5, 3);
 
     SimulatedClient begin(NodeId node) {
         cluster.deliverAll();

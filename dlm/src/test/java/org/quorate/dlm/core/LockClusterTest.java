@@ -1,6 +1,5 @@
 package org.quorate.dlm.core;
 
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Whole clusters at random, from seeds; a failing seed replays exactly. */
@@ -32,7 +31,7 @@ class LockClusterTest {
     }
 
     private static void run(long seed, int size, int quorum) {
-        var cluster = new SimulatedCluster(new Random(seed), size, quorum);
+        var cluster = new SimulatedCluster(seed, size, quorum);
         try {
             for (int step = 0; step < 1500; step++) {
                 cluster.step();

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.api.cman.NodeId;
+import org.quorate.time.Chance;
 
 /** Which nodes hear each other, and all that befalls them: crashes, splits, fencing, return. */
 final class Partitions {
@@ -30,7 +31,7 @@ final class Partitions {
 
     void crashAny() {
         if (daemons.nodes().size() > 1) {
-            crash(chance.any(daemons.nodes()));
+            crash(chance.oneOf(daemons.nodes()));
         }
     }
 
@@ -50,10 +51,10 @@ final class Partitions {
     void split() {
         var whole = partitions.stream().filter(partition -> partition.size() > 1).toList();
         if (!whole.isEmpty()) {
-            var partition = chance.any(whole);
+            var partition = chance.oneOf(whole);
             var half = new TreeSet<NodeId>();
             partition.forEach(node -> {
-                if (chance.either()) {
+                if (chance.permille(500)) {
                     half.add(node);
                 }
             });
@@ -70,8 +71,8 @@ final class Partitions {
     /** Two partitions hear each other again: of one of them the nodes are told to die. */
     void heal() {
         if (partitions.size() > 1) {
-            var one = chance.any(partitions);
-            var other = chance.any(partitions);
+            var one = chance.oneOf(partitions);
+            var other = chance.oneOf(partitions);
             if (one != other) {
                 var dies = one.size() < other.size() ? one : other;
                 partitions.remove(dies);
@@ -87,13 +88,13 @@ final class Partitions {
         if (acting.isEmpty()) {
             return;
         }
-        var partition = chance.any(acting);
+        var partition = chance.oneOf(acting);
         var by = cman.nodes.get(partition.first());
         var victims = cman.nodes.keySet().stream().filter(by::isVictim).toList();
         if (victims.isEmpty()) {
             return;
         }
-        var victim = chance.any(victims);
+        var victim = chance.oneOf(victims);
         if (daemons.nodes().contains(victim)) {
             daemons.powerOff(victim, "is cut off by " + partition);
             takeOut(victim);
@@ -106,13 +107,13 @@ final class Partitions {
         var down = cman.nodes.keySet().stream().filter(id -> !daemons.nodes().contains(id)).toList();
         partitions.removeIf(TreeSet::isEmpty);
         if (!down.isEmpty()) {
-            var node = chance.any(down);
+            var node = chance.oneOf(down);
             daemons.note("node " + node + " starts anew");
             daemons.boot(node);
             if (partitions.isEmpty()) {
                 partitions.add(new TreeSet<>());
             }
-            var partition = chance.any(partitions);
+            var partition = chance.oneOf(partitions);
             partition.add(node);
             install(partition);
         }
@@ -122,13 +123,13 @@ final class Partitions {
     void wander() {
         var free = daemons.idle();
         if (!free.isEmpty()) {
-            var node = chance.any(free);
+            var node = chance.oneOf(free);
             var from = partitions.stream().filter(one -> one.contains(node)).findFirst().orElseThrow();
-            boolean alone = chance.either();
+            boolean alone = chance.permille(500);
             if (alone) {
                 partitions.add(new TreeSet<>());
             }
-            var to = alone ? partitions.getLast() : chance.any(partitions);
+            var to = alone ? partitions.getLast() : chance.oneOf(partitions);
             if (from != to) {
                 daemons.note("node " + node + " goes from " + from + " to " + to);
                 from.remove(node);
@@ -144,7 +145,7 @@ final class Partitions {
     void restartGroup() {
         var idle = daemons.idle();
         if (!idle.isEmpty()) {
-            var node = chance.any(idle);
+            var node = chance.oneOf(idle);
             daemons.note("dlmd of node " + node + " starts anew");
             cman.restartGroup(node);
             daemons.start(node);

@@ -3,10 +3,8 @@ package org.quorate.dlm.core;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.quorate.api.cman.Epoch;
@@ -23,7 +21,7 @@ import org.quorate.api.dlm.ValueBlock;
 import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
-import org.quorate.time.Moment;
+import org.quorate.time.Timeline;
 
 /** Three cores whose messages arrive at once and in order. Each node has the lockspace open for client 1. */
 final class ScriptedCluster {
@@ -32,12 +30,9 @@ final class ScriptedCluster {
 
     private final Map<Integer, LockDaemon> daemons = new TreeMap<>();
     private final ArrayDeque<Runnable> underWay = new ArrayDeque<>();
-    private final PriorityQueue<Alarm> alarms = new PriorityQueue<>(Comparator.comparing(alarm -> alarm.wake().when()));
+    private final Timeline timeline = new Timeline();
     private final List<LockEffect> effects = new ArrayList<>();
-    private Moment now = Moment.START;
     private long epoch;
-
-    private record Alarm(int node, LockEffect.WakeAt wake) {}
 
     ScriptedCluster(Tuning tuning) {
         IntStream.rangeClosed(1, 3).forEach(node -> daemons.put(node, new LockDaemon(new NodeId(node), tuning)));
@@ -85,22 +80,16 @@ final class ScriptedCluster {
     }
 
     void pass(Duration time) {
-        var end = now.plus(time);
-        while (!alarms.isEmpty() && !end.isBefore(alarms.peek().wake().when())) {
-            var alarm = alarms.remove();
-            now = alarm.wake().when();
-            feed(alarm.node(), alarm.wake().then());
-        }
-        now = end;
+        timeline.runUntil(timeline.now().plus(time));
     }
 
     private void handle(int node, LockEvent event) {
-        for (var effect : daemons.get(node).on(event, now)) {
+        for (var effect : daemons.get(node).on(event, timeline.now())) {
             effects.add(effect);
             if (effect instanceof LockEffect.SendTo(var to, var sentIn, var message)) {
                 underWay.add(() -> handle(to.number(), new LockEvent.Heard(new NodeId(node), sentIn, message)));
             } else if (effect instanceof LockEffect.WakeAt wake) {
-                alarms.add(new Alarm(node, wake));
+                timeline.at(wake.when(), () -> feed(node, wake.then()));
             }
         }
     }

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.DlmRequest;
 import org.quorate.api.dlm.LockFlag;
@@ -18,6 +17,7 @@ import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
 import org.quorate.dlm.core.message.StoredValue;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.time.Chance;
 
 /** A program that uses locks as it likes, and knows what it can rely on. */
 final class SimulatedClient {
@@ -120,34 +120,34 @@ final class SimulatedClient {
     }
 
     /** Something at random. */
-    LockEvent.Asked anything(RandomGenerator random, List<LockResource> resources) {
+    LockEvent.Asked anything(Chance chance, List<LockResource> resources) {
         var free = locks.values().stream().filter(lock -> lock.under.isEmpty()).toList();
         var busy = locks.values().stream().filter(lock -> lock.under.isPresent()
                 && !(lock.under.get().asked instanceof DlmRequest.Unlock)).toList();
-        int what = random.nextInt(10);
+        int what = chance.below(10);
         if (what < 3 && locks.size() < 4 || free.isEmpty() && busy.isEmpty()) {
-            return lock(resources.get(random.nextInt(resources.size())), MODES[random.nextInt(6)],
-                    some(random, LockFlag.NOQUEUE, LockFlag.VALBLK, LockFlag.VALBLK, LockFlag.PERSISTENT,
+            return lock(resources.get(chance.below(resources.size())), MODES[chance.below(6)],
+                    some(chance, LockFlag.NOQUEUE, LockFlag.VALBLK, LockFlag.VALBLK, LockFlag.PERSISTENT,
                             LockFlag.ALTPR, LockFlag.HEADQUE, LockFlag.NOORDER, LockFlag.TIMEOUT,
                             LockFlag.NOQUEUEBAST, LockFlag.QUIET));
         }
         if (!busy.isEmpty() && (what < 5 || free.isEmpty())) {
-            var lock = busy.get(random.nextInt(busy.size()));
-            return unlock(lock, LockFlags.of(random.nextBoolean() ? LockFlag.CANCEL : LockFlag.FORCEUNLOCK));
+            var lock = busy.get(chance.below(busy.size()));
+            return unlock(lock, LockFlags.of(chance.permille(500) ? LockFlag.CANCEL : LockFlag.FORCEUNLOCK));
         }
-        var lock = free.get(random.nextInt(free.size()));
+        var lock = free.get(chance.below(free.size()));
         if (what < 8) {
-            return convert(lock, MODES[random.nextInt(6)], some(random, LockFlag.NOQUEUE, LockFlag.VALBLK,
+            return convert(lock, MODES[chance.below(6)], some(chance, LockFlag.NOQUEUE, LockFlag.VALBLK,
                     LockFlag.VALBLK, LockFlag.VALBLK, LockFlag.ALTCW, LockFlag.HEADQUE, LockFlag.NODLCKWT,
-                    random.nextInt(3) == 0 ? LockFlag.CONVDEADLK : LockFlag.VALBLK, LockFlag.QUECVT));
+                    chance.below(3) == 0 ? LockFlag.CONVDEADLK : LockFlag.VALBLK, LockFlag.QUECVT));
         }
-        return unlock(lock, some(random, LockFlag.VALBLK, LockFlag.IVVALBLK));
+        return unlock(lock, some(chance, LockFlag.VALBLK, LockFlag.IVVALBLK));
     }
 
-    private static LockFlags some(RandomGenerator random, LockFlag... flags) {
+    private static LockFlags some(Chance chance, LockFlag... flags) {
         var chosen = LockFlags.NONE;
         for (var flag : flags) {
-            chosen = random.nextInt(4) == 0 ? chosen.with(flag) : chosen;
+            chosen = chance.below(4) == 0 ? chosen.with(flag) : chosen;
         }
         return chosen;
     }

@@ -3,7 +3,6 @@ package org.quorate.dlm.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmRequest;
@@ -12,6 +11,7 @@ import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.time.Chance;
 
 /**
  * Lock daemons of several nodes, wired in memory: messages between two nodes keep their order, all else is chance.
@@ -32,9 +32,9 @@ final class SimulatedCluster {
     private final int calm;
     private int steps;
 
-    SimulatedCluster(RandomGenerator random, int size, int quorum) {
-        chance = new Chance(random);
-        calm = chance.either() ? 1 : 12;
+    SimulatedCluster(long seed, int size, int quorum) {
+        chance = Chance.of(seed);
+        calm = chance.permille(500) ? 1 : 12;
         cman = new SimulatedCman(size, quorum);
         daemons = new SimulatedDaemons(cman, wires);
         partitions = new Partitions(chance, cman, daemons);
@@ -89,7 +89,7 @@ final class SimulatedCluster {
     private void tellEpoch() {
         var behind = cman.up().values().stream().filter(node -> !node.untold.isEmpty()).toList();
         if (!behind.isEmpty()) {
-            var node = chance.any(behind);
+            var node = chance.oneOf(behind);
             feed(node.id, node.untold.poll());
         }
     }
@@ -98,29 +98,29 @@ final class SimulatedCluster {
         if (daemons.nodes().isEmpty()) {
             return;
         }
-        var node = chance.any(daemons.nodes());
+        var node = chance.oneOf(daemons.nodes());
         var here = daemons.clients(node);
         if (here.size() < 2) {
             newClient(node);
             return;
         }
-        var client = chance.any(here.values());
+        var client = chance.oneOf(here.values());
         if (chance.below(12) == 0) {
-            feed(node, client.lock(chance.any(RESOURCES), chance.any(List.of(LockMode.PR, LockMode.EX, LockMode.NL)),
-                    LockFlags.of(LockFlag.ORPHAN)));
+            feed(node, client.lock(chance.oneOf(RESOURCES),
+                    chance.oneOf(List.of(LockMode.PR, LockMode.EX, LockMode.NL)), LockFlags.of(LockFlag.ORPHAN)));
         } else if (chance.below(60) == 0) {
             feed(node, client.ask(new DlmRequest.Purge(SPACE)));
         } else {
-            feed(node, client.anything(chance.random(), RESOURCES));
+            feed(node, client.anything(chance, RESOURCES));
         }
     }
 
     private void endClient() {
         if (!daemons.nodes().isEmpty()) {
-            var node = chance.any(daemons.nodes());
+            var node = chance.oneOf(daemons.nodes());
             var here = daemons.clients(node);
             if (!here.isEmpty()) {
-                daemons.end(node, chance.any(here.keySet()));
+                daemons.end(node, chance.oneOf(here.keySet()));
             }
         }
     }

@@ -16,6 +16,7 @@ import org.quorate.api.dlm.LockResource;
 import org.quorate.dlm.LockModel;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.time.Chance;
 import org.quorate.time.Moment;
 
 /** The lock daemons of the nodes that are on, the programs that use them, and what must hold between these. */
@@ -133,7 +134,7 @@ final class SimulatedDaemons {
     void wakeAny(Chance chance) {
         var due = timers.entrySet().stream().filter(node -> !node.getValue().isEmpty()).toList();
         if (!due.isEmpty()) {
-            var node = chance.any(due);
+            var node = chance.oneOf(due);
             var timer = node.getValue().remove(chance.below(node.getValue().size()));
             feed(node.getKey(), timer.then());
         }

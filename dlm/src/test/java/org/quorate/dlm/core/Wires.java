@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.time.Chance;
 
 /** Messages in transit: messages between two nodes keep their order. */
 final class Wires {
@@ -32,7 +33,7 @@ final class Wires {
         if (waiting.isEmpty()) {
             return Optional.empty();
         }
-        var wire = chance.any(waiting);
+        var wire = chance.oneOf(waiting);
         return Optional.of(new Arrival(wire.getKey().to(), wire.getValue().poll()));
     }
 
@@ -43,7 +44,7 @@ final class Wires {
     /** What one node sends another comes late for some time. */
     void stallAny(int step, Chance chance) {
         if (!underWay.isEmpty()) {
-            stalled.put(chance.any(underWay.keySet()), step + chance.below(600));
+            stalled.put(chance.oneOf(underWay.keySet()), step + chance.below(600));
         }
     }
 

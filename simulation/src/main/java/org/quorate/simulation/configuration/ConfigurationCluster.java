@@ -8,8 +8,8 @@ import java.util.function.BiConsumer;
 import org.quorate.api.cman.NodeId;
 import org.quorate.ccsd.core.Candidate;
 import org.quorate.simulation.daemon.Site;
-import org.quorate.simulation.world.Chance;
 import org.quorate.simulation.world.WorldEvent;
+import org.quorate.time.Chance;
 
 /** The nodes of a site with nothing but ccsd and cmand on them, and what may befall them at each of their steps. */
 public final class ConfigurationCluster {

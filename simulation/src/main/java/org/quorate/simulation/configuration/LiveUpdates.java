@@ -12,7 +12,7 @@ import org.quorate.config.NodeConfig;
 import org.quorate.simulation.daemon.Site;
 import org.quorate.simulation.draft.NodeChanges;
 import org.quorate.simulation.draft.Rearrangement;
-import org.quorate.simulation.world.Chance;
+import org.quorate.time.Chance;
 import org.quorate.time.Moment;
 
 /** An administrator who changes nodes and services through the ccsds of a cluster in which all daemons run. */

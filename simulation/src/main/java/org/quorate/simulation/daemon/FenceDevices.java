@@ -9,9 +9,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.quorate.api.cman.NodeId;
 import org.quorate.fenced.core.state.Power;
-import org.quorate.simulation.world.Chance;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.World;
+import org.quorate.time.Chance;
 
 /**
  * Power switches that really cut machines off, and the agents that use them: each as fast as it is, failing at times,

@@ -14,9 +14,9 @@ import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
-import org.quorate.simulation.world.Chance;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.WorldEvent;
+import org.quorate.time.Chance;
 
 /** A program that takes, changes and gives up locks of all modes on a few resources, as chance wants it. */
 final class LockUser {

@@ -10,12 +10,12 @@ import java.util.TreeSet;
 import java.util.function.IntConsumer;
 import org.quorate.api.cman.NodeId;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
-import org.quorate.simulation.world.Chance;
 import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.RunningResources;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
+import org.quorate.time.Chance;
 
 /** The agents of resources: what they start really runs, also if they say that they failed. */
 public final class ServiceAgents {

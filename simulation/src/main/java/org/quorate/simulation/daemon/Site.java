@@ -24,10 +24,10 @@ import org.quorate.simulation.disk.SimulatedDisk;
 import org.quorate.simulation.network.Group;
 import org.quorate.simulation.network.Links;
 import org.quorate.simulation.network.PeerConnections;
-import org.quorate.simulation.world.Chance;
 import org.quorate.simulation.world.RunningResources;
 import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
+import org.quorate.time.Chance;
 
 /** All nodes of a cluster, and what they share: the network, cluster.conf, and fence devices. */
 public final class Site {

@@ -15,10 +15,10 @@ import org.quorate.qdisk.core.QdiskEvent;
 import org.quorate.qdisk.core.StatusBlock;
 import org.quorate.qdisk.disk.DiskLayout;
 import org.quorate.qdisk.disk.StoredBlock;
-import org.quorate.simulation.world.Chance;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
+import org.quorate.time.Chance;
 
 /**
  * A quorum disk with a path to each node. Each copy of a block is written, and each copy of all blocks read, at a

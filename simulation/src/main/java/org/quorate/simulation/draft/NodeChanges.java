@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.quorate.config.ClusterConfig;
-import org.quorate.simulation.world.Chance;
+import org.quorate.time.Chance;
 
 /** Edits of the nodes of a cluster.conf: one is removed or added, or gets other votes, or two swap their ids. */
 public final class NodeChanges {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.quorate.simulation.world.Chance;
+import org.quorate.time.Chance;
 
 /** A cluster.conf as chance wants it, and what becomes of it. Two to five nodes, rarely more, and a few services. */
 public final class RandomConfiguration {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.quorate.simulation.world.Chance;
+import org.quorate.time.Chance;
 
 /** Draws services: each resource and each service that it draws has a name of its own. */
 final class RandomServices {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.simulation.world.Chance;
+import org.quorate.time.Chance;
 
 /** Services that get other names, and things that go from one service to another: never to two at once. */
 public final class Rearrangement {

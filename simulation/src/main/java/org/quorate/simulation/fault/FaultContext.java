@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
-import org.quorate.simulation.world.Chance;
+import org.quorate.time.Chance;
 import org.quorate.time.Moment;
 
 /**

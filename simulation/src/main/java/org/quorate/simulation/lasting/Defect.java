@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
-import org.quorate.simulation.world.Chance;
+import org.quorate.time.Chance;
 
 /** A way in which a node can be broken for good: a reboot does not cure it. */
 public enum Defect {

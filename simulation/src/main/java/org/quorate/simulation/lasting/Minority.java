@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
-import org.quorate.simulation.world.Chance;
+import org.quorate.time.Chance;
 
 /** The nodes that break for good: so few that the others are quorate without them. */
 public final class Minority {

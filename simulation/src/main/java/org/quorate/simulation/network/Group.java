@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.quorate.simulation.world.Chance;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.World;
+import org.quorate.time.Chance;
 
 /** All members of a group on the simulated network, and the wire between them. */
 public final class Group {

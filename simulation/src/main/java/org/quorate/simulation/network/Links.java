@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
-import org.quorate.simulation.world.Chance;
 import org.quorate.simulation.world.World;
+import org.quorate.time.Chance;
 import org.quorate.time.Moment;
 
 /** Connectivity and latency between nodes, per direction. */

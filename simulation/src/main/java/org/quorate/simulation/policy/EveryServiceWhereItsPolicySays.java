@@ -9,7 +9,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.Simulation.Eventually;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
-import org.quorate.simulation.world.Chance;
+import org.quorate.time.Chance;
 import org.quorate.time.Moment;
 
 /**

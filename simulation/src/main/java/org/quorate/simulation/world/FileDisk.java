@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.time.Chance;
 
 /**
  * A folder on a disk that may lose its power: what was written but not forced is torn then, and of the changes of names

@@ -1,6 +1,7 @@
 package org.quorate.simulation.world;
 
 import java.time.Duration;
+import org.quorate.time.Chance;
 import org.quorate.time.Moment;
 import org.quorate.time.Timeline;
 

@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.time.Chance;
 import org.quorate.time.Timeline;
 
 /** Time, chance, the trace and all machines. */

@@ -1,7 +1,7 @@
-package org.quorate.simulation.world;
+package org.quorate.time;
 
 import java.time.Duration;
-import java.util.List;
+import java.util.Collection;
 import java.util.SplittableRandom;
 
 /**
@@ -36,14 +36,19 @@ public final class Chance {
         return random.nextInt(least, most + 1);
     }
 
+    /** A number from 0 to less than the bound. */
+    public int below(int bound) {
+        return random.nextInt(bound);
+    }
+
     /** A time from {@code least} to {@code most}. */
     public Duration between(Duration least, Duration most) {
         return Duration.ofNanos(random.nextLong(least.toNanos(), most.toNanos() + 1));
     }
 
     /** One of them. */
-    public <T> T oneOf(List<T> choices) {
-        return choices.get(random.nextInt(choices.size()));
+    public <T> T oneOf(Collection<T> choices) {
+        return choices.stream().skip(below(choices.size())).findFirst().orElseThrow();
     }
 
     /** A number like any other: incarnations of processes and the like. */
