@@ -15,6 +15,8 @@ import org.quorate.time.Moment;
 final class LockCache {
     /** How long a name is not cached after somebody else wanted it, so that all take turns in dlmd's queue. */
     private static final Duration CONTENDED = Duration.ofSeconds(1);
+    /** How long after its first release a notification may still be on its way to a lock. */
+    private static final Duration PROBATION = Duration.ofMillis(50);
 
     private final int capacity;
     private final Clock clock;
@@ -34,6 +36,10 @@ final class LockCache {
         final String name;
         final LockMode mode;
         boolean keep;
+        /** The end of its probation; null before its first release. */
+        private Moment trustedFrom;
+        /** Whether that moment has passed; saves reading the clock. */
+        private boolean trusted;
 
         private Entry(int number, String name, LockMode mode) {
             this.number = number;
@@ -46,6 +52,16 @@ final class LockCache {
         this.capacity = capacity;
         this.clock = clock;
         this.unlock = unlock;
+    }
+
+    /** Whether the idle lock of this name is so new that others may be waiting for it unnoticed. */
+    boolean isOnProbation(String name) {
+        var entry = idle.get(name);
+        if (entry == null || entry.trusted) {
+            return false;
+        }
+        entry.trusted = entry.trustedFrom.isBefore(clock.now());
+        return !entry.trusted;
     }
 
     /** Takes an idle lock of this name and mode into use; null if there is none. */
@@ -72,6 +88,9 @@ final class LockCache {
 
     /** Ends the use of a granted lock. */
     void release(Entry entry) {
+        if (entry.keep && entry.trustedFrom == null) {
+            entry.trustedFrom = clock.now().plus(PROBATION);
+        }
         if (!entry.keep || idle.putIfAbsent(entry.name, entry) != null) {
             drop(entry);
         } else if (idle.size() > capacity) {

@@ -134,6 +134,10 @@ public final class LockSession implements Closeable {
         mutex.lock();
         try {
             link.checkOpen();
+            if (cache.isOnProbation(name)) {
+                // Any round trip fetches the notifications; without it we would overtake waiters thousands of times.
+                link.call(new DlmRequest.WatchQuorum());
+            }
             var kept = cache.take(name, mode);
             return kept != null ? Optional.of(new Grant(kept)) : request(cache.create(name, mode), flags, centis);
         } finally {

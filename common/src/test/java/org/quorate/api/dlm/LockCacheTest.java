@@ -27,6 +27,17 @@ class LockCacheTest {
     }
 
     @Test
+    void trustsALockOnlyAfterItsProbation() {
+        assertThat(cache.isOnProbation("a")).isFalse();
+        use("a");
+        now = now.plus(Duration.ofMillis(50));
+        use("a");
+        assertThat(cache.isOnProbation("a")).isTrue();
+        now = now.plus(Duration.ofMillis(1));
+        assertThat(cache.isOnProbation("a")).isFalse();
+    }
+
+    @Test
     void neverServesAnotherMode() {
         cache.release(cache.create("a", LockMode.PR));
         assertThat(cache.take("a", LockMode.EX)).isNull();
