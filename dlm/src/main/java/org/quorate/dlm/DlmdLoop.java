@@ -27,6 +27,7 @@ final class DlmdLoop implements Closeable {
     private final Reactor reactor;
     private final LockDaemon core;
     private final LocalRequests programs;
+    private final HeapSizing heap = new HeapSizing(Runtime.getRuntime()::totalMemory, System::gc);
     private GroupClient<GroupMessage> cman;
     private Peers peers;
     private volatile boolean holdsState;
@@ -61,6 +62,7 @@ final class DlmdLoop implements Closeable {
             for (var effect : core.on(event, Clock.MONOTONIC.now())) {
                 carryOut(effect);
             }
+            heap.eventHandled();
         } catch (RuntimeException | Error bug) {
             // Netty would log it and go on. The cluster survives the loss of a dlmd, but not a corrupt one.
             stopped = true;

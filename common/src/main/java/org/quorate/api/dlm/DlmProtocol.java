@@ -15,6 +15,9 @@ public final class DlmProtocol {
     /** The port that dlmds speak to each other on. */
     public static final int PORT = 21064;
 
+    /** Bytes that suffice for a message without names. */
+    private static final int SHORT = 48;
+
     /** What may be said on {@code dlmd.sock}. */
     public static final Protocol<DlmRequest, DlmReply, DlmEvent> LOCAL = new Protocol<>(
             new Messages<DlmRequest>()
@@ -22,7 +25,7 @@ public final class DlmProtocol {
                     .with(2, DlmRequest.CloseLockspace.class)
                     .with(3, DlmRequest.Lock.class, fixed(DlmProtocol::putLock, DlmProtocol::lock))
                     .with(4, DlmRequest.Convert.class, fixed(DlmProtocol::putConvert, DlmProtocol::convert))
-                    .with(5, DlmRequest.Unlock.class, fixed(DlmProtocol::putUnlock, DlmProtocol::unlock))
+                    .with(5, DlmRequest.Unlock.class, fixed(SHORT, DlmProtocol::putUnlock, DlmProtocol::unlock))
                     .with(6, DlmRequest.OrphansQuery.class)
                     .with(7, DlmRequest.Purge.class)
                     .with(8, DlmRequest.LockspacesQuery.class)
@@ -38,7 +41,8 @@ public final class DlmProtocol {
                     .with(18, DlmRequest.WatchQuorum.class),
             new Messages<DlmReply>()
                     .with(1, DlmReply.Done.class)
-                    .with(2, DlmReply.Completed.class, fixed(DlmProtocol::putCompleted, DlmProtocol::completed))
+                    .with(2, DlmReply.Completed.class,
+                            fixed(SHORT, DlmProtocol::putCompleted, DlmProtocol::completed))
                     .with(3, DlmReply.Orphans.class)
                     .with(4, DlmReply.Lockspaces.class)
                     .with(5, DlmReply.Locks.class),
@@ -55,10 +59,15 @@ public final class DlmProtocol {
 
     /** A layout made of a writer and a reader; the reader may fail as buffers do. */
     public static <T> Messages.Layout<T> fixed(BiConsumer<ByteBuffer, T> writer, Function<ByteBuffer, T> reader) {
+        return fixed(LONGEST, writer, reader);
+    }
+
+    private static <T> Messages.Layout<T> fixed(int longest, BiConsumer<ByteBuffer, T> writer,
+            Function<ByteBuffer, T> reader) {
         return new Messages.Layout<>() {
             @Override
             public byte[] write(T message) {
-                var out = ByteBuffer.allocate(LONGEST);
+                var out = ByteBuffer.allocate(longest);
                 writer.accept(out, message);
                 var bytes = new byte[out.flip().remaining()];
                 out.get(bytes);
