@@ -42,7 +42,8 @@ public final class DlmTool {
               -s               In lockdebug, append totals
               -w               In lockdebug, print a value block on one line
               -e 0|1           In join, 1 fails if the lockspace exists
-              -d, -f, -m, -v   Accepted for compatibility, ignored
+              -v               In lockdebug, print the flags of each lock
+              -d, -f, -m       In join, settings of the kernel's lock manager: accepted for compatibility, ignored
               -h, --help       Print this help, then exit
               -V               Print program version information, then exit
 
@@ -94,7 +95,7 @@ public final class DlmTool {
             case "lockdebug" -> withDaemon((dlmd, status) -> {
                 var locks = dlmd.locks(known(dlmd, space.get()), true);
                 var text = new LocksText(status.nodeId());
-                out.print(text.debug(locks, line.has('w')) + (line.has('s') ? text.summary(locks) : ""));
+                out.print(text.debug(locks, line.has('w'), line.has('v')) + (line.has('s') ? text.summary(locks) : ""));
                 return 0;
             });
             case "dump" -> {

@@ -109,7 +109,7 @@ class DlmToolTest {
         assertThat(run("lockdump", "-M", "rgmanager")).isZero();
         assertThat(out.text()).endsWith("id 00020001 gr NL rq PR pid 0 MSTCPY 2 \"rg=\"service:a\"\"\n");
         out.turn();
-        assertThat(run("lockdebug", "-svw", "rgmanager")).isZero();
+        assertThat(run("lockdebug", "-sw", "rgmanager")).isZero();
         assertThat(out.text().lines().map(String::stripTrailing)).containsExactly(
                 "", "Resource len 14  \"rg=\"service:a\"\"", "Master",
                 "Granted", "00010001 EX",
@@ -123,10 +123,11 @@ class DlmToolTest {
     void showsBinaryNamesAndValueBlocksInHex() throws IOException {
         dlmd.close();
         var lock = new LockLine(1, 1, 1, new LockResource("s", "a\0"), LockMode.PR, LockMode.IV, false, 7,
-                ValueBlock.of("A").toString(), 3);
+                ValueBlock.of("A").toString(), 3, 0x88);
         dlmd = new FakeDlmd(List.of(new Lockspace("s", List.of(1), 1, true, List.of())), List.of(lock), List.of())
                 .open(cluster.paths);
-        assertThat(run("lockdebug", "-w", "s")).isZero();
+        assertThat(run("lockdebug", "-vw", "s")).isZero();
+        assertThat(out.text()).containsPattern("00000001 PR +time 0{16} flags 00000088 0{8} bast 0 0\n");
         assertThat(out.text()).contains("Resource len  2 hex 6100\n", "LVB len 32 seq 3\n41" + "00".repeat(31) + "\n");
     }
 

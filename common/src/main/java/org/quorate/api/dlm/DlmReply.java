@@ -88,9 +88,10 @@ public sealed interface DlmReply {
      * @param pid       the process that requested it; 0 if unknown
      * @param value     the value block as this node knows it, in hex; empty if none was written
      * @param sequence  counts the changes of that value block
+     * @param flags     the {@link LockFlag} bits of its latest operation
      */
     record LockLine(long id, int holder, int master, LockResource resource, LockMode granted, LockMode requested,
-            boolean orphan, int pid, String value, long sequence) {
+            boolean orphan, int pid, String value, long sequence, int flags) {
         public LockLine {
             value = value == null ? "" : value;
         }
@@ -98,7 +99,7 @@ public sealed interface DlmReply {
         /** A lock of an unknown process, without a value block. */
         public LockLine(long id, int holder, int master, LockResource resource, LockMode granted, LockMode requested,
                 boolean orphan) {
-            this(id, holder, master, resource, granted, requested, orphan, 0, "", 0);
+            this(id, holder, master, resource, granted, requested, orphan, 0, "", 0, 0);
         }
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.api.dlm;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 
 /**
  * The object of a lock: a name in a lockspace. Names are bytes; here each character stands for one of them.
@@ -36,6 +37,18 @@ public record LockResource(String lockspace, String name) implements Comparable<
             }
         }
         return true;
+    }
+
+    // Written out: a record's own go through method handles, which are slow until they are fully compiled.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof LockResource that && Objects.equals(name, that.name)
+                && Objects.equals(lockspace, that.lockspace);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Objects.hashCode(lockspace) + Objects.hashCode(name);
     }
 
     @Override

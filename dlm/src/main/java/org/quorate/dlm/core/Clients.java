@@ -208,6 +208,7 @@ final class Clients {
             lock.pid = client.pid;
             lockspaces.retain(lockspace);
             client.locks.put(asked.lock(), lock);
+            lock.refusable = client.locks.size() > MODEST;
             localLocks.begin(lock, Kind.REQUEST, asked.mode(), asked.flags(), asked.value(), request);
             deadlines.begun(lock, asked.timeoutCentis(), now);
         }

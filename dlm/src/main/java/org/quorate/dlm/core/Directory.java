@@ -18,7 +18,7 @@ import org.quorate.dlm.core.state.UnfencedNodes;
 final class Directory {
     private final UnfencedNodes victims;
     /** The master of each resource whose directory entry is here. */
-    private final Map<LockResource, NodeId> masters = new LinkedHashMap<>();
+    private Map<LockResource, NodeId> masters = new LinkedHashMap<>();
     /** Resources whose master was lost, with the victims to fence first; none is in {@link #masters}. */
     private final Map<LockResource, SortedSet<NodeId>> lost = new LinkedHashMap<>();
     /** Nodes whose look-up waits for quorum or fencing; cleared with each epoch. */
@@ -100,10 +100,12 @@ final class Directory {
             }
         });
         if (!victims.isEmpty()) {
+            var stayed = now.stayedSince(before);
+            var all = victims.all();
             masters.forEach((resource, master) -> {
-                if (!now.hasStill(master, before)) {
+                if (!stayed.contains(master)) {
                     // Any victim may have a lock that the lost master alone knew of.
-                    told.add(new PeerMessage.Lost(resource, victims.all()));
+                    told.add(new PeerMessage.Lost(resource, all));
                 }
             });
         }
@@ -122,10 +124,9 @@ final class Directory {
         return carried;
     }
 
-    /** Begins anew with what everybody has told. */
+    /** Begins anew with what everybody has told. Takes over the map, which may be large. */
     void rebuild(Map<LockResource, NodeId> knownMasters, List<PeerMessage.Lost> knownLost, List<Region> known) {
-        masters.clear();
-        masters.putAll(knownMasters);
+        masters = knownMasters;
         lost.clear();
         for (var one : knownLost) {
             // A living master is proof that nobody else was it.
@@ -145,6 +146,9 @@ final class Directory {
 
     /** Resources and regions that wait for victims. */
     int frozen() {
+        if (victims.isEmpty()) {
+            return 0;
+        }
         return (int) lost.values().stream().filter(until -> !victims.among(until).isEmpty()).count()
                 + (int) regions.stream().filter(region -> !victims.among(region.until()).isEmpty()).count();
     }

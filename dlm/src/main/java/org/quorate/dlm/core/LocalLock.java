@@ -43,6 +43,8 @@ final class LocalLock {
     NodeId master;
     /** Whether it outlives its client as an orphan; set by any operation with PERSISTENT. */
     boolean persistent;
+    /** Whether its client had so many locks that a master at its limit may refuse this one. */
+    boolean refusable;
     /** Whether any operation had VALBLK; never reset. */
     boolean usesValue;
     /** The mode held; IV for none. During a conversion only {@link #sure} can be relied on. */
@@ -94,7 +96,7 @@ final class LocalLock {
         phase = Phase.PARKED;
         kind = newKind;
         mode = newMode;
-        flags = newFlags;
+        flags = newFlags.bits() == 0 ? LockFlags.NONE : newFlags;
         offered = newOffer;
         request = newRequest;
         wasSent = false;
@@ -106,7 +108,8 @@ final class LocalLock {
 
     PeerMessage.Operate operation() {
         var sent = kind == PeerMessage.Kind.UNLOCK && request == 0 ? flags.with(LockFlag.QUIET) : flags;
-        return new PeerMessage.Operate(kind, number, turn, resource, mode, sent, offered);
+        return new PeerMessage.Operate(kind, number, turn, resource, mode,
+                refusable ? sent.with(PeerMessage.Operate.REFUSABLE) : sent, offered);
     }
 
     boolean isWriter() {

@@ -30,6 +30,7 @@ import org.quorate.dlm.core.message.StoredValue;
 import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.Outbox;
+import org.quorate.wire.Refused;
 
 /** The locks of this node. Each has at most one operation under way; between epochs the operations wait here. */
 final class LocalLocks {
@@ -257,6 +258,11 @@ final class LocalLocks {
         if (lock == null || lock.turn != answer.turn() || lock.phase != Phase.SENT && lock.phase != Phase.QUEUED) {
             return;
         }
+        if ((answer.flags() & PeerMessage.Answer.FULL) != 0 && lock.request != 0) {
+            outbox.add(new LockEffect.Refuse(lock.client, lock.request, new Refused("ENOMEM",
+                    "node " + from + " masters this name and has reached its limit of locks", "release some first")));
+            lock.request = 0;
+        }
         lock.master = from;
         settle(lock, answer);
     }
@@ -358,8 +364,9 @@ final class LocalLocks {
      */
     SortedMap<NodeId, List<HeldLock>> report(EpochMembers before, EpochMembers now) {
         var told = new TreeMap<NodeId, List<HeldLock>>();
+        var stayed = now.stayedSince(before);
         for (var lock : locks.values()) {
-            boolean lost = lock.master == null || !now.hasStill(lock.master, before);
+            boolean lost = lock.master == null || !stayed.contains(lock.master);
             if (lost) {
                 lock.masterLost();
             }
@@ -373,8 +380,9 @@ final class LocalLocks {
 
     /** Everybody knows: from now on the masters are those that were told. */
     void repoint(EpochMembers before, EpochMembers now) {
+        var stayed = now.stayedSince(before);
         for (var lock : locks.values()) {
-            if (lock.master == null || !now.hasStill(lock.master, before)) {
+            if (lock.master == null || !stayed.contains(lock.master)) {
                 lock.master = lock.isHeldOrQueued()
                         ? Rendezvous.directoryOf(lock.resource, now.members().keySet()) : null;
             }
@@ -385,7 +393,7 @@ final class LocalLocks {
     /** The epoch is open: what waited here goes to the masters. */
     void open() {
         open = true;
-        for (var lock : List.copyOf(locks.values())) {
+        for (var lock : locks.values()) {
             push(lock);
             sendCancel(lock);
         }

@@ -297,7 +297,7 @@ public final class LockDaemon {
                 .map(lock -> new DlmReply.LockLine(lock.number, outbox.self().number(),
                         lock.master == null ? 0 : lock.master.number(), lock.resource, lock.granted,
                         lock.isAsking() ? lock.mode : LockMode.IV, lock.client == LocalLock.NOBODY, lock.pid,
-                        lock.value.hex(), lock.value.sequence()));
+                        lock.value.hex(), lock.value.sequence(), lock.flags.bits()));
         var all = mastered ? Stream.concat(own, masters.othersLocks(lockspace)) : own;
         return new DlmReply.Locks(all.skip(skip).limit(DlmReply.Locks.PAGE).toList());
     }

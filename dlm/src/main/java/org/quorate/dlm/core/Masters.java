@@ -17,8 +17,10 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.api.dlm.LockStatus;
 import org.quorate.dlm.core.message.HeldLock;
 import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.dlm.core.message.StoredValue;
 import org.quorate.dlm.core.queue.LockId;
 import org.quorate.dlm.core.queue.LockQueues;
 import org.quorate.dlm.core.queue.QueueOutcome;
@@ -46,9 +48,10 @@ final class Masters {
     private int sweeps;
     /** Whether masters step down for their only user; false while a member runs release 0.1.0. */
     private boolean moving;
-    /** A resource, and whom it waits for if its last master is lost. */
-    private static final class Mastered {
-        final LockQueues queues;
+    /** The entries of all queues; counted anew by {@link #grant} and {@link #free}. */
+    private int entries;
+    /** A resource, and whom it waits for if its last master is lost. A subclass, to save an object for each. */
+    private static final class Mastered extends LockQueues {
         /** Victims that may hold unknown locks on it; its queues are closed while there are any. */
         SortedSet<NodeId> frozenUntil = NOBODY;
         /** The id of the node that sent the last request. */
@@ -56,8 +59,8 @@ final class Masters {
         /** How many requests in a row came from {@link #lastUser} and found the resource unused. */
         int streak;
 
-        Mastered(LockQueues queues) {
-            this.queues = queues;
+        Mastered(Consumer<QueueOutcome> outcomes) {
+            super(outcomes);
         }
     }
 
@@ -83,7 +86,7 @@ final class Masters {
     }
 
     private Mastered create(LockResource resource) {
-        var mastered = new Mastered(new LockQueues(outcomes));
+        var mastered = new Mastered(outcomes);
         resources.put(resource, mastered);
         return mastered;
     }
@@ -104,7 +107,13 @@ final class Masters {
             outbox.send(from, new PeerMessage.NotMaster(asked.lock(), asked.turn()));
             return;
         }
-        boolean wasUnused = mastered.queues.isUnused();
+        var id = new LockId(from, asked.lock());
+        if (entries >= tuning.masterLimit() && asked.isRefusable() && !mastered.has(id)) {
+            outbox.send(from, new PeerMessage.Answer(asked.lock(), asked.turn(), LockStatus.EAGAIN, LockMode.IV,
+                    PeerMessage.Answer.FULL, StoredValue.NONE, 0));
+            return;
+        }
+        boolean wasUnused = mastered.isUnused();
         if (wasUnused) {
             unused.remove(asked.resource());
         }
@@ -112,15 +121,16 @@ final class Masters {
             mastered.streak = wasUnused && mastered.lastUser == from.number() ? mastered.streak + 1 : 1;
             mastered.lastUser = from.number();
         }
-        var id = new LockId(from, asked.lock());
+        entries -= mastered.size();
         switch (asked.kind()) {
-            case REQUEST -> mastered.queues.request(id, asked.turn(), asked.mode(), asked.flags());
+            case REQUEST -> mastered.request(id, asked.turn(), asked.mode(), asked.flags());
             case CONVERT ->
-                mastered.queues.convert(id, asked.turn(), asked.mode(), asked.flags(), asked.value());
-            case UNLOCK -> mastered.queues.unlock(id, asked.turn(), asked.flags(), asked.value());
-            case CANCEL -> mastered.queues.cancel(id, asked.turn());
+                mastered.convert(id, asked.turn(), asked.mode(), asked.flags(), asked.value());
+            case UNLOCK -> mastered.unlock(id, asked.turn(), asked.flags(), asked.value());
+            case CANCEL -> mastered.cancel(id, asked.turn());
         }
-        if (mastered.queues.isUnused()) {
+        entries += mastered.size();
+        if (mastered.isUnused()) {
             noteUnused(asked.resource(), mastered);
         }
     }
@@ -139,6 +149,7 @@ final class Masters {
     /** Whether anything is granted at all. */
     void grant(boolean mayGrant) {
         granting = mayGrant;
+        entries = 0;
         resources.forEach(this::adjust);
     }
 
@@ -147,28 +158,36 @@ final class Masters {
         moving = allowed;
     }
 
+    /** Opens or closes the queues of a resource, and adds them to {@link #entries}. */
     private void adjust(LockResource resource, Mastered mastered) {
         mastered.frozenUntil = victims.among(mastered.frozenUntil);
-        mastered.queues.open(granting && mastered.frozenUntil.isEmpty());
-        if (mastered.queues.isUnused()) {
+        mastered.open(granting && mastered.frozenUntil.isEmpty());
+        entries += mastered.size();
+        if (mastered.isUnused()) {
             unused.putIfAbsent(resource, sweeps);
         }
     }
 
     /** Resources that wait for victims. */
     int frozen() {
-        return (int) resources.values().stream().filter(m -> !m.frozenUntil.isEmpty()).count();
+        return victims.isEmpty() ? 0 : (int) resources.values().stream().filter(m -> !m.frozenUntil.isEmpty()).count();
     }
 
     /** A victim is fenced: its locks go, and what waited for it alone goes on. */
     LockEffect.Freed free(NodeId node) {
-        int before = frozen();
+        int thawed = 0;
         int locks = 0;
+        entries = 0;
         for (var entry : resources.entrySet()) {
-            locks += entry.getValue().queues.drop(id -> id.node().equals(node), true);
-            adjust(entry.getKey(), entry.getValue());
+            var mastered = entry.getValue();
+            boolean frozen = !mastered.frozenUntil.isEmpty();
+            if (node.equals(outbox.self()) || !mastered.isPrivateTo(outbox.self())) {
+                locks += mastered.drop(id -> id.node().equals(node), true);
+            }
+            adjust(entry.getKey(), mastered);
+            thawed += frozen && mastered.frozenUntil.isEmpty() ? 1 : 0;
         }
-        return new LockEffect.Freed(node, locks, before - frozen());
+        return new LockEffect.Freed(node, locks, thawed);
     }
 
     /**
@@ -186,21 +205,24 @@ final class Masters {
     void rebuild(EpochMembers before, EpochMembers now, Map<NodeId, List<HeldLock>> held,
             Predicate<LockResource> elsewhere, boolean more, SortedSet<NodeId> lostTo) {
         granting = false;
-        resources.values().forEach(mastered -> {
-            mastered.queues.open(false);
-            mastered.frozenUntil = victims.carried(mastered.frozenUntil, more);
-        });
         var told = byResource(held);
         var unfenced = victims.among(lostTo);
-        resources.forEach((resource, mastered) -> align(mastered, before, now,
-                told.getOrDefault(resource, Collections.emptyMap())));
+        boolean selfStays = now.hasStill(outbox.self(), before) && !victims.has(outbox.self());
+        resources.forEach((resource, mastered) -> {
+            mastered.open(false);
+            mastered.frozenUntil = victims.carried(mastered.frozenUntil, more);
+            var locks = told.getOrDefault(resource, Collections.emptyMap());
+            if (!selfStays || !locks.isEmpty() || !mastered.isPrivateTo(outbox.self())) {
+                align(mastered, before, now, locks);
+            }
+        });
         told.forEach((resource, locks) -> {
             if (!has(resource) && !elsewhere.test(resource)
                     && locks.values().stream().anyMatch(HeldLock::masterLost)) {
                 var mastered = create(resource);
                 mastered.frozenUntil = unfenced;
-                restoreInOrder(mastered.queues, locks);
-                judgeValue(mastered.queues, locks.values());
+                restoreInOrder(mastered, locks);
+                judgeValue(mastered, locks.values());
             }
         });
     }
@@ -220,8 +242,7 @@ final class Masters {
         return sorted;
     }
 
-    private void align(Mastered mastered, EpochMembers before, EpochMembers now, Map<LockId, HeldLock> told) {
-        var queues = mastered.queues;
+    private void align(LockQueues queues, EpochMembers before, EpochMembers now, Map<LockId, HeldLock> told) {
         queues.drop(id -> !id.node().equals(outbox.self()) && !victims.has(id.node()) && !told.containsKey(id)
                 && now.hasStill(id.node(), before), false);
         // Of one that is gone and settled, or has started anew, nothing is left; it may have changed the value.
@@ -262,7 +283,7 @@ final class Masters {
             var resource = unused.pollFirstEntry().getKey();
             var mastered = resources.get(resource);
             // Recovery may have restored locks on it. A frozen one is listed again when it thaws.
-            boolean droppable = mastered.queues.isUnused() && mastered.frozenUntil.isEmpty();
+            boolean droppable = mastered.isUnused() && mastered.frozenUntil.isEmpty();
             if (droppable && wanted.test(resource)) {
                 unused.put(resource, sweeps);
             } else if (droppable) {
@@ -276,6 +297,7 @@ final class Masters {
     /** Forgets everything: this node's knowledge is of a course of events that the others do not share. */
     void reset() {
         granting = false;
+        entries = 0;
         resources.clear();
         unused.clear();
     }
@@ -283,10 +305,11 @@ final class Masters {
     /** Every lock that other nodes have here. */
     Stream<DlmReply.LockLine> othersLocks(String lockspace) {
         return resources.entrySet().stream().filter(entry -> entry.getKey().lockspace().equals(lockspace))
-                .flatMap(entry -> entry.getValue().queues.all().stream()
-                        .filter(copy -> !copy.id.node().equals(outbox.self()))
-                        .map(copy -> new DlmReply.LockLine(copy.id.number(), copy.id.node().number(),
+                .flatMap(entry -> entry.getValue().all().stream()
+                        .filter(copy -> !copy.id().node().equals(outbox.self()))
+                        .map(copy -> new DlmReply.LockLine(copy.id().number(), copy.id().node().number(),
                                 outbox.self().number(), entry.getKey(), copy.granted, copy.requested, false, 0,
-                                entry.getValue().queues.value().hex(), entry.getValue().queues.value().sequence())));
+                                entry.getValue().value().hex(), entry.getValue().value().sequence(),
+                                copy.flags().bits())));
     }
 }

@@ -1,7 +1,7 @@
 package org.quorate.dlm.core;
 
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -267,7 +267,7 @@ final class Recovery {
         var regions = regions(common);
         var locks = localLocks.report(opened, roster);
         var lost = byDirectory(directory.lostSince(opened, roster, more), PeerMessage.Lost::resource);
-        var mastered = byDirectory(List.copyOf(masters.names()), name -> name);
+        var mastered = byDirectory(masters.names(), name -> name);
         for (var node : roster.members().keySet()) {
             report(node, mastered.getOrDefault(node, List.of()), lost.getOrDefault(node, List.of()),
                     locks.getOrDefault(node, List.of()), regions);
@@ -278,17 +278,17 @@ final class Recovery {
         assert !localLocks.holdsAny() : "locks are held here of which the others cannot know";
         masters.reset();
         localLocks.forgetMasters();
-        directory.rebuild(Collections.emptyMap(), List.of(), List.of());
+        directory.rebuild(new LinkedHashMap<>(), List.of(), List.of());
         opened = EpochMembers.NONE;
         since.clear();
         accounted.clear();
     }
 
-    private <T> Map<NodeId, List<T>> byDirectory(List<T> items, Function<T, LockResource> name) {
+    private <T> Map<NodeId, List<T>> byDirectory(Collection<T> items, Function<T, LockResource> name) {
         var sorted = new TreeMap<NodeId, List<T>>();
+        var nodes = List.copyOf(roster.members().keySet());
         for (var item : items) {
-            sorted.computeIfAbsent(Rendezvous.directoryOf(name.apply(item), roster.members().keySet()),
-                    _ -> new ArrayList<>()).add(item);
+            sorted.computeIfAbsent(Rendezvous.directoryOf(name.apply(item), nodes), _ -> new ArrayList<>()).add(item);
         }
         return sorted;
     }
@@ -339,7 +339,8 @@ final class Recovery {
     /** Makes what everybody told this node's knowledge. */
     private void act(Prepared on) {
         var held = new TreeMap<NodeId, List<HeldLock>>();
-        var mastered = new LinkedHashMap<LockResource, NodeId>();
+        var mastered = LinkedHashMap.<LockResource, NodeId>newLinkedHashMap(on.told().values().stream()
+                .flatMap(all -> all.parts.stream()).mapToInt(report -> report.masters().size()).sum());
         var lost = new ArrayList<PeerMessage.Lost>();
         var regions = new ArrayList<Region>();
         on.told().forEach((node, all) -> {

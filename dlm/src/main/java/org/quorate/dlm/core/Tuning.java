@@ -37,6 +37,11 @@ public record Tuning(Duration round, int part, Duration keptUnused, int remember
                 MOVE_AFTER, LOCK_LIMIT, Optional.empty());
     }
 
+    /** The most locks, of all nodes together, that a master accepts from large clients. */
+    int masterLimit() {
+        return 2 * lockLimit;
+    }
+
     /** The same with automatic deadlock detection. */
     public Tuning checkingDeadlocks(Duration after) {
         return new Tuning(round, part, keptUnused, remembered, moveAfter, lockLimit,

@@ -94,6 +94,24 @@ class LockDaemonTest {
     }
 
     @Test
+    void aFullMasterRefusesOnlyLargeClientsUntilItHasRoom() {
+        var small = new ScriptedCluster(
+                new Tuning(USUAL.round(), 400, USUAL.keptUnused(), 1, 8, 9000, Optional.empty()));
+        for (int node : List.of(1, 2, 3)) {
+            IntStream.rangeClosed(1, 9000).forEach(i -> small.ask(node, lock(i, "a", NL)));
+            small.beginEpoch(true);
+        }
+        assertThat(small.locksOn(3)).isEqualTo(8192);
+        assertThat(small.results()).hasSize(2 * 9000 + 8192);
+        assertThat(small.take(LockEffect.Refuse.class)).hasSize(808)
+                .allMatch(it -> it.refused().code().equals("ENOMEM"));
+        small.feed(2, new LockEvent.ClientGone(1));
+        small.pass(Duration.ofSeconds(1));
+        small.ask(3, lock(9000, "a", NL));
+        assertThat(small.results()).containsExactly("9000 GRANTED");
+    }
+
+    @Test
     void timesOutEachRequestAtItsOwnLimit() {
         cluster.ask(1, lock(1, "a", EX, LockFlag.TIMEOUT));
         cluster.ask(2, lock(2, "a", EX, LockFlag.TIMEOUT));

@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.api.dlm.DlmReply.LockLine;
@@ -34,18 +35,21 @@ public record LocksText(int self) {
     }
 
     /** The queues of each resource. */
-    public String debug(List<LockLine> locks, boolean wide) {
+    public String debug(List<LockLine> locks, boolean wide, boolean verbose) {
         var resources = locks.stream().collect(Collectors.groupingBy(LockLine::resource, TreeMap::new,
                 Collectors.toList()));
         var text = new StringBuilder();
+        Function<LockLine, String> line = lock -> line(lock) + (verbose ? (wide ? " " : "\n") + details(lock) : "");
         resources.forEach((resource, all) -> {
             int master = all.getFirst().master();
             text.append(String.format(Locale.ROOT, "%nResource len %2d %s%n%-16s%n", resource.name().length(),
                     label(resource), master == self ? "Master" : master == 0 ? "Lookup" : "Local " + master));
             text.append(value(Collections.max(all, Comparator.comparingLong(LockLine::sequence)), wide));
-            queue(text, "Granted", all, lock -> lock.requested() == LockMode.IV);
-            queue(text, "Convert", all, lock -> lock.requested() != LockMode.IV && lock.granted() != LockMode.IV);
-            queue(text, "Waiting", all, lock -> lock.requested() != LockMode.IV && lock.granted() == LockMode.IV);
+            queue(text, "Granted", all, line, lock -> lock.requested() == LockMode.IV);
+            queue(text, "Convert", all, line,
+                    lock -> lock.requested() != LockMode.IV && lock.granted() != LockMode.IV);
+            queue(text, "Waiting", all, line,
+                    lock -> lock.requested() != LockMode.IV && lock.granted() == LockMode.IV);
         });
         return text.toString();
     }
@@ -72,18 +76,26 @@ public record LocksText(int self) {
                 locks.size() - granted - waiting, waiting, locks.stream().filter(LockLine::orphan).count());
     }
 
-    private void queue(StringBuilder text, String name, List<LockLine> all, Predicate<LockLine> isIn) {
+    private static void queue(StringBuilder text, String name, List<LockLine> all, Function<LockLine, String> line,
+            Predicate<LockLine> isIn) {
         var locks = all.stream().filter(isIn).toList();
         if (locks.isEmpty()) {
             return;
         }
         text.append(name).append('\n');
-        for (var lock : locks) {
-            String remote = lock.holder() != self ? remote("Remote", lock.holder(), lock.id())
-                    : lock.master() == self || lock.master() == 0 ? NO_REMOTE : remote("Master", lock.master(), 0);
-            text.append(String.format(Locale.ROOT, "%08x %s %s %s %s%n", lock.id(), lock.granted(),
-                    lock.requested() == LockMode.IV ? "    " : "(" + lock.requested() + ")", remote, NO_WAIT));
-        }
+        locks.forEach(lock -> text.append(line.apply(lock)).append('\n'));
+    }
+
+    private String line(LockLine lock) {
+        String remote = lock.holder() != self ? remote("Remote", lock.holder(), lock.id())
+                : lock.master() == self || lock.master() == 0 ? NO_REMOTE : remote("Master", lock.master(), 0);
+        return String.format(Locale.ROOT, "%08x %s %s %s %s", lock.id(), lock.granted(),
+                lock.requested() == LockMode.IV ? "    " : "(" + lock.requested() + ")", remote, NO_WAIT);
+    }
+
+    /** The other columns are the kernel's own records, which dlmd does not have. */
+    private static String details(LockLine lock) {
+        return String.format(Locale.ROOT, "time %016d flags %08x %08x bast 0 0", 0, lock.flags(), 0);
     }
 
     private static String remote(String word, int node, long id) {

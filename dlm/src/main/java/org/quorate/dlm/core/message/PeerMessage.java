@@ -2,7 +2,6 @@ package org.quorate.dlm.core.message;
 
 import java.util.List;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
@@ -52,12 +51,8 @@ public sealed interface PeerMessage {
         }
     }
 
-    /** A resource that must not be granted until these nodes are victims no more. */
-    record Lost(LockResource resource, SortedSet<NodeId> until) {
-        public Lost {
-            until = new TreeSet<>(until);
-        }
-    }
+    /** A resource that must not be granted until these nodes are fenced. Many share one set, which must not change. */
+    record Lost(LockResource resource, SortedSet<NodeId> until) {}
 
     /** The sender has heard everybody's reports. */
     record Ready() implements PeerMessage {}
@@ -95,13 +90,22 @@ public sealed interface PeerMessage {
      * @param value    what is offered as value block, with VALBLK
      */
     record Operate(Kind kind, long lock, int turn, LockResource resource, LockMode mode, LockFlags flags,
-            ValueBlock value) implements PeerMessage {}
+            ValueBlock value) implements PeerMessage {
+        /** A flag that release 0.1.0 neither sets nor reads: a master at its limit may refuse this request. */
+        public static final LockFlags REFUSABLE = new LockFlags(0x20000000);
+
+        public boolean isRefusable() {
+            return kind == Kind.REQUEST && (flags.bits() & REFUSABLE.bits()) != 0;
+        }
+    }
 
     /** A master answers; see {@code QueueOutcome.Answered}. */
     record Answer(long lock, int turn, LockStatus status, LockMode mode, int flags, StoredValue value, long ticket)
             implements PeerMessage {
         /** A flag: this answers an unlock that was sent as QUIET, because no client waits for it. */
         public static final int UNAWAITED = 0x40;
+        /** A flag with EAGAIN: the master is at its limit of locks. */
+        public static final int FULL = 0x20;
     }
 
     /** Somebody waits for what the receiver's lock excludes. */

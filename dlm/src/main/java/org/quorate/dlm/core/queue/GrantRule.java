@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockMode;
 
@@ -14,7 +15,7 @@ final class GrantRule {
 
     /** Queue order: by ticket. Tickets of a lost master and its successor can be equal. */
     static final Comparator<MasterCopy> ORDER =
-            Comparator.<MasterCopy>comparingLong(copy -> copy.ticket).thenComparing(copy -> copy.id);
+            Comparator.<MasterCopy>comparingLong(copy -> copy.ticket).thenComparing(MasterCopy::id);
 
     /** The head of the grant queue, or null. All modes held here and in {@link #converting} are compatible. */
     private MasterCopy granted;
@@ -117,7 +118,7 @@ final class GrantRule {
 
     /** Appends a lock to the grant queue, or inserts it into another by its ticket. */
     void add(Queue queue, MasterCopy copy) {
-        assert copy.queue == null : copy.id + " is in two queues";
+        assert copy.queue == null : copy.id() + " is in two queues";
         if (index == null && !isEmpty()) {
             index = new QueueIndex();
             index.add(sole());
@@ -187,7 +188,16 @@ final class GrantRule {
         if (index != null) {
             return index.find(id);
         }
-        return !isEmpty() && sole().id.equals(id) ? sole() : null;
+        return !isEmpty() && sole().id().equals(id) ? sole() : null;
+    }
+
+    int size() {
+        return index != null ? index.size() : isEmpty() ? 0 : 1;
+    }
+
+    /** Whether the queues hold nothing but at most one lock, of this node. */
+    boolean isPrivateTo(NodeId node) {
+        return index == null && (isEmpty() || sole().isOf(node));
     }
 
     boolean isEmpty() {

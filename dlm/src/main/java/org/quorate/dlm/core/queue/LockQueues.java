@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmReply.Completed;
 import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockFlags;
@@ -24,7 +25,7 @@ import org.quorate.dlm.core.queue.GrantRule.Queue;
  * <p>While it is closed (no quorum, or a victim might hold what we do not know of) nothing is granted: requests are
  * kept undecided in the order of their arrival, also those that must not wait, and only giving up takes effect.
  */
-public final class LockQueues {
+public class LockQueues {
     private final Consumer<QueueOutcome> say;
     private final GrantRule rule = new GrantRule();
     /** Requests that came while the queues were closed; empty, and shared, while {@link #open}. */
@@ -116,7 +117,7 @@ public final class LockQueues {
     public int drop(Predicate<LockId> gone, boolean uncleanly) {
         int dropped = 0;
         for (var copy : all()) {
-            if (gone.test(copy.id)) {
+            if (gone.test(copy.id())) {
                 dropped++;
                 if (uncleanly && copy.isWriter()) {
                     value = value.invalid();
@@ -134,7 +135,7 @@ public final class LockQueues {
     /** A victim asks for nothing any more, but has what it had. */
     public void silence(Predicate<LockId> victims) {
         for (var copy : all()) {
-            if (victims.test(copy.id)) {
+            if (victims.test(copy.id())) {
                 silence(copy);
             }
         }
@@ -191,7 +192,7 @@ public final class LockQueues {
         if (undecided.isEmpty()) {
             undecided = new LinkedHashMap<>(2);
         }
-        undecided.put(copy.id, copy);
+        undecided.put(copy.id(), copy);
     }
 
     private void decideOrKeep(MasterCopy copy) {
@@ -274,7 +275,7 @@ public final class LockQueues {
     private void tellBlocking(MasterCopy holder, LockMode wanted) {
         if (holder.needsNotice(wanted)) {
             rule.update(holder, () -> holder.told = wanted);
-            say.accept(new QueueOutcome.Blocks(holder.id, wanted));
+            say.accept(new QueueOutcome.Blocks(holder.id(), wanted));
         }
     }
 
@@ -283,6 +284,9 @@ public final class LockQueues {
             return;
         }
         assert undecided.isEmpty() : "open queues have undecided requests";
+        if (rule.head(Queue.CONVERTING) == null && rule.head(Queue.WAITING) == null) {
+            return;
+        }
         grantConverting();
         if (rule.isStrictlyOrdered()) {
             grantFromHead(Queue.WAITING);
@@ -329,13 +333,13 @@ public final class LockQueues {
     }
 
     private void grant(MasterCopy copy, LockMode mode) {
-        value = value.after(copy.granted, mode, copy.flags, copy.offered);
+        value = value.after(copy.granted, mode, copy.flags(), copy.offered);
         remove(copy);
         copy.granted = mode;
         copy.requested = LockMode.IV;
         copy.resetNotices();
         rule.add(Queue.GRANTED, copy);
-        assert !rule.conflicts(copy, mode) : copy.id + " was granted " + mode + " beside what excludes it";
+        assert !rule.conflicts(copy, mode) : copy.id() + " was granted " + mode + " beside what excludes it";
         answer(copy, LockStatus.GRANTED);
     }
 
@@ -350,7 +354,7 @@ public final class LockQueues {
             flags |= Completed.VALNOTVALID;
         }
         say.accept(new QueueOutcome.Answered(
-                copy.id, copy.turn, copy.lastStatus, copy.granted, flags, value, copy.ticket));
+                copy.id(), copy.turn, copy.lastStatus, copy.granted, flags, value, copy.ticket));
     }
 
     private void silence(MasterCopy copy) {
@@ -363,7 +367,7 @@ public final class LockQueues {
 
     private void remove(MasterCopy copy) {
         rule.remove(copy);
-        undecided.remove(copy.id);
+        undecided.remove(copy.id());
     }
 
     private void clearIfUnused() {
@@ -375,6 +379,20 @@ public final class LockQueues {
     /** Whether nobody has or wants anything here. */
     public boolean isUnused() {
         return rule.isEmpty() && undecided.isEmpty();
+    }
+
+    /** Whether there is at most one lock here, and it is this node's. */
+    public boolean isPrivateTo(NodeId node) {
+        return undecided.isEmpty() && rule.isPrivateTo(node);
+    }
+
+    /** The number of queue entries. A conversion that arrived while the queues are closed has two. */
+    public int size() {
+        return rule.size() + undecided.size();
+    }
+
+    public boolean has(LockId id) {
+        return find(id).isPresent();
     }
 
     /** Every lock here, in a fixed order. */

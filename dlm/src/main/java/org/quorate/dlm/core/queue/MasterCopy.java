@@ -1,5 +1,6 @@
 package org.quorate.dlm.core.queue;
 
+import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
@@ -8,13 +9,15 @@ import org.quorate.api.dlm.ValueBlock;
 
 /** A lock as the resource's master knows it. Belongs to its {@link LockQueues}. */
 public final class MasterCopy {
-    public final LockId id;
+    // The id and the flags are stored unboxed, which saves 32 bytes a lock.
+    private final NodeId node;
+    private final long number;
     /** The mode held; IV for none. */
     public LockMode granted = LockMode.IV;
     /** The mode waited for; IV for none. */
     public LockMode requested = LockMode.IV;
     /** The flags of operation {@link #turn}. */
-    LockFlags flags = LockFlags.NONE;
+    private int flags;
     /** The value block that operation {@link #turn} may write when it is granted. */
     ValueBlock offered = ValueBlock.ZERO;
     /** The holder's number of the last operation seen here; recovery tells by it whether one was lost. */
@@ -36,18 +39,31 @@ public final class MasterCopy {
     MasterCopy previous;
 
     MasterCopy(LockId id) {
-        this.id = id;
+        node = id.node();
+        number = id.number();
+    }
+
+    public LockId id() {
+        return new LockId(node, number);
+    }
+
+    public LockFlags flags() {
+        return new LockFlags(flags);
+    }
+
+    boolean isOf(NodeId holder) {
+        return node.number() == holder.number();
     }
 
     boolean has(LockFlag flag) {
-        return flags.has(flag);
+        return (flags & flag.bit()) != 0;
     }
 
     /** A new operation begins. */
     MasterCopy asks(int newTurn, LockMode mode, LockFlags newFlags, ValueBlock value) {
         turn = newTurn;
         requested = mode;
-        flags = newFlags;
+        flags = newFlags.bits();
         offered = value;
         statusFlags = 0;
         ticket = 0;

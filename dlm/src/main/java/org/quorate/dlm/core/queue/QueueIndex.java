@@ -20,12 +20,12 @@ final class QueueIndex {
     private int unordered;
 
     void add(MasterCopy copy) {
-        byId.put(copy.id, copy);
+        byId.put(copy.id(), copy);
         count(copy, 1);
     }
 
     void remove(MasterCopy copy) {
-        byId.remove(copy.id);
+        byId.remove(copy.id());
         count(copy, -1);
     }
 

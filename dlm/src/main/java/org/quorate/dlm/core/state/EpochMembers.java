@@ -60,6 +60,13 @@ public record EpochMembers(long epoch, SortedMap<NodeId, Joining> members, Sorte
         return here != null && !anew.contains(node) && here.equals(other.members.get(node));
     }
 
+    /** The nodes for which {@link #hasStill} holds. */
+    public SortedSet<NodeId> stayedSince(EpochMembers other) {
+        var stayed = other.nodes();
+        stayed.removeAll(goneSince(other));
+        return stayed;
+    }
+
     /** Those of the other roster that are not in this one, or have started anew. */
     public SortedSet<NodeId> goneSince(EpochMembers other) {
         var gone = new TreeSet<NodeId>();
