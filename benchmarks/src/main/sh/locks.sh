@@ -3,7 +3,7 @@
 #
 #   locks.sh SOURCE-TREE INSTALLED-TREE [speed|scale|limit]...      speed and scale without a word
 #
-# speed needs redis-server. Environment: ROUNDS of each workload (5).
+# speed needs redis-server and cc. Environment: ROUNDS of each workload (5).
 set -eu
 export LC_ALL=C
 
@@ -54,6 +54,8 @@ cluster() {
 speed() {
     # In a session of its own, like the daemons: the scheduler shares time between sessions.
     setsid redis-server --bind 127.0.0.1 --port 6379 --save '' --dir "$work" > "$work/redis.log" &
+    cc -O2 -o "$work/relay" "$source/benchmarks/src/main/c/relay.c"
+    for n in 1 2 3; do setsid ip netns exec n$n "$work/relay" $n "$work/n$n/relay.sock" & done
     sleep 11    # dlmd returns the memory of its start-up after 10 s
     awk '/^Pss:/ { printf "idle dlmd: %.1f MiB PSS\n", $2 / 1024 }' \
         "/proc/$(cat "$work/n1/run/cluster/dlmd.pid")/smaps_rollup"
@@ -69,6 +71,7 @@ for word; do
     case $word in
         speed)
             command -v redis-server > /dev/null || { echo "locks: install redis-server first" >&2; exit 1; }
+            command -v cc > /dev/null || { echo "locks: install a C compiler first" >&2; exit 1; }
             inside=speed
             ;;
         scale | limit) inside="measure LockScale $word" ;;

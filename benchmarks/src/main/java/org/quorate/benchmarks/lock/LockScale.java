@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.quorate.api.cman.CmanClient;
@@ -52,32 +53,37 @@ public final class LockScale {
     }
 
     private void largeClient() throws Exception {
-        longestPairMillis(1);
+        longestPairMillis(1, () -> { });
         long master = heapBytes(2);
         long holder = heapBytes(1);
         var first = hold(2, "large-", LARGE_CLIENT, LockMode.NL);
         var large = hold(1, "large-", LARGE_CLIENT, LockMode.EX);
-        first.close();
-        long local = longestPairMillis(2);
+        long usual = longestPairMillis(2, () -> { });
+        long local = longestPairMillis(2, first);
         System.out.println("heap per lock, with the directory share: " + (heapBytes(2) - master) / LARGE_CLIENT
                 + " bytes on the master, " + (heapBytes(1) - holder) / LARGE_CLIENT + " on the holder's node");
-        long usual = longestPairMillis(1);
-        large.close();
-        System.out.println("a client ends with 100,000 locks; longest pair of another: " + longestPairMillis(1)
+        System.out.println("a client ends with 100,000 locks; longest pair of another: " + longestPairMillis(1, large)
                 + " ms (remote master), " + local + " ms (local master), " + usual + " ms when nobody ends");
     }
 
-    /** Over three seconds; the first pair includes connecting. */
-    private long longestPairMillis(int node) throws Exception {
-        long start = System.nanoTime();
-        long longest = 0;
-        try (var client = cluster.connect(node)) {
-            for (long last = start; last - start < Duration.ofSeconds(3).toNanos(); last = System.nanoTime()) {
+    /** Over four seconds, at the start of which another client is closed. */
+    private long longestPairMillis(int node, AutoCloseable ending) throws Exception {
+        // A collection of the locks that this process holds would count as a delay of dlmd.
+        System.gc();
+        try (var client = cluster.connect(node); var closer = Executors.newSingleThreadScheduledExecutor()) {
+            var closed = closer.schedule(() -> {
+                ending.close();
+                return null;
+            }, 100, TimeUnit.MILLISECONDS);
+            long start = System.nanoTime();
+            long longest = 0;
+            for (long last = start; last - start < Duration.ofSeconds(4).toNanos(); last = System.nanoTime()) {
                 client.withLock("probe-" + node, () -> { });
                 longest = Math.max(longest, System.nanoTime() - last);
             }
+            closed.get();
+            return Duration.ofNanos(longest).toMillis();
         }
-        return Duration.ofNanos(longest).toMillis();
     }
 
     private void nodeDeath() throws Exception {
@@ -124,11 +130,12 @@ public final class LockScale {
                 .strip());
     }
 
-    /** The size of the live objects of a dlmd: the last word of its class histogram. */
+    /** The size of the live objects of a dlmd, from its class histogram. Fillers are gaps left by dead ones. */
     private long heapBytes(int node) throws IOException {
         var jcmd = new ProcessBuilder(System.getProperty("java.home") + "/bin/jcmd", Long.toString(pid(node, "dlmd")),
                 "GC.class_histogram").start();
-        var total = jcmd.inputReader().lines().toList().getLast();
-        return Long.parseLong(total.substring(total.lastIndexOf(' ') + 1));
+        return jcmd.inputReader().lines().map(line -> line.strip().split(" +"))
+                .filter(row -> row.length > 3 && row[0].endsWith(":") && !row[3].contains("jdk.internal.vm.Filler"))
+                .mapToLong(row -> Long.parseLong(row[2])).sum();
     }
 }

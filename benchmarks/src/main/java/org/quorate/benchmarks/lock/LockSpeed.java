@@ -14,7 +14,9 @@ import java.util.stream.IntStream;
  * <p>{@code LockSpeed WORK-DIRECTORY REDIS-PORT ROUNDS}
  */
 public final class LockSpeed {
-    private static final Duration WARM_UP = Duration.ofSeconds(8);
+    private static final Duration WARM_UP = Duration.ofSeconds(4);
+    /** Three dlmds and the clients compile their code at the same time, which takes over a minute on two cores. */
+    private static final int DLMD_WARM_UPS = 14;
     private static final Duration ROUND = Duration.ofMillis(600);
     private static final int CACHED = 1024;
 
@@ -27,16 +29,27 @@ public final class LockSpeed {
         services.put("jgroups", new JGroupsLocks());
         services.put("quorate", new QuorateLocks(Path.of(words[0]), 0));
         services.put("cached", new QuorateLocks(Path.of(words[0]), CACHED));
+        for (int i = 0; i < DLMD_WARM_UPS; i++) {
+            var service = services.get(i % 2 == 0 ? "quorate" : "cached");
+            for (var workload : Workload.values()) {
+                workload.run(service, workload == Workload.MANY_NAMES ? WARM_UP : ROUND);
+            }
+        }
         for (var service : services.values()) {
             Workload.HANDOFF.run(service, WARM_UP.dividedBy(4));
             Workload.MANY_NAMES.run(service, WARM_UP);
         }
+        LockService relay = node -> new RelayClient(Path.of(words[0], "n" + node, "relay.sock"));
+        Workload.MANY_NAMES.run(relay, WARM_UP.dividedBy(4));
         for (var workload : Workload.values()) {
             var results = new LinkedHashMap<String, List<Workload.Result>>();
             for (int round = 0; round < Integer.parseInt(words[2]); round++) {
                 for (var service : services.entrySet()) {
                     results.computeIfAbsent(service.getKey(), _ -> new ArrayList<>())
                             .add(workload.run(service.getValue(), ROUND));
+                }
+                if (workload == Workload.MANY_NAMES) {
+                    results.computeIfAbsent("relay", _ -> new ArrayList<>()).add(workload.run(relay, ROUND));
                 }
             }
             System.out.println(workload.title());
