@@ -227,6 +227,7 @@
                 <exclude>org/quorate/dist/operation/FirstStartTest.java</exclude>
                 <exclude>org/quorate/dist/operation/OrdinaryDaysTest.java</exclude>
                 <exclude>org/quorate/dist/operation/ReplacedFilesTest.java</exclude>
+                <exclude>org/quorate/dist/operation/ThirdNodeTest.java</exclude>
               </excludes>
             </configuration>
           </execution>
@@ -249,6 +250,7 @@
                 <include>org/quorate/dist/operation/FirstStartTest.java</include>
                 <include>org/quorate/dist/operation/OrdinaryDaysTest.java</include>
                 <include>org/quorate/dist/operation/ReplacedFilesTest.java</include>
+                <include>org/quorate/dist/operation/ThirdNodeTest.java</include>
               </includes>
             </configuration>
           </execution>

@@ -24,7 +24,10 @@ public final class QuorumKept implements Invariant {
         boolean failed = epoch.victims().stream().anyMatch(victim -> before.has(victim.id()));
         // The same epoch may bring a cluster.conf that gives the survivors fewer votes.
         int had = before.members().stream().filter(one -> epoch.has(one.id())).mapToInt(Member::votes).sum();
-        return failed && epoch.quorate() && Math.max(had, epoch.votes()) < before.quorum()
+        // A node without quorum that joins a quorate partition adopts its quorum.
+        boolean joins = !before.quorate() && epoch.members().stream().filter(one -> !before.has(one.id()))
+                .anyMatch(one -> present.getOrDefault(one.id(), Epoch.NONE).quorate());
+        return failed && !joins && epoch.quorate() && Math.max(had, epoch.votes()) < before.quorum()
                 ? Optional.of("quorum sinks from " + before.quorum() + " to " + epoch.quorum() + " as " + epoch.names()
                         + " with " + epoch.votes() + " votes lose " + epoch.victims())
                 : Optional.empty();

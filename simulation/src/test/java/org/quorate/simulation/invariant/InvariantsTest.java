@@ -113,6 +113,15 @@ class InvariantsTest {
     }
 
     @Test
+    void allowsAdoptingTheQuorumOfAQuoratePartition() {
+        var alone = installed(1, epoch(5, 3, 1, 2));
+        var joined = installed(1, losing(new Victim(TWO, new NodeName("node2"), 6), epoch(6, 2, 1, 4)));
+
+        assertThat(judge(new QuorumKept(), installed(4, epoch(4, 1, 4)), alone, joined)).isEmpty();
+        assertThat(judge(new QuorumKept(), installed(4, epoch(4, 3, 4)), alone, joined)).isPresent();
+    }
+
+    @Test
     void forbidsLoweringTheSurvivorsQuorum() {
         var lost = new Victim(TWO, new NodeName("node2"), 6);
         assertThat(judge(new QuorumKept(), installed(1, epoch(5, 2, 1, 2)), installed(1, losing(lost, epoch(6, 1, 1)))))
