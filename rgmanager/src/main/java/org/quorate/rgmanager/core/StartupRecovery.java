@@ -69,7 +69,10 @@ final class StartupRecovery {
         orphans.stream().filter(o -> !running.contains(o)).forEach(this::holdOrphan);
         left.arrivals().forEach(vm -> expect(vm, orphans.contains(vm)));
         toClean.removeAll(adopted);
-        toClean.removeIf(service -> context.parts().isTaken(service, context.configuration()));
+        // One that may have run is stopped even so: the walk skips the resources that another service has.
+        var owned = left.remembered().stream().map(written -> written.record().name()).toList();
+        toClean.removeIf(service -> context.parts().isTaken(service, context.configuration())
+                && !owned.contains(service) && !context.parts().hasAny(service));
         if (toClean.isEmpty()) {
             cleaned();
         }

@@ -245,6 +245,11 @@ public final class PartLocks {
         return parts.stream().map(entries::get).allMatch(entry -> entry != null && entry.users.contains(service));
     }
 
+    /** Whether a service has the lock of any resource. */
+    public boolean hasAny(ServiceName service) {
+        return entries.values().stream().anyMatch(entry -> entry.users.contains(service));
+    }
+
     /** What a service waits for. */
     public Optional<Part> awaited(ServiceName service) {
         return entries.entrySet().stream().filter(one -> one.getValue().waiting.contains(service))
