@@ -39,6 +39,7 @@ for jar in "$source"/conga/target/lib/*.jar "$source/conga/target/quorate-conga.
     "$dist"/target/build-lib/picocli.jar; do
     [ -e "$lib/${jar##*/}" ] || cp "$jar" "$lib"
 done
+"$JAVA" -cp "$dist/target/classes" org.quorate.dist.build.RepeatableJars "$lib"/quorate-*.jar
 
 # put FROM TO MODE: the files of a folder, if there is one
 put() {
