@@ -31,6 +31,8 @@ public final class RepeatableJars {
         try (var in = new JarFile(jar.toFile()); var out = new JarOutputStream(bytes)) {
             var manifest = in.getManifest();
             manifest.getMainAttributes().remove(new Attributes.Name("Build-Tool-Jdk-Spec"));
+            // Its position depends on whether Maven used a toolchain.
+            manifest.getMainAttributes().remove(new Attributes.Name("Build-Jdk-Spec"));
             for (var entry : in.stream().toList()) {
                 var plain = new JarEntry(entry.getName());
                 plain.setTimeLocal(entry.getTimeLocal());
