@@ -16,6 +16,7 @@ import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.net.Reactor;
 import org.quorate.dlm.peer.Peers;
+import org.quorate.system.HeapSizing;
 import org.quorate.time.Clock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,16 +24,20 @@ import org.slf4j.LoggerFactory;
 /** Feeds events to the core and carries out its effects, all on the reactor's thread. */
 final class DlmdLoop implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(DlmdLoop.class);
+    /** More than an idle dlmd needs. */
+    private static final long FIRST_HEAP_LIMIT_BYTES = 12 << 20;
+    private static final int EVENTS_PER_HEAP_CHECK = 4096;
 
     private final Reactor reactor;
     private final LockDaemon core;
     private final LocalRequests programs;
-    private final HeapSizing heap = new HeapSizing(Runtime.getRuntime()::totalMemory, System::gc);
+    private final HeapSizing heap = new HeapSizing(FIRST_HEAP_LIMIT_BYTES, 2);
     private GroupClient<GroupMessage> cman;
     private Peers peers;
     private volatile boolean holdsState;
 
     private boolean stopped;
+    private int events;
     DlmdLoop(Reactor reactor, NodeId self, Tuning tuning) {
         this.reactor = reactor;
         core = new LockDaemon(self, tuning);
@@ -62,7 +67,9 @@ final class DlmdLoop implements Closeable {
             for (var effect : core.on(event, Clock.MONOTONIC.now())) {
                 carryOut(effect);
             }
-            heap.eventHandled();
+            if (++events % EVENTS_PER_HEAP_CHECK == 0) {
+                heap.check();
+            }
         } catch (RuntimeException | Error bug) {
             // Netty would log it and go on. The cluster survives the loss of a dlmd, but not a corrupt one.
             stopped = true;
