@@ -37,17 +37,14 @@ public final class Cbor {
      * @throws MalformedFrameException when they are none
      */
     public static <T> T read(byte[] payload, Class<T> type) throws MalformedFrameException {
-        try (var in = FACTORY.createParser(payload)) {
-            if (in.nextToken() == null) {
-                throw new MalformedFrameException("an empty " + type.getSimpleName());
-            }
-            return CODECS.read(in, type);
-        } catch (MalformedFrameException malformed) {
-            throw malformed;
+        if (payload.length == 0) {
+            throw new MalformedFrameException("an empty " + type.getSimpleName());
+        }
+        try {
+            return CODECS.read(payload, type);
         } catch (InvalidValueException invalid) {
             throw new MalformedFrameException(firstLine(invalid), invalid);
         } catch (IOException | RuntimeException unreadable) {
-            // The parser has exceptions of both kinds for what makes no sense.
             throw new MalformedFrameException("no " + type.getSimpleName() + ": " + firstLine(unreadable), unreadable);
         }
     }

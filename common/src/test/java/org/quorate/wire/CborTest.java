@@ -93,10 +93,10 @@ class CborTest {
     void nonsenseIsRefusedInOneLine() {
         assertMalformed("", "an empty Everything");
         assertMalformed("bf", "no Everything: .*");
-        assertMalformed("f6", "found VALUE_NULL but expected a record");
-        assertMalformed("bf65736d616c6c6178ff", "found VALUE_STRING but expected a number");
+        assertMalformed("f6", "found null but expected a map");
+        assertMalformed("bf65736d616c6c6178ff", "found a text but expected a number");
         assertMalformed("bf65736d616c6c1b7fffffffffffffffff", "no Everything: .*out of range of int.*");
-        assertMalformed("bf66636f6c6f757264424c5545ff", "found VALUE_STRING but expected a Colour");
+        assertMalformed("bf66636f6c6f757264424c5545ff", "found a text but expected a Colour");
         assertMalformed("bf666e756d62657220ff", "no Number: a number is no less than 0, not -1");
         assertMalformed("bf68" + HexFormat.of().formatHex("byNumber".getBytes()) + "bf616101ffff", "no Everything: .*");
     }

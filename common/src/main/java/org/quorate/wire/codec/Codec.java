@@ -1,8 +1,6 @@
 package org.quorate.wire.codec;
 
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
-import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import java.io.IOException;
 
 /**
@@ -21,8 +19,8 @@ abstract class Codec<T> {
     /** Writes a value that is something. */
     abstract void write(T value, CBORGenerator out) throws IOException;
 
-    /** Reads the value that the parser stands at; it stands at the value's end then. It is not null. */
-    abstract T read(CBORParser in) throws IOException;
+    /** Reads the next value, which must not be null. */
+    abstract T read(CborReader in) throws IOException;
 
     final T missing() {
         return missing;
@@ -39,12 +37,7 @@ abstract class Codec<T> {
     }
 
     /** Reads a value or nothing. */
-    final T take(CBORParser in) throws IOException {
-        return in.currentToken() == JsonToken.VALUE_NULL ? missing : read(in);
-    }
-
-    /** The failure for a token of the wrong kind. */
-    static InvalidValueException unexpected(CBORParser in, String wanted) {
-        return new InvalidValueException("found " + in.currentToken() + " but expected " + wanted);
+    final T take(CborReader in) throws IOException {
+        return in.acceptNull() ? missing : read(in);
     }
 }

@@ -1,7 +1,6 @@
 package org.quorate.wire.codec;
 
 import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
-import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -32,9 +31,9 @@ public final class Codecs {
         of(value.getClass()).put(value, out);
     }
 
-    /** Reads the value that begins at the parser's current token. */
-    public <T> T read(CBORParser in, Class<T> type) throws IOException {
-        return type.cast(of(type).read(in));
+    /** Reads the value at the start of these bytes. */
+    public <T> T read(byte[] bytes, Class<T> type) throws IOException {
+        return type.cast(of(type).read(new CborReader(bytes)));
     }
 
     boolean isBare(Class<?> type) {

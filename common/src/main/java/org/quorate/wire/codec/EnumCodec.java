@@ -1,8 +1,6 @@
 package org.quorate.wire.codec;
 
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
-import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import java.io.IOException;
 import java.util.TreeMap;
 
@@ -25,10 +23,10 @@ final class EnumCodec extends Codec<Enum<?>> {
     }
 
     @Override
-    Enum<?> read(CBORParser in) throws IOException {
-        var constant = in.currentToken() == JsonToken.VALUE_STRING ? constants.get(in.getText()) : null;
+    Enum<?> read(CborReader in) throws IOException {
+        var constant = constants.get(in.readText());
         if (constant == null) {
-            throw unexpected(in, "a " + type.getSimpleName());
+            throw new InvalidValueException("found a text but expected a " + type.getSimpleName());
         }
         return constant;
     }

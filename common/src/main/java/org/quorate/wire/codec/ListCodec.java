@@ -1,8 +1,6 @@
 package org.quorate.wire.codec;
 
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
-import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +24,10 @@ final class ListCodec extends Codec<List<?>> {
     }
 
     @Override
-    List<?> read(CBORParser in) throws IOException {
-        if (in.currentToken() != JsonToken.START_ARRAY) {
-            throw unexpected(in, "a list");
-        }
+    List<?> read(CborReader in) throws IOException {
         // It grows with what is there: the length that a stranger claims must not cost memory.
         var list = new ArrayList<Object>();
-        while (in.nextToken() != JsonToken.END_ARRAY) {
+        for (var items = in.beginList(); items.next();) {
             list.add(elements.take(in));
         }
         return list;

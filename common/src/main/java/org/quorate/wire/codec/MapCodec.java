@@ -1,8 +1,6 @@
 package org.quorate.wire.codec;
 
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
-import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,7 +17,7 @@ final class MapCodec extends Codec<Map<?, ?>> {
         if (key == String.class) {
             keys = text -> text;
         } else if (key == Integer.class) {
-            keys = Integer::valueOf;        // the parser tells numbers as texts, too
+            keys = Integer::valueOf;
         } else {
             throw new IllegalArgumentException("messages cannot have keys that are " + key.getTypeName());
         }
@@ -40,14 +38,10 @@ final class MapCodec extends Codec<Map<?, ?>> {
     }
 
     @Override
-    Map<?, ?> read(CBORParser in) throws IOException {
-        if (in.currentToken() != JsonToken.START_OBJECT) {
-            throw unexpected(in, "a map");
-        }
+    Map<?, ?> read(CborReader in) throws IOException {
         var map = new TreeMap<Comparable<?>, Object>();
-        for (var name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
-            in.nextToken();
-            map.put(keys.apply(name), values.take(in));
+        for (var entries = in.beginMap(); entries.next();) {
+            map.put(keys.apply(in.readKey()), values.take(in));
         }
         return map;
     }

@@ -1,8 +1,6 @@
 package org.quorate.wire.codec;
 
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
-import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -107,16 +105,12 @@ abstract class RecordCodec extends Codec<Object> {
         }
 
         @Override
-        Object read(CBORParser in) throws IOException {
-            if (in.currentToken() != JsonToken.START_OBJECT) {
-                throw unexpected(in, "a record");
-            }
+        Object read(CborReader in) throws IOException {
             var values = nothing();
-            for (var name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
-                in.nextToken();
-                var place = places.get(name);
+            for (var entries = in.beginMap(); entries.next();) {
+                var place = places.get(in.readKey());
                 if (place == null) {
-                    in.skipChildren();
+                    in.skip();
                 } else {
                     values[place] = components[place].codec.take(in);
                 }
@@ -140,16 +134,14 @@ abstract class RecordCodec extends Codec<Object> {
         }
 
         @Override
-        Object read(CBORParser in) throws IOException {
-            if (in.currentToken() != JsonToken.START_ARRAY) {
-                throw unexpected(in, "a list");
-            }
+        Object read(CborReader in) throws IOException {
             var values = nothing();
-            for (int place = 0; in.nextToken() != JsonToken.END_ARRAY; place++) {
+            var elements = in.beginList();
+            for (int place = 0; elements.next(); place++) {
                 if (place < values.length) {
                     values[place] = components[place].codec.take(in);
                 } else {
-                    in.skipChildren();
+                    in.skip();
                 }
             }
             return make(values);
@@ -167,7 +159,7 @@ abstract class RecordCodec extends Codec<Object> {
         }
 
         @Override
-        Object read(CBORParser in) throws IOException {
+        Object read(CborReader in) throws IOException {
             return make(new Object[] {components[0].codec.take(in)});
         }
     }

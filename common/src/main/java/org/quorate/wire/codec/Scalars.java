@@ -1,8 +1,6 @@
 package org.quorate.wire.codec;
 
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
-import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import java.io.IOException;
 
 /** Codecs of what has no parts. */
@@ -37,11 +35,8 @@ final class Scalars {
         }
 
         @Override
-        Integer read(CBORParser in) throws IOException {
-            if (in.currentToken() != JsonToken.VALUE_NUMBER_INT) {
-                throw unexpected(in, "a number");
-            }
-            return in.getIntValue();
+        Integer read(CborReader in) throws IOException {
+            return in.readInt();
         }
     }
 
@@ -56,11 +51,8 @@ final class Scalars {
         }
 
         @Override
-        Long read(CBORParser in) throws IOException {
-            if (in.currentToken() != JsonToken.VALUE_NUMBER_INT) {
-                throw unexpected(in, "a number");
-            }
-            return in.getLongValue();
+        Long read(CborReader in) throws IOException {
+            return in.readLong();
         }
     }
 
@@ -75,12 +67,8 @@ final class Scalars {
         }
 
         @Override
-        Boolean read(CBORParser in) throws IOException {
-            return switch (in.currentToken()) {
-                case VALUE_TRUE -> true;
-                case VALUE_FALSE -> false;
-                default -> throw unexpected(in, "true or false");
-            };
+        Boolean read(CborReader in) throws IOException {
+            return in.readBoolean();
         }
     }
 
@@ -95,11 +83,8 @@ final class Scalars {
         }
 
         @Override
-        String read(CBORParser in) throws IOException {
-            if (in.currentToken() != JsonToken.VALUE_STRING) {
-                throw unexpected(in, "a text");
-            }
-            return in.getText();
+        String read(CborReader in) throws IOException {
+            return in.readText();
         }
     }
 
@@ -114,11 +99,8 @@ final class Scalars {
         }
 
         @Override
-        byte[] read(CBORParser in) throws IOException {
-            if (in.currentToken() != JsonToken.VALUE_EMBEDDED_OBJECT) {
-                throw unexpected(in, "bytes");
-            }
-            return in.getBinaryValue();
+        byte[] read(CborReader in) throws IOException {
+            return in.readBytes();
         }
     }
 }
