@@ -37,10 +37,12 @@ quietly /usr/share/quorate/fence/fence_bladecenter -o metadata
 cat $QUORATE_REHEARSAL/*.classes | sed -n 's/^.*\] \([^ ]*\) source: .*/\1/p' |
     grep -v -e '\$\$Lambda' -e 'LambdaForm' -e '0x' -e '/' -e '\$Proxy' | sort -u > $QUORATE_REHEARSAL/tools.list
 
-# The commands' cache, while there are daemons to ask: it also remembers how code was linked that runs here.
+# The commands' caches, while there are daemons to ask: they also remember how code was linked that runs here.
 cd /var/training
 quietly env QUORATE_REHEARSAL= QUORATE_JAVA_OPTS=-XX:AOTCacheOutput=tools.aot \
     /usr/lib/quorate/rehearsal tools.list org.quorate.tools.TrainingCommands
+quietly env QUORATE_REHEARSAL= QUORATE_JAVA_OPTS=-XX:AOTCacheOutput=status.aot \
+    /usr/lib/quorate/rehearsal /dev/null org.quorate.tools.TrainingCommands status
 
 stop
 

@@ -44,7 +44,7 @@ site slot am1 1
 site on am1
 site enter am1 sh -s < "$source/dist/src/main/package/rehearse.sh" >>"$work/log" 2>&1 || :
 mkdir -p "$aot"
-site enter am1 sh -c 'cd /var/training && tar -cf - tools.aot *.jsa' | tar -xf - --no-same-owner -C "$aot" ||
+site enter am1 sh -c 'cd /var/training && tar -cf - *.aot *.jsa' | tar -xf - --no-same-owner -C "$aot" ||
     give_up "nothing was learnt (see $work/log)"
 site enter am1 sh -c 'cd /var && tar -cf - log/cluster training/*.classes' > "$work/learnt.tar" 2>/dev/null || :
 for cache in "$aot"/*; do

@@ -39,9 +39,10 @@ class LauncherTest {
                 wild respawn 8m Wild
                 rgmanager respawn 8m org.quorate.rgmanager.Rgmanager
                 word tool 8m Word
+                clustat tool 8m Clustat
                 """);
         sbin = Files.createDirectories(folder.resolve("usr/sbin"));
-        for (String name : List.of("calm", "wild", "rgmanager", "word", "stranger")) {
+        for (String name : List.of("calm", "wild", "rgmanager", "word", "clustat", "stranger")) {
             Files.createSymbolicLink(sbin.resolve(name), Path.of("../lib/quorate/launch"));
         }
         assertThat(lib.resolve("launch").toFile().setExecutable(true)).isTrue();
@@ -74,6 +75,17 @@ class LauncherTest {
         Ended ended = run("word", "-x", "two words");
         assertThat(ended.status()).isEqualTo(7);
         assertThat(ended.out()).contains("-Xmx8m").contains("-ea:org.quorate...").endsWith("Word -x two words\n");
+    }
+
+    @Test
+    void passesTheTerminalSizeToClustatUnlessItsOutputIsPiped() throws Exception {
+        Needs.programs("script");
+        java("25.0.1", "echo \"$@\"");
+        String line = "stty rows 30 cols 132; " + sbin.resolve("clustat");
+
+        assertThat(run(List.of("script", "-qc", line, "/dev/null")).out()).contains("-Dquorate.terminal=30 132 ");
+        assertThat(run(List.of("script", "-qc", line + " | cat", "/dev/null")).out()).contains("Clustat")
+                .doesNotContain("quorate.terminal");
     }
 
     @Test

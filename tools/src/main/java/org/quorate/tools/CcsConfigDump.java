@@ -13,6 +13,7 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.Program;
 
 /** {@code ccs_config_dump}: prints the configuration in force, or the file's where no ccsd runs. */
 public final class CcsConfigDump {
@@ -39,7 +40,7 @@ public final class CcsConfigDump {
 
     /** Runs it. */
     public static void main(String[] args) {
-        System.exit(new CcsConfigDump(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
+        Program.exit(new CcsConfigDump(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 
     int run(List<String> words) {

@@ -16,6 +16,7 @@ import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
 import org.quorate.tools.ccs.Updates;
 import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.Program;
 
 /** {@code ccs_sync}: brings cluster.conf to all members, as the program of ricci's package did. ccs_sync(8). */
 public final class CcsSync {
@@ -51,7 +52,7 @@ public final class CcsSync {
 
     /** Runs it. */
     public static void main(String[] args) {
-        System.exit(new CcsSync(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
+        Program.exit(new CcsSync(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 
     int run(List<String> words) {

@@ -16,6 +16,7 @@ import org.quorate.system.Paths;
 import org.quorate.tools.ccs.query.ConfQuery;
 import org.quorate.tools.ccs.query.Descriptors;
 import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.Program;
 import org.quorate.wire.RefusedException;
 
 /** {@code ccs_test}: asks ccsd for single values of the configuration, as scripts do. */
@@ -51,7 +52,7 @@ public final class CcsTest {
 
     /** Runs it. */
     public static void main(String[] args) {
-        System.exit(new CcsTest(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
+        Program.exit(new CcsTest(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 
     int run(List<String> words) {

@@ -16,6 +16,7 @@ import org.quorate.tools.ccs.VersionCommands;
 import org.quorate.tools.ccs.edit.Edits;
 import org.quorate.tools.ccs.query.Queries;
 import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.Program;
 import org.quorate.wire.peer.ClusterKey;
 import org.quorate.wire.peer.ClusterKeyException;
 
@@ -71,7 +72,7 @@ public final class CcsTool {
 
     /** Runs it. */
     public static void main(String[] args) {
-        System.exit(new CcsTool(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
+        Program.exit(new CcsTool(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 
     int run(List<String> words) {

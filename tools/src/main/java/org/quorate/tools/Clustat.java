@@ -2,8 +2,8 @@ package org.quorate.tools;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.cman.CmanReply;
@@ -12,7 +12,9 @@ import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.cli.CommandLine;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.Program;
 import org.quorate.tools.service.ClustatFilter;
 import org.quorate.tools.service.ClustatJson;
 import org.quorate.tools.service.ClustatText;
@@ -59,7 +61,8 @@ public final class Clustat {
     private final PrintStream out;
     private final PrintStream err;
     private final int columns;
-    private final Clock clock;
+    private final InstantSource clock;
+    private final ClockText times;
     private String member;
     private String service;
     private Duration refresh = Duration.ZERO;
@@ -70,32 +73,21 @@ public final class Clustat {
     private boolean quorumOnly;
     private boolean idOnly;
 
-    Clustat(Paths paths, PrintStream out, PrintStream err, int columns, Clock clock) {
+    Clustat(Paths paths, PrintStream out, PrintStream err, int columns, InstantSource clock, ClockText times) {
         this.paths = paths;
         this.out = out;
         this.err = err;
         this.columns = columns;
         this.clock = clock;
+        this.times = times;
     }
 
     /** Runs it. */
     public static void main(String[] args) {
-        int status = new Clustat(Paths.ofSystem(), System.out, System.err, columns(), Clock.systemDefaultZone())
-                .run(List.of(args));
-        System.out.flush();
-        System.exit(status);
-    }
-
-    private static int columns() {
-        if (System.console() == null || !System.console().isTerminal()) {
-            return USUAL_COLUMNS;
-        }
-        try {
-            var size = new ProcessBuilder("stty", "size").redirectInput(ProcessBuilder.Redirect.INHERIT).start();
-            return columnsOf(new String(size.getInputStream().readAllBytes()));
-        } catch (IOException unknown) {
-            return USUAL_COLUMNS;
-        }
+        var times = ClockText.local();
+        int columns = columnsOf(System.getProperty("quorate.terminal", ""));     // set by the launcher
+        Program.exit(new Clustat(Paths.ofSystem(), System.out, System.err, columns, InstantSource.system(), times)
+                .run(List.of(args)));
     }
 
     /** What stty(1) says are rows and columns; both are 0 where the terminal does not tell, as a serial console. */
@@ -215,8 +207,8 @@ public final class Clustat {
             out.print(new ClustatJson(view, wanted, Optional.empty()).document());
             return statusOf(view);
         }
-        out.print(xml ? new ClustatXml(view, wanted, clock.getZone()).document()
-                : new ClustatText(view, wanted, columns, clock.getZone()).at(clock.instant().getEpochSecond()));
+        out.print(xml ? new ClustatXml(view, wanted, times).document()
+                : new ClustatText(view, wanted, columns, times).at(clock.instant().getEpochSecond()));
         if (!xml && member == null && service == null) {
             // Not on standard output, where scripts search for node names.
             out.flush();
@@ -237,7 +229,7 @@ public final class Clustat {
             }
             case ExplanationQuery.Why(var explanation) -> {
                 out.print(json ? new ClustatJson(view, wanted(), Optional.of(explanation)).document()
-                        : new WhyText(view, explanation, clock.getZone()).text());
+                        : new WhyText(view, explanation, times).text());
                 yield ofService(view, why);
             }
         };

@@ -19,6 +19,7 @@ import org.quorate.cli.CommandLine;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.Program;
 import org.quorate.tools.cli.WaitReporter;
 import org.quorate.tools.cman.ClusterWaits;
 import org.quorate.tools.service.ClusterView;
@@ -77,7 +78,7 @@ public final class Clusvcadm {
 
     /** Runs it. */
     public static void main(String[] args) {
-        System.exit(new Clusvcadm(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
+        Program.exit(new Clusvcadm(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 
     int run(List<String> arguments) {

@@ -3,7 +3,6 @@ package org.quorate.tools;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +11,8 @@ import java.util.TreeSet;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.ClockText;
+import org.quorate.tools.cli.Program;
 import org.quorate.tools.cman.Changes;
 import org.quorate.tools.cman.CmanDaemon;
 import org.quorate.tools.cman.CmanStatusText;
@@ -90,7 +91,7 @@ public final class CmanTool {
 
     /** Runs it. */
     public static void main(String[] args) {
-        System.exit(new CmanTool(Paths.ofSystem(), System.getenv(), System.out, System.err).run(List.of(args)));
+        Program.exit(new CmanTool(Paths.ofSystem(), System.getenv(), System.out, System.err).run(List.of(args)));
     }
 
     int run(List<String> line) {
@@ -140,6 +141,7 @@ public final class CmanTool {
     }
 
     private void nodes(CmanToolOptions options) throws Failure, IOException {
+        var times = ClockText.local();
         List<CmanReply.Node> nodes;
         try (var client = cman.connect()) {
             nodes = client.nodes();
@@ -150,7 +152,7 @@ public final class CmanTool {
         var shown = nodes.stream().filter(n -> wanted.isEmpty() || wanted.contains(n.name())).toList();
         out.print(options.columns().isPresent()
                 ? NodesText.columns(shown, options.columns().get())
-                : new NodesText(ZoneId.systemDefault(), options.fencing(), options.addresses()).table(shown));
+                : new NodesText(times, options.fencing(), options.addresses()).table(shown));
     }
 
     private void services() throws Failure, IOException {

@@ -64,7 +64,7 @@ public final class DlmTool {
 
     /** Runs it. */
     public static void main(String[] args) {
-        System.exit(new DlmTool(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
+        Program.exit(new DlmTool(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 
     int run(List<String> arguments) {

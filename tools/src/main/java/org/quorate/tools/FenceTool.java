@@ -57,7 +57,7 @@ public final class FenceTool {
 
     /** Runs it. */
     public static void main(String[] args) {
-        System.exit(new FenceTool(Paths.ofSystem(), System.out, System.err, Polling.USUAL).run(List.of(args)));
+        Program.exit(new FenceTool(Paths.ofSystem(), System.out, System.err, Polling.USUAL).run(List.of(args)));
     }
 
     int run(List<String> arguments) {

@@ -3,13 +3,13 @@ package org.quorate.tools;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.cli.CommandLine;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.Printf;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.cman.DaemonGroup;
 import org.quorate.tools.cman.DaemonLog;
@@ -59,7 +59,7 @@ public final class GroupTool {
 
     /** Runs it. */
     public static void main(String[] args) {
-        System.exit(new GroupTool(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
+        Program.exit(new GroupTool(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 
     int run(List<String> arguments) {
@@ -114,7 +114,7 @@ public final class GroupTool {
 
     private static String event(CmanReply.Status status) {
         var victims = status.present().victims();
-        return String.format(Locale.ROOT, " %d %x 0", victims.isEmpty() ? 0 : victims.getFirst().id().number(),
+        return Printf.format(" %d %x 0", victims.isEmpty() ? 0 : victims.getFirst().id().number(),
                 status.present().number());
     }
 

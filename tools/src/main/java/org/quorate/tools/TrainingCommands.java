@@ -1,34 +1,46 @@
 package org.quorate.tools;
 
-import java.time.Clock;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Consumer;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.fence.Polling;
 
 /**
- * Runs the commands that scripts ask most, one after the other in one JVM, for the start-up cache to learn from: what a
- * cache knows of lambdas and joined texts it has from code that ran, not from classes that were loaded. Changes
- * nothing.
+ * Runs the common commands in one JVM to train the start-up cache, which links only the lambdas and string
+ * concatenations that it has seen run. The names are those of the training cluster's cluster.conf.
  */
 public final class TrainingCommands {
     private static final int COLUMNS = 80;
 
     private TrainingCommands() {}
 
-    /** Runs them; how they end does not matter. */
+    /** Runs them and ignores their exit status. The argument {@code status} leaves out those that parse XML. */
     public static void main(String[] args) {
         var paths = Paths.ofSystem();
-        for (var query : List.of("status", "nodes", "services")) {
-            new CmanTool(paths, System.getenv(), System.out, System.err).run(List.of(query));
+        var out = System.out;
+        var err = System.err;
+        each(line -> new CmanTool(paths, System.getenv(), out, err).run(line),
+                "status", "nodes", "nodes -a -f", "nodes -F id,name,type,addr", "services", "version");
+        each(line -> new Clustat(paths, out, err, COLUMNS, InstantSource.system(), ClockText.local()).run(line),
+                "-f", "-l", "-x", "-Q", "-I", "--json", "-s rehearsal", "-m amcluster1", "--why rehearsal",
+                "--json --why rehearsal");
+        each(line -> new Clusvcadm(paths, out, err).run(line), "-S", "-d rehearsal", "-e rehearsal",
+                "-r rehearsal -m amcluster1", "-Z rehearsal", "-U rehearsal");
+        each(line -> new FenceTool(paths, out, err, Polling.USUAL).run(line), "ls");
+        each(line -> new GroupTool(paths, out, err).run(line), "ls");
+        each(line -> new DlmTool(paths, out, err).run(line), "ls", "lockdump rgmanager", "lockdebug rgmanager");
+        each(line -> new CcsTool(paths, out, err).run(line), "status", "history");
+        if (!List.of(args).contains("status")) {
+            each(line -> new CcsTool(paths, out, err).run(line), "lsnode", "query /cluster/@name");
+            new CcsConfigDump(paths, out, err).run(List.of());
         }
-        for (var options : List.of(List.<String>of(), List.of("-l"), List.of("-x"), List.of("--json"),
-                List.of("--json", "--why", "service"))) {
-            new Clustat(paths, System.out, System.err, COLUMNS, Clock.systemDefaultZone()).run(options);
+    }
+
+    private static void each(Consumer<List<String>> command, String... lines) {
+        for (String line : lines) {
+            command.accept(List.of(line.split(" ")));
         }
-        new Clusvcadm(paths, System.out, System.err).run(List.of("-S"));
-        new FenceTool(paths, System.out, System.err, Polling.USUAL).run(List.of("ls"));
-        new GroupTool(paths, System.out, System.err).run(List.of("ls"));
-        new DlmTool(paths, System.out, System.err).run(List.of("ls"));
-        new CcsTool(paths, System.out, System.err).run(List.of("lsnode"));
     }
 }

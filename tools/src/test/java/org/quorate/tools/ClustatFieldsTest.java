@@ -8,11 +8,10 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
+import java.util.TimeZone;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +23,7 @@ import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.tools.cli.ClockText;
 
 /** The content and width of clustat's fields: scripts cut its lines by columns. */
 class ClustatFieldsTest {
@@ -52,8 +52,8 @@ class ClustatFieldsTest {
     private List<String> lines(int columns, String... arguments) {
         out.reset();
         var stream = new PrintStream(out, true, StandardCharsets.UTF_8);
-        new Clustat(cluster.paths, stream, stream, columns, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC))
-                .run(List.of(arguments));
+        new Clustat(cluster.paths, stream, stream, columns, () -> Instant.EPOCH,
+                new ClockText(() -> TimeZone.getTimeZone("UTC"))).run(List.of(arguments));
         return out.toString(StandardCharsets.UTF_8).lines().toList();
     }
 
@@ -122,8 +122,8 @@ class ClustatFieldsTest {
         var lines = lines(80, "-s", "a");
         assertThat(lines.getLast()).isEqualTo(" " + field("service:a", 30) + " " + field(shown, 30) + " " + column);
         var silent = new PrintStream(new ByteArrayOutputStream());
-        assertThat(new Clustat(cluster.paths, silent, silent, 80, Clock.systemUTC()).run(List.of("-s", "service:a")))
-                .isEqualTo(exit);
+        assertThat(new Clustat(cluster.paths, silent, silent, 80, Instant::now, ClockText.local())
+                .run(List.of("-s", "service:a"))).isEqualTo(exit);
     }
 
     @ParameterizedTest(name = "{0}")

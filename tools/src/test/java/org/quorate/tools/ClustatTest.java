@@ -10,10 +10,9 @@ import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
+import java.util.TimeZone;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +24,7 @@ import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.tools.cli.ClockText;
 
 class ClustatTest {
     private static final Instant NOW = Instant.parse("2009-03-03T10:15:42Z");
@@ -56,8 +56,8 @@ class ClustatTest {
     private int clustat(String... arguments) {
         out.turn();
         err.turn();
-        return new Clustat(cluster.paths, out, err, 80, Clock.fixed(NOW, ZoneOffset.UTC))
-                .run(List.of(arguments));
+        return new Clustat(cluster.paths, out, err, 80, () -> NOW,
+                new ClockText(() -> TimeZone.getTimeZone("UTC"))).run(List.of(arguments));
     }
 
     private String printed() {
@@ -184,7 +184,8 @@ class ClustatTest {
                 throw new IOException("Broken pipe");
             }
         });
-        assertThat(new Clustat(cluster.paths, closed, err, 80, Clock.systemUTC()).run(List.of("-i", "1"))).isZero();
+        assertThat(new Clustat(cluster.paths, closed, err, 80, Instant::now, ClockText.local())
+                .run(List.of("-i", "1"))).isZero();
     }
 
     @ParameterizedTest(name = "stty says \"{0}\"")

@@ -12,10 +12,9 @@ import com.networknt.schema.SpecVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
+import java.util.TimeZone;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +28,7 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.tools.cli.ClockText;
 
 class ClustatWhyTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -79,7 +79,8 @@ class ClustatWhyTest {
         out.turn();
         err.turn();
         return new Clustat(cluster.paths, out, err, 80,
-                Clock.fixed(Instant.parse("2009-03-03T10:15:42Z"), ZoneOffset.UTC)).run(List.of(arguments));
+                () -> Instant.parse("2009-03-03T10:15:42Z"),
+                new ClockText(() -> TimeZone.getTimeZone("UTC"))).run(List.of(arguments));
     }
 
     private String printed() {

@@ -39,7 +39,7 @@ public record NodeState(String node, String silence, boolean quorate, Copy onDis
      * @param version config_version; 0 where there is none
      * @param digest  SHA-256 in hexadecimal digits
      */
-    public record Copy(int version, String digest) {
+    public record Copy(int version, String digest) implements Comparable<Copy> {
         /** There is none. */
         public static final Copy NONE = new Copy(0, "");
 
@@ -50,6 +50,22 @@ public record NodeState(String node, String silence, boolean quorate, Copy onDis
         /** Whether there is one. */
         public boolean exists() {
             return version > 0;
+        }
+
+        @Override
+        public int compareTo(Copy other) {
+            return version != other.version ? Integer.compare(version, other.version) : digest.compareTo(other.digest);
+        }
+
+        // Written out because linking a record's generated methods slows down each start of a command.
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Copy copy && compareTo(copy) == 0;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * version + digest.hashCode();
         }
     }
 

@@ -20,6 +20,17 @@ public record NodeId(int number) implements Comparable<NodeId>, Bare {
         return Integer.compare(number, other.number);
     }
 
+    // Written out because linking a record's generated methods slows down each start of a command.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof NodeId id && number == id.number;
+    }
+
+    @Override
+    public int hashCode() {
+        return number;
+    }
+
     @Override
     public String toString() {
         return Integer.toString(number);

@@ -2,7 +2,6 @@ package org.quorate.config.xml;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +10,6 @@ import java.util.stream.Stream;
 
 /** Collects findings while a file is read, so that all of them can be told at once. */
 public final class Problems {
-    private static final Comparator<Problem> BY_PLACE =
-            Comparator.<Problem>comparingInt(problem -> problem.at().line())
-                    .thenComparingInt(problem -> problem.at().column());
-
     /** So many of each severity are told; a file that has more was not written by a person. */
     private static final int MOST = 10_000;
 
@@ -62,6 +57,11 @@ public final class Problems {
 
     /** Findings by their place in the file. What two readers of one attribute found is told once. */
     public static List<Problem> inOrder(Stream<Problem> problems) {
-        return problems.distinct().sorted(BY_PLACE).toList();
+        return problems.distinct().sorted(Problems::byPlace).toList();
+    }
+
+    private static int byPlace(Problem one, Problem other) {
+        int byLine = Integer.compare(one.at().line(), other.at().line());
+        return byLine != 0 ? byLine : Integer.compare(one.at().column(), other.at().column());
     }
 }

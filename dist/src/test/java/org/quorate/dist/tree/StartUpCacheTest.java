@@ -27,6 +27,7 @@ class StartUpCacheTest {
     @Test
     void theToolsAreTakenFromTheCacheWhereTheTreeWasBuilt() throws Exception {
         assertThatClassesComeFromTheCache(TREE, "tools.aot", "org.quorate.tools.CcsTool", "ccs_tool", "help");
+        assertThatClassesComeFromTheCache(TREE, "status.aot", "org.quorate.tools.Clustat", "clustat", "-v");
     }
 
     @Test
@@ -54,7 +55,7 @@ class StartUpCacheTest {
     @Test
     void ignoresTheCacheOfAnotherJavaSilently() throws Exception {
         var moved = moved();
-        for (String cache : List.of("tools.aot", "daemons.jsa")) {
+        for (String cache : List.of("status.aot", "daemons.jsa")) {
             var file = moved.resolve("usr/lib/quorate/aot").resolve(cache);
             assumeTrue(Files.exists(file), "needs start-up caches, which are made where namespaces are allowed");
             Files.writeString(file, Files.readString(file, StandardCharsets.ISO_8859_1)

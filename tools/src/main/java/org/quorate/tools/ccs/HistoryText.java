@@ -1,18 +1,15 @@
 package org.quorate.tools.ccs;
 
 import java.io.PrintStream;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.TimeZone;
 import org.quorate.api.ccs.Change;
+import org.quorate.tools.cli.ClockText;
 
 /** {@code ccs_tool history}: a line for each configuration that was in force on this node. */
 final class HistoryText {
-    private static final DateTimeFormatter CLOCK =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
+    private static final ClockText TIMES = new ClockText(TimeZone::getDefault);
     private static final int CHECKSUM = 12;
 
     private HistoryText() {}
@@ -43,7 +40,7 @@ final class HistoryText {
 
     /** Such as {@code 2026-11-22 18:03:12}. */
     static String when(Change change) {
-        return change.atMillis() == 0 ? "-" : CLOCK.format(Instant.ofEpochMilli(change.atMillis()));
+        return change.atMillis() == 0 ? "-" : TIMES.numeric(change.atMillis() / 1000);
     }
 
     /** As much of a digest as a person compares. */

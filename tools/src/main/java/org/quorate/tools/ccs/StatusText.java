@@ -2,7 +2,6 @@ package org.quorate.tools.ccs;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import org.quorate.api.ccs.CcsReply;
@@ -59,8 +58,7 @@ final class StatusText {
 
     /** One version in force with more than one content. */
     private void conflict(List<String> findings) {
-        var holders = new TreeMap<Copy, List<NodeState>>(
-                Comparator.comparingInt(Copy::version).thenComparing(Copy::digest));
+        var holders = new TreeMap<Copy, List<NodeState>>();
         nodes.stream().filter(NodeState::answered).forEach(node ->
                 holders.computeIfAbsent(node.active(), _ -> new ArrayList<>()).add(node));
         var numbers = holders.keySet().stream().map(Copy::version).distinct().toList();

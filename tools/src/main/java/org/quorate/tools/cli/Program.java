@@ -50,6 +50,15 @@ public record Program(String name, String letters, String help, PrintStream out,
         }
     }
 
+    /**
+     * Ends a command that has no shutdown hooks. {@link System#exit} would first open every jar in search of a logger.
+     */
+    public static void exit(int status) {
+        System.out.flush();
+        System.err.flush();
+        Runtime.getRuntime().halt(status);
+    }
+
     /** Says why it failed, in one line; the answer is 1. */
     public int fail(String what) {
         err.println(name + ": " + what);

@@ -1,5 +1,5 @@
 /**
- * The words that all commands share: a command line as getopt(3) reads it, and failures as strerror(3) calls them.
+ * Parts that all commands share: option handling, error texts, and formatting of numbers and times.
  *
  * <p><b>Must not know:</b> any one command; daemons and what is asked of them.
  */

@@ -1,32 +1,29 @@
 package org.quorate.tools.cman;
 
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import org.quorate.api.cman.CmanReply;
+import org.quorate.tools.cli.ClockText;
+import org.quorate.tools.cli.Printf;
 
 /** The output of {@code cman_tool nodes}, exact to the byte. */
 public final class NodesText {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
     private static final String NO_TIME = " ".repeat(19);
     private static final int MOST_COLUMNS = 10;
 
-    private final ZoneId zone;
+    private final ClockText times;
     private final boolean fencing;
     private final boolean addresses;
 
     /**
      * A way of printing.
      *
-     * @param zone      that times are shown in
+     * @param times     formats the times
      * @param fencing   {@code -f}: when a node was fenced last
      * @param addresses {@code -a}
      */
-    public NodesText(ZoneId zone, boolean fencing, boolean addresses) {
-        this.zone = zone;
+    public NodesText(ClockText times, boolean fencing, boolean addresses) {
+        this.times = times;
         this.fencing = fencing;
         this.addresses = addresses;
     }
@@ -41,7 +38,7 @@ public final class NodesText {
         }
         text.append("Node  Sts   Inc   Joined               Name\n");
         for (var node : nodes) {
-            text.append(String.format(Locale.ROOT, "%4d   %c  %5d   %s  %s\n", node.id(), letter(node),
+            text.append(Printf.format("%4d   %c  %5d   %s  %s\n", node.id(), letter(node),
                     node.incarnation(), joined(node), node.name()));
             if (fencing) {
                 text.append(lastFenced(node));
@@ -58,7 +55,7 @@ public final class NodesText {
     private String lastFenced(CmanReply.Node node) {
         var text = new StringBuilder();
         if (node.lastFencedMillis() > 0) {
-            text.append(String.format(Locale.ROOT, "       Last fenced:   %-15s by %s\n", time(node.lastFencedMillis()),
+            text.append(Printf.format("       Last fenced:   %-15s by %s\n", time(node.lastFencedMillis()),
                     node.lastFencedHow()));
         }
         if (node.victim() && node.incarnation() > 0) {
@@ -106,6 +103,6 @@ public final class NodesText {
     }
 
     private String time(long millis) {
-        return TIME.format(Instant.ofEpochMilli(millis).atZone(zone));
+        return times.numeric(millis / 1000);
     }
 }

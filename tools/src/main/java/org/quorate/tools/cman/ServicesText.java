@@ -2,13 +2,13 @@ package org.quorate.tools.cman;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmReply;
+import org.quorate.tools.cli.Printf;
 
 /** The output of {@code cman_tool services} and {@code group_tool ls}: the groups that this node's daemons are in. */
 public final class ServicesText {
@@ -67,11 +67,11 @@ public final class ServicesText {
      */
     public static String of(List<DaemonGroup> groups, Optional<String> event) {
         int width = Math.max(NARROWEST_NAME, groups.stream().mapToInt(row -> row.name().length() + 1).max().orElse(0));
-        var text = new StringBuilder(String.format(Locale.ROOT, "%-16s %-5s %-" + width + "s %-8s %-12s\n",
+        var text = new StringBuilder(Printf.format("%-16s %-5s %-" + width + "s %-8s %-12s\n",
                 "type", "level", "name", "id", event.isPresent() ? "state node id local_done" : "state"));
         for (var group : groups) {
             boolean stable = group.state().equals(DaemonGroup.STABLE);
-            text.append(String.format(Locale.ROOT, "%-16s %-5d %-" + width + "s %08x %-12s\n", group.type(),
+            text.append(Printf.format("%-16s %-5d %-" + width + "s %08x %-12s\n", group.type(),
                     group.level(), group.name(), group.id(), group.state() + (stable ? "" : event.orElse(""))));
             text.append(group.members().stream().map(String::valueOf).collect(Collectors.joining(" ", "[", "]\n")));
         }

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -14,6 +13,7 @@ import org.quorate.api.dlm.DlmReply.LockLine;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.ValueBlock;
+import org.quorate.tools.cli.Printf;
 
 /**
  * The output of {@code dlm_tool lockdump} and {@code lockdebug}.
@@ -29,7 +29,7 @@ public record LocksText(int self) {
         return locks.stream().map(lock -> {
             String place = lock.holder() == self ? "master " + (lock.master() == self ? 0 : lock.master())
                     : "MSTCPY " + lock.holder();
-            return String.format(Locale.ROOT, "id %08x gr %s rq %s pid %d %s \"%s\"%n", lock.id(), lock.granted(),
+            return Printf.format("id %08x gr %s rq %s pid %d %s \"%s\"%n", lock.id(), lock.granted(),
                     lock.requested(), lock.pid(), place, lock.resource().text());
         }).collect(Collectors.joining());
     }
@@ -42,7 +42,7 @@ public record LocksText(int self) {
         Function<LockLine, String> line = lock -> line(lock) + (verbose ? (wide ? " " : "\n") + details(lock) : "");
         resources.forEach((resource, all) -> {
             int master = all.getFirst().master();
-            text.append(String.format(Locale.ROOT, "%nResource len %2d %s%n%-16s%n", resource.name().length(),
+            text.append(Printf.format("%nResource len %2d %s%n%-16s%n", resource.name().length(),
                     label(resource), master == self ? "Master" : master == 0 ? "Lookup" : "Local " + master));
             text.append(value(Collections.max(all, Comparator.comparingLong(LockLine::sequence)), wide));
             queue(text, "Granted", all, line, lock -> lock.requested() == LockMode.IV);
@@ -71,7 +71,7 @@ public record LocksText(int self) {
         long granted = locks.stream().filter(lock -> lock.requested() == LockMode.IV).count();
         long waiting = locks.stream().filter(lock -> lock.granted() == LockMode.IV && lock.requested() != LockMode.IV)
                 .count();
-        return String.format(Locale.ROOT, "%nresources %d locks %d granted %d convert %d waiting %d orphans %d%n",
+        return Printf.format("%nresources %d locks %d granted %d convert %d waiting %d orphans %d%n",
                 locks.stream().map(LockLine::resource).distinct().count(), locks.size(), granted,
                 locks.size() - granted - waiting, waiting, locks.stream().filter(LockLine::orphan).count());
     }
@@ -89,16 +89,16 @@ public record LocksText(int self) {
     private String line(LockLine lock) {
         String remote = lock.holder() != self ? remote("Remote", lock.holder(), lock.id())
                 : lock.master() == self || lock.master() == 0 ? NO_REMOTE : remote("Master", lock.master(), 0);
-        return String.format(Locale.ROOT, "%08x %s %s %s %s", lock.id(), lock.granted(),
+        return Printf.format("%08x %s %s %s %s", lock.id(), lock.granted(),
                 lock.requested() == LockMode.IV ? "    " : "(" + lock.requested() + ")", remote, NO_WAIT);
     }
 
     /** The other columns are the kernel's own records, which dlmd does not have. */
     private static String details(LockLine lock) {
-        return String.format(Locale.ROOT, "time %016d flags %08x %08x bast 0 0", 0, lock.flags(), 0);
+        return Printf.format("time %016d flags %08x %08x bast 0 0", 0, lock.flags(), 0);
     }
 
     private static String remote(String word, int node, long id) {
-        return String.format(Locale.ROOT, "%s: %3d %08x", word, node, id);
+        return Printf.format("%s: %3d %08x", word, node, id);
     }
 }

@@ -2,13 +2,13 @@ package org.quorate.tools.lock;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmReply;
+import org.quorate.tools.cli.Printf;
 
 /**
  * The output of {@code dlm_tool ls}.
@@ -63,7 +63,7 @@ public record LockspacesText(Epoch epoch, boolean allNodes) {
     private String change(DlmReply.Lockspace space) {
         long joined = epoch.joined().stream().filter(node -> space.members().contains(node.number())).count();
         long failed = epoch.left().stream().filter(node -> !node.clean()).count();
-        return String.format(Locale.ROOT, "member %d joined %d remove %d failed %d seq %d,%d", space.members().size(),
+        return Printf.format("member %d joined %d remove %d failed %d seq %d,%d", space.members().size(),
                 joined, epoch.left().size(), failed, space.epoch(), space.epoch());
     }
 
@@ -91,6 +91,6 @@ public record LockspacesText(Epoch epoch, boolean allNodes) {
     }
 
     private static void line(StringBuilder text, String format, Object... values) {
-        text.append(String.format(Locale.ROOT, format, values)).append('\n');
+        text.append(Printf.format(format, values)).append('\n');
     }
 }

@@ -5,9 +5,9 @@ import static org.quorate.api.rgmanager.ServiceState.FAILED;
 import static org.quorate.api.rgmanager.ServiceState.RECOVERABLE;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
-import java.time.ZoneId;
-import java.util.Locale;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.tools.cli.ClockText;
+import org.quorate.tools.cli.Printf;
 
 /** The cluster as text, as people and scripts know it from RHEL 6. */
 public final class ClustatText {
@@ -20,7 +20,7 @@ public final class ClustatText {
     private final ClustatFilter wanted;
     private final int memberWidth;
     private final int serviceWidth;
-    private final ZoneId zone;
+    private final ClockText times;
     private final StringBuilder text = new StringBuilder();
 
     /**
@@ -28,10 +28,10 @@ public final class ClustatText {
      *
      * @param columns of the terminal, 80 without one
      */
-    public ClustatText(ClusterView view, ClustatFilter wanted, int columns, ZoneId zone) {
+    public ClustatText(ClusterView view, ClustatFilter wanted, int columns, ClockText times) {
         this.view = view;
         this.wanted = wanted;
-        this.zone = zone;
+        this.times = times;
         memberWidth = Math.min(columns / 2, LONGEST);
         serviceWidth = Math.min((columns - BESIDE_SERVICES) / 2, LONGEST);
     }
@@ -42,7 +42,7 @@ public final class ClustatText {
             text.append("Service states unavailable: ").append(view.whyNotReady()).append('\n');
         }
         if (wanted.all()) {
-            line("Cluster Status for %s @ %s", view.status().clusterName(), ClockText.of(epochSeconds, zone));
+            line("Cluster Status for %s @ %s", view.status().clusterName(), times.ctime(epochSeconds));
             line("Member Status: %s\n", view.quorate() ? "Quorate" : "Inquorate");
         }
         if (wanted.members()) {
@@ -55,7 +55,7 @@ public final class ClustatText {
     }
 
     private void line(String format, Object... values) {
-        text.append(String.format(Locale.ROOT, format + "\n", values));
+        text.append(Printf.format(format + "\n", values));
     }
 
     private void members() {
@@ -123,7 +123,7 @@ public final class ClustatText {
             return service.state().text();
         }
         int room = STATE - flags.length() - "[]".length();
-        return String.format(Locale.ROOT, "%-" + room + "." + room + "s[%s]", service.state().text(), flags);
+        return Printf.format("%-" + room + "." + room + "s[%s]", service.state().text(), flags);
     }
 
     private void details(ServiceRecord service) {
@@ -132,7 +132,7 @@ public final class ClustatText {
         line("  Flags           : %s (%d)", flagsOf(service), service.flags());
         line("  Owner           : %s", view.nameOf(service.owner()));
         line("  Last Owner      : %s", view.nameOf(service.lastOwner()));
-        line("  Last Transition : %s\n", ClockText.of(service.transition(), zone));
+        line("  Last Transition : %s\n", times.ctime(service.transition()));
     }
 
     private static String flagsOf(ServiceRecord service) {

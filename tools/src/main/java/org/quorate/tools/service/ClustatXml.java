@@ -1,21 +1,21 @@
 package org.quorate.tools.service;
 
-import java.time.ZoneId;
-import java.util.Locale;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.tools.cli.ClockText;
+import org.quorate.tools.cli.Printf;
 
 /** The cluster as XML, version 4.1.1 of clustat's own form. */
 public final class ClustatXml {
     private final ClusterView view;
     private final ClustatFilter wanted;
-    private final ZoneId zone;
+    private final ClockText times;
     private final StringBuilder text = new StringBuilder();
 
     /** Nothing is written. */
-    public ClustatXml(ClusterView view, ClustatFilter wanted, ZoneId zone) {
+    public ClustatXml(ClusterView view, ClustatFilter wanted, ClockText times) {
         this.view = view;
         this.wanted = wanted;
-        this.zone = zone;
+        this.times = times;
     }
 
     /** All of it. */
@@ -44,7 +44,7 @@ public final class ClustatXml {
     }
 
     private void line(String format, Object... values) {
-        text.append(String.format(Locale.ROOT, format + "\n", values));
+        text.append(Printf.format(format + "\n", values));
     }
 
     private static int number(boolean is) {
@@ -65,7 +65,7 @@ public final class ClustatXml {
                 + " last_owner=\"%s\" restarts=\"%d\" last_transition=\"%d\" last_transition_str=\"%s\"/>",
                 escaped(service.name().text()), service.state().number(), service.state().text(), service.flags(),
                 flags, escaped(view.nameOf(service.owner())), escaped(view.nameOf(service.lastOwner())),
-                service.restarts(), service.transition(), ClockText.of(service.transition(), zone));
+                service.restarts(), service.transition(), times.ctime(service.transition()));
     }
 
     private static String escaped(String value) {

@@ -39,28 +39,30 @@ final class JsonText {
     }
 
     private static void write(Object value, JsonGenerator out) throws IOException {
-        switch (value) {
-            case null -> out.writeNull();
-            case String text -> out.writeString(text);
-            case Integer number -> out.writeNumber(number);
-            case Long number -> out.writeNumber(number);
-            case Boolean is -> out.writeBoolean(is);
-            case List<?> list -> {
-                out.writeStartArray();
-                for (Object element : list) {
-                    write(element, out);
-                }
-                out.writeEndArray();
+        // Not a pattern switch, which generates a class in each run.
+        if (value == null) {
+            out.writeNull();
+        } else if (value instanceof String text) {
+            out.writeString(text);
+        } else if (value instanceof Integer || value instanceof Long) {
+            out.writeNumber(((Number) value).longValue());
+        } else if (value instanceof Boolean is) {
+            out.writeBoolean(is);
+        } else if (value instanceof List<?> list) {
+            out.writeStartArray();
+            for (Object element : list) {
+                write(element, out);
             }
-            case Map<?, ?> object -> {
-                out.writeStartObject();
-                for (var field : object.entrySet()) {
-                    out.writeFieldName((String) field.getKey());
-                    write(field.getValue(), out);
-                }
-                out.writeEndObject();
+            out.writeEndArray();
+        } else if (value instanceof Map<?, ?> object) {
+            out.writeStartObject();
+            for (var field : object.entrySet()) {
+                out.writeFieldName((String) field.getKey());
+                write(field.getValue(), out);
             }
-            default -> throw new IllegalArgumentException("cannot be written as JSON: " + value.getClass());
+            out.writeEndObject();
+        } else {
+            throw new IllegalArgumentException("cannot be written as JSON: " + value.getClass());
         }
     }
 }

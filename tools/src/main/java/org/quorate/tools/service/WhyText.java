@@ -1,18 +1,18 @@
 package org.quorate.tools.service;
 
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.tools.cli.ClockText;
+import org.quorate.tools.cli.Printf;
 
 /** Why a service is where it is, for people: {@code clustat --why}. */
 public final class WhyText {
     private final ClusterView view;
     private final Explanation explanation;
-    private final ZoneId zone;
+    private final ClockText times;
     private final StringBuilder text = new StringBuilder();
 
     /**
@@ -20,10 +20,10 @@ public final class WhyText {
      *
      * @param view for names of nodes
      */
-    public WhyText(ClusterView view, Explanation explanation, ZoneId zone) {
+    public WhyText(ClusterView view, Explanation explanation, ClockText times) {
         this.view = view;
         this.explanation = explanation;
-        this.zone = zone;
+        this.times = times;
     }
 
     /** All of it. */
@@ -47,7 +47,7 @@ public final class WhyText {
     }
 
     private void line(String format, Object... values) {
-        text.append(String.format(Locale.ROOT, format, values).stripTrailing()).append('\n');
+        text.append(Printf.format(format, values).stripTrailing()).append('\n');
     }
 
     private void state(ServiceRecord record) {
@@ -60,7 +60,7 @@ public final class WhyText {
         line("State:       %s%s", record.state().text(), record.partial() ? ", partially running" : "");
         line("Owner:       %s", view.nameOf(record.owner()));
         line("Last owner:  %s", view.nameOf(record.lastOwner()));
-        line("Since:       %s", record.transition() == 0 ? "cluster start" : ClockText.of(record.transition(), zone));
+        line("Since:       %s", record.transition() == 0 ? "cluster start" : times.ctime(record.transition()));
     }
 
     /** A node with a good score that is taken by what runs there is none to start it on. */
@@ -102,7 +102,7 @@ public final class WhyText {
     }
 
     private void decision(Decision decision) {
-        line("  %s  %s: %s", ClockText.of(decision.when(), zone),
+        line("  %s  %s: %s", times.ctime(decision.when()),
                 decision.node() == 0 ? "all members" : view.nameOf(decision.node()), decision.what());
         line("      %s", decision.why());
     }
