@@ -21,10 +21,7 @@ chmod 755 "$lib/launch"
 # The launcher knows how to find a JDK: with it as with any program of the suite, the classes being elsewhere still.
 JAVA=$(JAVA_HOME="${JAVA_HOME:-}" sh "$dist/src/main/package/java.sh" "$lib/launch")
 
-"$JAVA" -cp "$dist/target/classes" org.quorate.dist.build.CurrentFormat "$dist/target/lib" "$lib"
-cp "$dist/target/quorate-dist.jar" "$lib"
-touch -d @1767225600 "$lib/quorate-dist.jar"
-# The same classes for commands, with a class path without Netty: Java opens every jar on it, which costs 5 to 10 ms.
+# The classes of quorate-dist.jar for commands, without Netty on the class path: opening its jars costs 5 to 10 ms.
 {
     printf 'Class-Path:'
     for jar in "$dist"/target/lib/*.jar; do
@@ -33,13 +30,12 @@ touch -d @1767225600 "$lib/quorate-dist.jar"
     echo
 } > "$dist/target/commands.mf"
 "${JAVA%/java}/jar" --create --date 2026-01-01T00:00:00Z --manifest "$dist/target/commands.mf" \
-    --file "$lib/quorate-commands.jar" -C "$dist/target/classes" .
-touch -d @1767225600 "$lib/quorate-commands.jar"
-for jar in "$source"/conga/target/lib/*.jar "$source/conga/target/quorate-conga.jar" \
-    "$dist"/target/build-lib/picocli.jar; do
+    --file "$dist/target/quorate-commands.jar" -C "$dist/target/classes" .
+"$JAVA" -cp "$dist/target/classes" org.quorate.dist.build.InstalledJars "$lib" "$dist"/target/lib/*.jar \
+    "$dist/target/quorate-dist.jar" "$dist/target/quorate-commands.jar" "$source/conga/target/quorate-conga.jar"
+for jar in "$source"/conga/target/lib/*.jar "$dist"/target/build-lib/picocli.jar; do
     [ -e "$lib/${jar##*/}" ] || cp "$jar" "$lib"
 done
-"$JAVA" -cp "$dist/target/classes" org.quorate.dist.build.RepeatableJars "$lib"/quorate-*.jar
 
 # put FROM TO MODE: the files of a folder, if there is one
 put() {

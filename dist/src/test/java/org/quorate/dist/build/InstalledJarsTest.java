@@ -8,22 +8,26 @@ import java.lang.classfile.ClassFileVersion;
 import java.lang.classfile.ClassTransform;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class CurrentFormatTest {
+class InstalledJarsTest {
     @TempDir
     private Path folder;
 
     @Test
-    void aClassOfOldIsBroughtToTheCurrentFormatAndStillWorks() throws Exception {
+    void upgradesOldClassesSoThatTheyStillRun() throws Exception {
         byte[] old = inFormat(ClassFile.JAVA_5_VERSION, classFile());
         Path copy = folder.resolve("copy.jar");
-        assertThat(CurrentFormat.copy(jar(old), copy)).isEqualTo(1);
+        InstalledJars.copy(jar(old), copy);
         try (URLClassLoader loader = new URLClassLoader(new URL[] {copy.toUri().toURL()}, null)) {
             byte[] renewed = loader.getResourceAsStream(Branching.class.getName().replace('.', '/') + ".class")
                     .readAllBytes();
@@ -36,15 +40,42 @@ class CurrentFormatTest {
     }
 
     @Test
-    void aJarOfTodayIsCopiedAsItIs() throws IOException {
+    void copiesCurrentLibrariesUnchanged() throws IOException {
         Path jar = jar(classFile());
         Path copy = folder.resolve("copy.jar");
-        assertThat(CurrentFormat.copy(jar, copy)).isZero();
+        InstalledJars.copy(jar, copy);
         assertThat(copy).hasSameBinaryContentAs(jar);
     }
 
+    @Test
+    void ownJarsDoNotDependOnTheBuilder() throws IOException {
+        Path one = installedAfterBuild("Build-Jdk-Spec: 25\nClass-Path: a.jar\n", "rw-r--r--");
+        Path other = installedAfterBuild("Class-Path: a.jar\nBuild-Jdk-Spec: 25\nBuild-Tool-Jdk-Spec: 17\n",
+                "rw-------");
+
+        assertThat(one).hasSameBinaryContentAs(other);
+        assertThat(Files.getLastModifiedTime(one)).isEqualTo(Files.getLastModifiedTime(other));
+        try (var jar = new JarFile(one.toFile())) {
+            assertThat(jar.getManifest().getMainAttributes().getValue("Class-Path")).isEqualTo("a.jar");
+            assertThat(jar.getInputStream(jar.getEntry("A.class"))).hasBinaryContent(classFile());
+        }
+    }
+
+    private Path installedAfterBuild(String attributes, String mode) throws IOException {
+        Path built = Files.createTempDirectory(folder, "build").resolve("quorate-a.jar");
+        try (var zip = FileSystems.newFileSystem(built, Map.of("create", true, "enablePosixFileAttributes", true))) {
+            Files.createDirectory(zip.getPath("META-INF"));
+            Files.writeString(zip.getPath(JarFile.MANIFEST_NAME), "Manifest-Version: 1.0\n" + attributes);
+            Files.setPosixFilePermissions(Files.write(zip.getPath("A.class"), classFile()),
+                    PosixFilePermissions.fromString(mode));
+        }
+        Path tree = Files.createTempDirectory(folder, "tree");
+        InstalledJars.main(new String[] {tree.toString(), built.toString()});
+        return tree.resolve("quorate-a.jar");
+    }
+
     private static byte[] classFile() throws IOException {
-        try (var in = Branching.class.getResourceAsStream("CurrentFormatTest$Branching.class")) {
+        try (var in = Branching.class.getResourceAsStream("InstalledJarsTest$Branching.class")) {
             return in.readAllBytes();
         }
     }
