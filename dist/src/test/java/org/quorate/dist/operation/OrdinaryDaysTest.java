@@ -1,6 +1,7 @@
 package org.quorate.dist.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumingThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +80,22 @@ class OrdinaryDaysTest {
         return Collections.frequency(told(TOLD), "service:web is started on " + node);
     }
 
+    /** Checks the causes, because times depend on the load. Each of these classes costs 5 to 30 ms. */
+    private void statusCommandsAvoidSlowStartUp(Blade machine) {
+        assumingThat(Files.exists(Build.TREE.resolve("usr/lib/quorate/aot/status.aot")), () -> {
+            for (String command : List.of("clustat", "clustat -x", "clustat --json", "cman_tool status",
+                    "cman_tool nodes", "cman_tool services", "fence_tool ls", "dlm_tool ls", "ccs_tool status")) {
+                var initialized = machines.sh(machine, "QUORATE_JAVA_OPTS=-Xlog:class+init " + command).lines()
+                        .filter(line -> line.contains("Initializing '")).map(line -> line.split("'")[1]);
+                assertThat(initialized).as(command).contains("org/quorate/wire/Cbor").filteredOn(Set.of(
+                        "java/math/BigDecimal",
+                        "sun/util/locale/provider/LocaleProviderAdapter",
+                        "jdk/internal/loader/URLClassPath$JarLoader",
+                        "jdk/internal/classfile/impl/ClassFileImpl")::contains).isEmpty();
+            }
+        });
+    }
+
     @Test
     void aMemberOfTheLastReleaseTakesTheFileAndNothingRunsTwice() throws Exception {
         begin(UpgradeTest.former());
@@ -101,6 +119,7 @@ class OrdinaryDaysTest {
         String name = "amcluster" + owner.number();
         awaitTold("service:web is started on " + name);
         machines.await("all take part", () -> machines.sh(owner, "clustat").split("rgmanager", -1).length == 4);
+        statusCommandsAvoidSlowStartUp(owner);
         Blade other = machines.all().stream().filter(m -> !m.equals(owner)).findFirst().orElseThrow();
 
         machines.sh(other, "ccs_tool maintenance " + name + " on");
