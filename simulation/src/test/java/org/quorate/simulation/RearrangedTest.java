@@ -21,6 +21,11 @@ class RearrangedTest {
         assertThat(failure(5_000_292)).isEmpty();
     }
 
+    @Test
+    void remembersARemovedServiceAcrossTwoRestartsOfItsManager() {
+        assertThat(failure(10_000_654)).isEmpty();
+    }
+
     private static String failure(long seed) {
         try {
             Rearranged.of(seed).run(Duration.ofMinutes(Scenario.MINUTES));

@@ -121,7 +121,7 @@ final class Reconfiguration {
         delta = Optional.of(marks);
         for (var service : old.services()) {
             var record = context.record(service);
-            if (remains(record)) {
+            if (remains(record) || isLockedLeftover(record)) {
                 workers.of(service).keepConfiguration();
             } else if (record.owner() != context.self()) {
                 // Nothing of it runs here: its owner knows what it runs by.
@@ -151,6 +151,12 @@ final class Reconfiguration {
     /** What a stop left here can be stopped only by the configuration that knows it. */
     private boolean remains(ServiceRecord record) {
         return record.is(FAILED) && record.lastOwner() == context.self();
+    }
+
+    /** A restarted manager holds the locks that it found until the members agree, and may crash again before. */
+    private boolean isLockedLeftover(ServiceRecord record) {
+        return !context.agreed() && record.owner() != context.self()
+                && workers.find(record.name()).filter(worker -> worker.lock().isHeld()).isPresent();
     }
 
     private void await(ServiceName service, ServiceRequest request, String why) {

@@ -18,6 +18,8 @@ public final class CheckMemory {
     private Optional<Moment> started = Optional.empty();
     /** The result of the last check; empty after a start. */
     private OptionalInt lastResult = OptionalInt.empty();
+    /** Whether the last start failed; {@link #lastResult} then began as its exit code. */
+    private boolean startFailed;
 
     /** The deepest of the checks whose interval has passed since they ran, or since the start. */
     public Optional<ActionRule> due(List<ActionRule> actions, Moment now) {
@@ -35,6 +37,16 @@ public final class CheckMemory {
         ran.clear();
         started = Optional.of(now);
         lastResult = OptionalInt.empty();
+        startFailed = false;
+    }
+
+    public void failedToStart(int exitCode) {
+        remember(exitCode);
+        startFailed = true;
+    }
+
+    public boolean startFailed() {
+        return startFailed;
     }
 
     public void ended(int depth, Moment now) {

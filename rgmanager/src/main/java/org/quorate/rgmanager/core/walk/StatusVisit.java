@@ -25,6 +25,10 @@ final class StatusVisit {
         if (node.state() == ResourceState.DISABLED || isNew()) {
             return VisitStep.done();
         }
+        if (node.state() == ResourceState.FAILED && node.checks().startFailed()) {
+            // Its check might pass, but the resources after it were never started.
+            return new Done(failed(now));
+        }
         Optional<ActionRule> due = node.checks().due(node.resource().actions(), now);
         if (due.isEmpty() || !slots.take()) {
             return decide(node.checks().lastResult(), now);
