@@ -80,6 +80,16 @@ class SeedsTest {
         assertThat(failure(Scenario.lasting(7_000_522))).isEmpty();
     }
 
+    @Test
+    void aPassingCheckDoesNotHideAFailedRestartOfASubtree() {
+        assertThat(failure(Scenario.random(10_000_257))).isEmpty();
+    }
+
+    @Test
+    void restartedNodesRespectVotesGivenByCommand() {
+        assertThat(failure(Scenario.commanded(10_001_076))).isEmpty();
+    }
+
     private static List<String> failures(int many, LongFunction<Simulation> scenario) {
         long only = Long.getLong("quorate.seed", -1);
         long first = only >= 0 ? only : Long.getLong("quorate.first", 0);

@@ -79,8 +79,12 @@ final class StatusReports {
         if (me.device().registered() && !me.device().alive()) {
             absent.add("quorum device " + me.device().name());
         }
-        String missing = me.waitsForAll() ? "all nodes to be here once (wait_for_all)"
-                : votes(Math.max(1, epoch.quorum() - epoch.votes())) + " more";
+        String missing = switch (me.waits()) {
+            case NONE -> votes(Math.max(1, epoch.quorum() - epoch.votes())) + " more";
+            case ALL_NODES -> "all nodes to be here once (wait_for_all)";
+            case COMMANDED_VOTES -> "the nodes that had a majority by cman_tool votes (if they are off, run"
+                    + " 'cman_tool expected -e " + epoch.votes() + "')";
+        };
         return missing + (absent.isEmpty() ? "" : "; absent: " + String.join(", ", absent));
     }
 

@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.quorate.cman.core.message.CommandedVotes;
 import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
@@ -17,9 +19,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Numbers that must not come twice: they outlive a reboot. A node that has lost the file is no danger, as the others
  * know larger numbers.
+ *
+ * <p>Format 1 is the line {@code EPOCH QUORATE START}. While there are {@link CommandedVotes}, format 2 appends
+ * {@code 2 VERSION QUORUM} and {@code ID VOTES} for each node. Readers of format 1 ignore these words.
  */
 public final class CounterFile implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(CounterFile.class);
+    private static final String WITH_VOTES = "2";
 
     private final Path file;
     private final WriteQueue disk;
@@ -47,7 +53,7 @@ public final class CounterFile implements Closeable {
         long last = 0;
         try {
             var numbers = Files.readString(file, StandardCharsets.ISO_8859_1).strip().split(" ");
-            remembered = new StoredCounters(Long.parseLong(numbers[0]), Long.parseLong(numbers[1]));
+            remembered = new StoredCounters(Long.parseLong(numbers[0]), Long.parseLong(numbers[1]), votes(numbers));
             last = Long.parseLong(numbers[2]);
         } catch (NoSuchFileException first) {
             LOG.debug("no {}: the first start on this node", file);
@@ -62,6 +68,26 @@ public final class CounterFile implements Closeable {
             throw new IOException(file + ": cannot write: " + full.getMessage() + "; cmand needs it to join", full);
         }
         return memory;
+    }
+
+    private static CommandedVotes votes(String[] words) {
+        if (words.length <= 3 || !words[3].equals(WITH_VOTES)) {
+            return CommandedVotes.NONE;
+        }
+        var votes = new TreeMap<Integer, Integer>();
+        for (int i = 6; i < words.length; i += 2) {
+            votes.put(Integer.parseInt(words[i]), Integer.parseInt(words[i + 1]));
+        }
+        return new CommandedVotes(Integer.parseInt(words[4]), Integer.parseInt(words[5]), votes);
+    }
+
+    private static String words(CommandedVotes commanded) {
+        if (commanded.votes().isEmpty()) {
+            return "";
+        }
+        var words = new StringBuilder(" " + WITH_VOTES + " " + commanded.version() + " " + commanded.quorum());
+        commanded.votes().forEach((id, votes) -> words.append(' ').append(id).append(' ').append(votes));
+        return words.toString();
     }
 
     /** Number of this start; greater than that of any earlier one. */
@@ -81,7 +107,7 @@ public final class CounterFile implements Closeable {
      */
     public void remember(StoredCounters numbers, Runnable ended) {
         remembered = new StoredCounters(Math.max(remembered.epoch(), numbers.epoch()),
-                Math.max(remembered.quorate(), numbers.quorate()));
+                Math.max(remembered.quorate(), numbers.quorate()), numbers.votes());
         var now = remembered;
         disk.write(file, () -> write(now), failure -> {
             failure.ifPresent(why -> {
@@ -102,7 +128,7 @@ public final class CounterFile implements Closeable {
     }
 
     private void write(StoredCounters numbers) throws IOException {
-        String line = numbers.epoch() + " " + numbers.quorate() + " " + incarnation + "\n";
+        String line = numbers.epoch() + " " + numbers.quorate() + " " + incarnation + words(numbers.votes()) + "\n";
         AtomicFile.write(file, line.getBytes(StandardCharsets.US_ASCII), 0600);
     }
 

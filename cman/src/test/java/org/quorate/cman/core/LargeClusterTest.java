@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.CommandedVotes;
 import org.quorate.cman.core.message.EpochId;
 import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.message.NodeReport;
@@ -36,7 +37,7 @@ class LargeClusterTest {
                 7, 7, 1, NODES, false, -1, 65, List.of(), true, true, true, 40, 40, 40, 40, last,
                 last.stream().map(_ -> 39L).toList(), 3, groups, List.of("192.168.110." + id), 1, standings(),
                 NodeReport.RULES, true, false, 1, last.stream().map(_ -> 1).toList(),
-                List.of());
+                List.of(), CommandedVotes.NONE);
     }
 
     private static List<FailureRecord> standings() {

@@ -8,10 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.cman.core.message.CommandedVotes;
 import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.system.Paths;
 
@@ -33,6 +36,18 @@ class CounterFileTest {
         remember(memory, new StoredCounters(7, 5));
         remember(memory, new StoredCounters(6, 6));
         assertThat(begin(2).remembered()).isEqualTo(new StoredCounters(7, 6));
+    }
+
+    @Test
+    void readsFormatOneAndAppendsCommandedVotesToIt() throws Exception {
+        var file = Files.createDirectories(new Paths(root).stateFolder()).resolve("cmand.memory");
+        Files.writeString(file, "7 5 100\n");
+        var memory = begin(1);
+        assertThat(memory.remembered()).isEqualTo(new StoredCounters(7, 5));
+        var commanded = new StoredCounters(9, 8, new CommandedVotes(12, 4, new TreeMap<>(Map.of(1, 5, 3, 1))));
+        remember(memory, commanded);
+        assertThat(file).hasContent("9 8 101 2 12 4 1 5 3 1");
+        assertThat(begin(2).remembered()).isEqualTo(commanded);
     }
 
     @Test

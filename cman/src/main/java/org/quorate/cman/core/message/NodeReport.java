@@ -44,6 +44,7 @@ import org.quorate.wire.Positional;
  * @param counted        its votes as they counted in its last epoch
  * @param lastVotes      the same of each of the last members
  * @param out            nodes whose votes are not expected any more
+ * @param commanded      the votes of epoch {@code lastQuorate}, if they differed from cluster.conf
  */
 public record NodeReport(
         Peer peer,
@@ -78,7 +79,8 @@ public record NodeReport(
         boolean waitForAll,
         int counted,
         List<Integer> lastVotes,
-        List<NodeName> out) {
+        List<NodeName> out,
+        CommandedVotes commanded) {
     /** What this version knows. */
     public static final int RULES = 1;
 
@@ -90,6 +92,7 @@ public record NodeReport(
         addresses = addresses == null ? List.of() : List.copyOf(addresses);
         lastVotes = lastVotes == null ? List.of() : List.copyOf(lastVotes);
         out = out == null ? List.of() : List.copyOf(out);
+        commanded = commanded == null ? CommandedVotes.NONE : commanded;
         standings = standings == null ? List.of() : List.copyOf(standings);
     }
 

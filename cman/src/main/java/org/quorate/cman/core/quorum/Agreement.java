@@ -5,6 +5,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.message.CommandedVotes;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.NodeReport.Start;
 
@@ -19,7 +20,7 @@ import org.quorate.cman.core.message.NodeReport.Start;
  * @param version   of the configuration that all members use; 0 while they differ
  * @param knowledge of failures
  * @param whole     whether all nodes have been together since somebody here started
- * @param waits     whether the members are not quorate before that, whatever votes they have
+ * @param waits     what keeps the members inquorate, whatever votes they have
  */
 public record Agreement(
         long number,
@@ -30,7 +31,7 @@ public record Agreement(
         int version,
         FailureRecords knowledge,
         boolean whole,
-        boolean waits) {
+        QuorumWait waits) {
     /**
      * Computes it.
      *
@@ -44,9 +45,8 @@ public record Agreement(
         var knowledge = knowledge(sides, number);
         var votes = Votes.of(nodes, knowledge, settings);
         boolean whole = whole(nodes, settings);
-        boolean waits = !whole && nodes.stream().anyMatch(NodeReport::waitForAll)
-                && nodes.stream().noneMatch(NodeReport::formed);
-        if (votes.quorum().reached() && !waits && !isInformed(nodes) && !settings.cleanStart()) {
+        var waits = QuorumWait.of(nodes, whole, votes, settings);
+        if (votes.quorum().reached() && waits == QuorumWait.NONE && !isInformed(nodes) && !settings.cleanStart()) {
             failAbsent(nodes, settings, knowledge, number);
         }
         knowledge.renumberVictims(nodes, number);
@@ -55,7 +55,21 @@ public record Agreement(
 
     /** Whether the members may act. */
     public boolean quorate() {
-        return votes.quorum().reached() && !waits;
+        return votes.quorum().reached() && waits == QuorumWait.NONE;
+    }
+
+    /** The votes to remember across a restart. */
+    public CommandedVotes commanded(Settings settings) {
+        if (!quorate()) {
+            return QuorumWait.remembered(nodes);
+        }
+        if (version != settings.version() || settings.nodes().stream()
+                .allMatch(node -> votes.of().getOrDefault(node.id(), node.votes()) == node.votes())) {
+            return CommandedVotes.NONE;
+        }
+        var byId = new TreeMap<Integer, Integer>();
+        votes.of().forEach((id, count) -> byId.put(id.number(), count));
+        return new CommandedVotes(version, votes.quorum().needed(), byId);
     }
 
     private static boolean whole(List<NodeReport> nodes, Settings settings) {

@@ -10,6 +10,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.message.CommandedVotes;
 import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.NodeReport.Start;
@@ -18,6 +19,7 @@ import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.quorum.FailureRecords;
 import org.quorate.cman.core.quorum.LocalVotes;
 import org.quorate.cman.core.quorum.QuorumDevice;
+import org.quorate.cman.core.quorum.QuorumWait;
 import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.MembershipEffect.MarkState;
 import org.quorate.cman.core.state.MembershipEffect.ReadConfiguration;
@@ -61,8 +63,10 @@ public final class LocalMember {
     private boolean formed;
     /** Whether this node, or a member it has met, has seen all configured nodes in one epoch. */
     private boolean whole;
-    /** Whether wait_for_all keeps {@link #epoch} inquorate; never together with {@link #whole}. */
-    private boolean waits;
+    /** What keeps {@link #epoch} inquorate apart from its votes; never ALL_NODES together with {@link #whole}. */
+    private QuorumWait waits = QuorumWait.NONE;
+    /** The votes of epoch {@link #lastQuorate}, if they differed from cluster.conf; stored on disk. */
+    private CommandedVotes commanded;
     /** The value of the last MarkState: whether local daemons hold state. */
     private boolean marked;
     /** Whether this node's report changed since it was last sent, so that another round is needed. */
@@ -75,6 +79,7 @@ public final class LocalMember {
         this.settings = settings;
         this.seen = self.remembered().epoch();
         this.lastQuorate = self.remembered().quorate();
+        this.commanded = self.remembered().votes();
         this.expected = settings.expectedVotes();
         localVotes.configure(settings);
     }
@@ -117,8 +122,7 @@ public final class LocalMember {
         return deviceVotes;
     }
 
-    /** Whether the epoch would be quorate if all nodes had been together since somebody in it started. */
-    public boolean waitsForAll() {
+    public QuorumWait waits() {
         return waits;
     }
 
@@ -149,7 +153,7 @@ public final class LocalMember {
                 device.votes(), localVotes.ratchet(), localVotes.changes(), formed, groups.stateful(), epoch.quorate(),
                 seen, lastQuorate, informed, epoch.number(), starts, lastTold, since(self.name()), groups.joinings(),
                 self.addresses(), self.joinedAtMillis(), knowledge.all(), NodeReport.RULES, whole, waitForAll,
-                localVotes.counted(), epoch.members().stream().map(Member::votes).toList(), localVotes.out());
+                localVotes.counted(), epoch.members().stream().map(Member::votes).toList(), localVotes.out(), commanded);
     }
 
     /** Tells the shell when this node begins or ceases to hold state. */
@@ -216,13 +220,15 @@ public final class LocalMember {
                 .map(s -> new Departure(s.id(), s.name(), s.incarnation(), knowledge.knowsCleanLeave(s)))
                 .toList();
         waits = agreement.waits();
+        commanded = agreement.commanded(settings).without(left.stream().filter(Departure::clean).map(Departure::id)
+                .filter(id -> !joined.contains(id)).toList());
         var quorum = agreement.votes().quorum();
         epoch = new Epoch(agreement.number(), agreement.members(), agreement.quorate(), quorum.needed(),
                 quorum.present(), joined, left, knowledge.victims(), met());
         var effects = new ArrayList<MembershipEffect>();
         effects.add(new TellSubscribers(new CmanEvent.EpochInstalled(epoch), line(before)));
         effects.addAll(fencedSince(before));
-        effects.add(new RememberEpoch(new StoredCounters(seen, lastQuorate)));
+        effects.add(new RememberEpoch(new StoredCounters(seen, lastQuorate, commanded)));
         agreement.nodes().stream()
                 .mapToInt(NodeReport::configVersion)
                 .filter(version -> version > settings.version())
@@ -269,9 +275,11 @@ public final class LocalMember {
         line.append(epoch.quorate() ? "quorate" : "not quorate")
                 .append(" with ").append(epoch.votes()).append(" of ").append(expected).append(" votes, ")
                 .append(epoch.quorum()).append(" needed");
-        if (waits) {
-            line.append(" and all nodes once (wait_for_all)");
-        }
+        line.append(switch (waits) {
+            case NONE -> "";
+            case ALL_NODES -> " and all nodes once (wait_for_all)";
+            case COMMANDED_VOTES -> " and the nodes that had a majority by cman_tool votes";
+        });
         for (var departure : epoch.left()) {
             line.append(", ").append(departure.name()).append(departure.clean() ? " left" : " failed");
         }
