@@ -118,6 +118,7 @@ public final class LockDaemon {
         if (!slicing && hasBulkWork()) {
             workOneSlice(now);
         }
+        lockspaces.followRecovery(recovery.isQuorate(), recovery.isOpen());
         lockspaces.holdStateIfNeeded();
         if (lockspaces.takeChange()) {
             recovery.spacesChanged(lockspaces.names());

@@ -124,6 +124,17 @@ class LockDaemonTest {
     }
 
     @Test
+    void opensNoLockspaceBeforeItHasReachedItsPeers() {
+        cluster.restartDaemons();
+        cluster.beginEpoch(true);
+        cluster.handle(1, new LockEvent.Asked(1, 1, new DlmRequest.OpenLockspace(SPACE, false)));
+        cluster.handle(1, new LockEvent.StateHeld(1));
+        assertThat(cluster.replies(DlmReply.Done.class)).isEmpty();
+        cluster.deliver(Integer.MAX_VALUE);
+        assertThat(cluster.replies(DlmReply.Done.class)).hasSize(1);
+    }
+
+    @Test
     void listsALockspaceOpenedAtAnyPointOfRecovery() {
         for (int delivered = 0; delivered < 20; delivered++) {
             var open = new DlmRequest.OpenLockspace("late" + delivered, false);

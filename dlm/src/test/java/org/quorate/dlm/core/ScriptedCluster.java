@@ -49,6 +49,10 @@ final class ScriptedCluster {
         daemons.keySet().forEach(node -> handle(node, new LockEvent.EpochInstalled(next)));
     }
 
+    void restartDaemons() {
+        daemons.replaceAll((node, _) -> new LockDaemon(new NodeId(node), USUAL));
+    }
+
     void deliver(int most) {
         for (int i = 0; i < most && !underWay.isEmpty(); i++) {
             underWay.remove().run();
@@ -83,7 +87,8 @@ final class ScriptedCluster {
         timeline.runUntil(timeline.now().plus(time));
     }
 
-    private void handle(int node, LockEvent event) {
+    /** Gives an event to one node. Its messages stay under way. */
+    void handle(int node, LockEvent event) {
         for (var effect : daemons.get(node).on(event, timeline.now())) {
             effects.add(effect);
             if (effect instanceof LockEffect.SendTo(var to, var sentIn, var message)) {

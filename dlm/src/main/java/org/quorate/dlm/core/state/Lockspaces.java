@@ -23,6 +23,10 @@ public final class Lockspaces {
     private boolean held;
     /** Whether a lockspace came or went since {@link #takeChange}. */
     private boolean changed;
+    /** Whether this dlmd has finished a recovery; never reset. */
+    private boolean recovered;
+    /** Whether {@link #openings} wait for the first recovery; never together with {@link #recovered}. */
+    private boolean joining;
 
     private record Opening(long client, long request, long after) {}
 
@@ -87,10 +91,22 @@ public final class Lockspaces {
         stateHeld(holdConfirmed);
     }
 
+    /**
+     * Holds openings back until this dlmd has reached its peers once. Otherwise rgmanager would join and draw services
+     * to a node that is about to be fenced.
+     */
+    public void followRecovery(boolean quorate, boolean finished) {
+        if (!recovered) {
+            recovered = finished;
+            joining = quorate && !finished;
+            stateHeld(holdConfirmed);
+        }
+    }
+
     /** cmand has confirmed a HoldState. */
     public void stateHeld(long number) {
         holdConfirmed = Math.max(holdConfirmed, number);
-        while (!openings.isEmpty() && openings.getFirst().after() <= holdConfirmed) {
+        while (!joining && !openings.isEmpty() && openings.getFirst().after() <= holdConfirmed) {
             var opening = openings.removeFirst();
             outbox.answer(opening.client(), opening.request(), new DlmReply.Done());
         }
