@@ -45,7 +45,7 @@ public final class ManyMembers {
         try {
             cluster.measure(crowds, Integer.parseInt(words[2]));
         } finally {
-            cluster.processes.forEach(Process::destroyForcibly);
+            cluster.processes.forEach(process -> process.toHandle().destroyForcibly());
         }
     }
 
@@ -69,7 +69,8 @@ public final class ManyMembers {
         var lastEpoch = new ArrayList<Long>();
         for (int round = 0; round < rounds; round++) {
             long killed = now();
-            victim.destroyForcibly().waitFor();
+            victim.toHandle().destroyForcibly();
+            victim.waitFor();
             synchronized (this) {
                 views.remove(members);
                 epochs.remove(members);
@@ -91,7 +92,8 @@ public final class ManyMembers {
 
     private Process start(int first, int last) throws IOException {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var process = new ProcessBuilder(java, "-XX:+UseSerialGC", "-Xmx1g", "-Djava.net.preferIPv4Stack=true", "-cp",
+        var process = new ProcessBuilder(java, "-XX:+UseSerialGC", "-Xms1g", "-Xmx1g",
+                "-Djava.net.preferIPv4Stack=true", "-cp",
                 System.getProperty("java.class.path"), MemberProcess.class.getName(), Integer.toString(first),
                 Integer.toString(last), Integer.toString(members), TOKEN_MILLIS)
                 .redirectError(ProcessBuilder.Redirect.INHERIT).start();

@@ -61,7 +61,7 @@ public final class MemberProcess {
                 List.of(GROUP.getHostAddress()), 0, StoredCounters.NOTHING), settings);
         loop = new CoreLoop<>("member" + id, (event, now) -> {
             var effects = core.on(event, now);
-            tellChanges(event);
+            tellEpoch();
             return effects;
         }, this::carryOut, Clock.MONOTONIC);
     }
@@ -82,17 +82,21 @@ public final class MemberProcess {
 
     private void connect() {
         try {
-            group.connect(loop::tell);
+            group.connect(this::receive);
         } catch (IOException failed) {
             System.err.println("member " + id + ": " + failed.getMessage());
             System.exit(1);
         }
     }
 
-    private void tellChanges(MembershipEvent event) {
+    private void receive(MembershipEvent event) {
         if (event instanceof MembershipEvent.ViewInstalled(_, var peers)) {
             tell("view", 0, peers.size());
         }
+        loop.tell(event);
+    }
+
+    private void tellEpoch() {
         if (core.epoch().number() != epoch) {
             epoch = core.epoch().number();
             tell("epoch", epoch, core.epoch().members().size());

@@ -120,7 +120,7 @@ record StartupChoice(Document active, Basis basis, Change change, List<String> b
     }
 
     private static List<Held> ask(Document active, List<NodeConfig> others, PeerClient peers) {
-        var held = peers.search(others, SEARCH_LIMIT).stream()
+        var held = peers.search(others, SEARCH_LIMIT, active).stream()
                 .filter(other -> other.document().config().name().equals(active.config().name()))
                 .toList();
         held.stream().filter(other -> other.document().candidate().version() == active.candidate().version()

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -95,13 +96,15 @@ public final class PeerClient {
      * @throws IOException when it does not answer, or with something unusable
      */
     public Held fetch(String node) throws IOException {
-        return fetch(node, () -> link(node));
+        return fetch(node, () -> link(node), Optional.empty());
     }
 
-    private static Held fetch(String node, Link by) throws IOException {
+    private static Held fetch(String node, Link by, Optional<Document> own) throws IOException {
         try (var link = by.open()) {
             var held = (CcsPeerReply.Held) link.call(new CcsPeerRequest.Fetch(), ANSWER_LIMIT);
-            return new Held(node, held.quorate(), Document.of(held.document(), node + ":cluster.conf"),
+            var same = own.filter(document -> Arrays.equals(document.bytes(), held.document()));
+            return new Held(node, held.quorate(),
+                    same.isPresent() ? same.get() : Document.of(held.document(), node + ":cluster.conf"),
                     held.change(), new Basis(held.epoch(), held.agreed()), held.ring().length == 0 ? Optional.empty()
                     : Optional.of(Document.of(held.ring(), node + ":cluster.conf in use")));
         } catch (RefusedException | UnusableException useless) {
@@ -139,9 +142,12 @@ public final class PeerClient {
     /**
      * Asks all these nodes at once, and gives what came. Nodes that are off are waited for no longer than the limit;
      * those that let themselves be connected within it may be busy, and are waited for some seconds.
+     *
+     * @param own this node's configuration; equal ones are not parsed again
      */
-    public List<Held> search(List<NodeConfig> nodes, Duration limit) {
-        return askAll(nodes, limit, PeerClient::fetch).stream().flatMap(answer -> answer.said().stream()).toList();
+    public List<Held> search(List<NodeConfig> nodes, Duration limit, Document own) {
+        return askAll(nodes, limit, (node, link) -> fetch(node, link, Optional.of(own))).stream()
+                .flatMap(answer -> answer.said().stream()).toList();
     }
 
     /** What each of these nodes has; of one that does not answer within the limit, that. */

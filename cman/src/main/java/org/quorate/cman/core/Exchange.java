@@ -1,7 +1,7 @@
 package org.quorate.cman.core;
 
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,6 +30,12 @@ final class Exchange {
     private final TreeMap<Peer, Moment> silentSince = new TreeMap<>();
     /** Peers that ask for what they have been told in this round, since when without a pause, and when last. */
     private final TreeMap<Peer, Asking> asking = new TreeMap<>();
+    /** The peers of {@link #members} whose entry in {@link #heard} is not of this round. */
+    private final TreeSet<Peer> unheard = new TreeSet<>();
+    /** The greatest round of this view that a peer has begun; reset with each view. */
+    private int latestRound;
+    /** Whether a report of this view had complaints; reset with each view. */
+    private boolean disputed;
     /** The transport's current view; NONE before the first. */
     private ViewId view = NONE;
     /** The peers of {@link #view}, sorted; changes only with it. */
@@ -54,6 +60,24 @@ final class Exchange {
         heard.entrySet().removeIf(e -> !present.contains(e.getKey()) && e.getValue().view().number() <= view.number());
         without.keySet().retainAll(present);
         silentSince.keySet().retainAll(present);
+        unheard.clear();
+        latestRound = 0;
+        disputed = false;
+        members.forEach(this::summarize);
+    }
+
+    /** Updates the summaries for one peer, so that a report costs no pass over all members. */
+    private void summarize(Peer member) {
+        var info = heard.get(member);
+        if (isOfThisRound(info)) {
+            unheard.remove(member);
+        } else {
+            unheard.add(member);
+        }
+        if (info != null && info.view().equals(view)) {
+            latestRound = Math.max(latestRound, info.round());
+            disputed |= !info.complaints().isEmpty();
+        }
     }
 
     /** Begins a round with what this peer says of itself. */
@@ -63,6 +87,7 @@ final class Exchange {
         asking.clear();
         mine = new Info(view, round, node, List.copyOf(without.values()));
         heard.put(self, mine);
+        members.forEach(this::summarize);
         missing().forEach(peer -> silentSince.putIfAbsent(peer, now));
         return mine;
     }
@@ -73,6 +98,9 @@ final class Exchange {
         var known = heard.get(from);
         if (known == null || !isOlder(info, known)) {
             heard.put(from, info);
+            if (Collections.binarySearch(members, from) >= 0) {
+                summarize(from);
+            }
         }
     }
 
@@ -83,8 +111,8 @@ final class Exchange {
 
     /** Whether all peers that count have been heard in this round and want to go on without the same, told once. */
     boolean completesNow() {
-        if (completed || mine == null || !missing().isEmpty() || !Complaints.agree(new TreeSet<>(without.keySet()),
-                said())) {
+        if (completed || mine == null || !without.keySet().containsAll(unheard)
+                || !Complaints.agree(new TreeSet<>(without.keySet()), said())) {
             return false;
         }
         completed = true;
@@ -97,7 +125,7 @@ final class Exchange {
      * from all that count, or from all but those of whom all others complain.
      */
     boolean changesItsMind() {
-        if (completed || mine == null) {
+        if (completed || mine == null || !disputed) {
             return false;
         }
         var said = said();
@@ -200,13 +228,7 @@ final class Exchange {
 
     /** Peers not heard in this round. */
     List<Peer> missing() {
-        var missing = new ArrayList<Peer>();
-        for (var peer : members) {
-            if (!isOfThisRound(heard.get(peer)) && !without.containsKey(peer)) {
-                missing.add(peer);
-            }
-        }
-        return missing;
+        return unheard.stream().filter(peer -> !without.containsKey(peer)).toList();
     }
 
     private boolean isOfThisRound(Info info) {
@@ -224,14 +246,7 @@ final class Exchange {
 
     /** The greatest round that any peer of this view has begun. */
     int latestRound() {
-        int latest = 0;
-        for (var peer : members) {
-            var info = heard.get(peer);
-            if (info != null && info.view().equals(view)) {
-                latest = Math.max(latest, info.round());
-            }
-        }
-        return latest;
+        return latestRound;
     }
 
     boolean isIn(ViewId asked, int askedRound) {

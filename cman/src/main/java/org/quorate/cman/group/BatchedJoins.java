@@ -4,27 +4,31 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jgroups.Event;
+import org.jgroups.Message;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.protocols.pbcast.GmsImpl;
-import org.jgroups.util.Util;
 
 /**
  * JGroups' membership protocol with a pause after each join, so that nodes that start together share a view. Every view
- * costs a message from each member to each other one.
+ * costs a message from each member to each other one. A failure or a leave ends the pause.
  */
 final class BatchedJoins extends GMS {
     private static final int SMALL_CLUSTER = 8;
-    private static final Duration PAUSE_PER_NODE = Duration.ofMillis(40);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+    private static final Duration PAUSE_PER_NODE = Duration.ofMillis(80);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
     private final Duration pause;
+    /** Has a permit if a member was suspected or began to leave since the last requests without a join. */
+    private final Semaphore departures = new Semaphore(0);
 
     BatchedJoins(int nodes, Duration token) {
         id = ClassConfigurator.getProtocolId(GMS.class);
-        // A failure during the pause waits too, so it stays a small part of the token timeout.
         pause = Collections.min(List.of(
-                PAUSE_PER_NODE.multipliedBy(Math.max(0, nodes - SMALL_CLUSTER)), token.dividedBy(5), LONGEST_PAUSE));
+                PAUSE_PER_NODE.multipliedBy(Math.max(0, nodes - SMALL_CLUSTER)), token.dividedBy(2), LONGEST_PAUSE));
     }
 
     @Override
@@ -32,7 +36,41 @@ final class BatchedJoins extends GMS {
         int before = members.size();
         super.process(requests);
         if (members.size() > before && !pause.isZero()) {
-            Util.sleep(pause.toMillis());
+            pauseUntilDeparture();
+        } else {
+            departures.drainPermits();
         }
+    }
+
+    private void pauseUntilDeparture() {
+        try {
+            boolean _ = departures.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public Object up(Event event) {
+        if (event.getType() == Event.SUSPECT) {
+            departures.release();
+        }
+        return super.up(event);
+    }
+
+    @Override
+    public Object down(Event event) {
+        if (event.getType() == Event.DISCONNECT) {
+            departures.release();
+        }
+        return super.down(event);
+    }
+
+    @Override
+    protected Object handle(GmsHeader header, Message message) {
+        if (header.getType() == GmsHeader.LEAVE_REQ) {
+            departures.release();
+        }
+        return super.handle(header, message);
     }
 }

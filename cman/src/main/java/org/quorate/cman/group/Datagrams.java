@@ -83,6 +83,7 @@ final class Datagrams extends UDP {
         // The default keeps a queue and a 64 kB buffer for each member.
         setBundlerType("transfer-queue");
         useVirtualThreads(true);
+        setThreadFactory(new ChannelThreads());
         disableDiagnostics();
     }
 
@@ -266,6 +267,11 @@ final class Datagrams extends UDP {
         @Override
         public boolean process(Message message, boolean oob) {
             note(message.getSrc());
+            if (oob && message.isFlagSet(Heartbeats.MARK)) {
+                // Cheaper than waking another thread, and a backlog of deliveries cannot delay it.
+                passMessageUp(message, true, message.getDest() == null, true);
+                return true;
+            }
             return super.process(message, oob);
         }
 

@@ -24,7 +24,7 @@ final class Heartbeats extends FailureDetection {
     /** Losing a few is no failure. */
     private static final int BEATS_PER_TOKEN = 10;
     /** Larger clusters beat half as often, since every node receives the beats of all. */
-    private static final int MANY_NODES = 32;
+    private static final int MANY_NODES = 16;
     private static final int LOOKS_PER_TOKEN = 20;
 
     /** After so many missing beats a member is quiet: worth a question, though no reason to go on without it. */
@@ -32,6 +32,8 @@ final class Heartbeats extends FailureDetection {
 
     /** With headers and seal no more than 1280 bytes, which is the least that IPv6 asks of a path. */
     static final int BEAT_BYTES = 1024;
+    /** Lets the transport recognise a sealed heartbeat. No other out-of-band message has this flag. */
+    static final Message.Flag MARK = Message.Flag.NO_TOTAL_ORDER;
 
     private final Map<Address, Silence> silences = new ConcurrentHashMap<>();
     private final long lookMillis;
@@ -149,7 +151,7 @@ final class Heartbeats extends FailureDetection {
 
     private void beat() {
         down_prot.down(new BytesMessage(null, new byte[BEAT_BYTES])
-                .setFlag(Message.Flag.OOB)
+                .setFlag(Message.Flag.OOB, MARK)
                 .setFlag(Message.TransientFlag.DONT_LOOPBACK)
                 .putHeader(id, new HeartbeatHeader()));
     }

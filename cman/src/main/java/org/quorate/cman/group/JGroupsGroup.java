@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jgroups.Address;
@@ -49,7 +50,7 @@ public final class JGroupsGroup implements GroupTransport {
      * start together need longer: those that begin alone have to be merged afterwards.
      */
     private static final long LEAST_JOIN_MILLIS = 1000;
-    private static final long MOST_JOIN_MILLIS = 5000;
+    private static final long MOST_JOIN_MILLIS = 10_000;
     private static final long JOIN_MILLIS_A_NODE = 150;
 
     /** A member that does not confirm a view is no reason to hold up the others: the exchange finds out. */
@@ -64,6 +65,7 @@ public final class JGroupsGroup implements GroupTransport {
     private final GroupSettings settings;
     private final Map<Peer, Address> addresses = new ConcurrentHashMap<>();
     private final Peer self;
+    private final ViewPause pause;
     /** Whether the log has the first message that is not understood: one is enough. */
     private final AtomicBoolean toldOfUnknown = new AtomicBoolean();
 
@@ -71,6 +73,10 @@ public final class JGroupsGroup implements GroupTransport {
         this.channel = channel;
         this.settings = settings;
         this.self = peer(address);
+        this.pause = new ViewPause(settings.token(), (delay, then) -> {
+            var _ = channel.getProtocolStack().getTransport().getTimer()
+                    .schedule(then, delay.toMillis(), TimeUnit.MILLISECONDS, true);
+        });
     }
 
     /**
@@ -144,6 +150,7 @@ public final class JGroupsGroup implements GroupTransport {
         channel.setReceiver(new Receiver() {
             @Override
             public void viewAccepted(View view) {
+                pause.viewInstalled(view.size());
                 eventQueue.accept(installed(view));
             }
 
@@ -195,14 +202,14 @@ public final class JGroupsGroup implements GroupTransport {
 
     @Override
     public void multicast(CmanMessage message) {
-        send(null, message);
+        pause.send(() -> send(null, message));
     }
 
     @Override
     public void sendTo(Peer peer, CmanMessage message) {
         var address = addresses.get(peer);
         if (address != null) {
-            send(address, message);
+            pause.send(() -> send(address, message));
         }
     }
 

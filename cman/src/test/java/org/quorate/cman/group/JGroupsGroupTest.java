@@ -19,6 +19,7 @@ import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.MembershipEvent.Received;
 import org.quorate.cman.core.state.MembershipEvent.ViewInstalled;
+import org.quorate.config.network.Transport;
 
 /** Real channels that multicast on the loopback interface. */
 class JGroupsGroupTest {
@@ -87,10 +88,22 @@ class JGroupsGroupTest {
     }
 
     @Test
+    void aLeaveEndsThePauseAfterAJoin() throws Exception {
+        var one = join("one", Optional.of(OURS), () -> { }, 48);
+        var two = join("two", Optional.of(OURS));
+        await().atMost(LIMIT).until(() -> sees(one, two));
+        long began = System.nanoTime();
+        two.group().close();
+        await().atMost(LIMIT).until(() -> !sees(one, two));
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).as("the pause is 3.2 s")
+                .isLessThan(Duration.ofSeconds(2));
+    }
+
+    @Test
     void dropsAMemberWhoseDeliveryIsStuck() throws Exception {
         var disk = new Semaphore(0);
         var one = join("one", Optional.of(OURS));
-        var two = join("two", Optional.of(OURS), disk::acquireUninterruptibly);
+        var two = join("two", Optional.of(OURS), disk::acquireUninterruptibly, 2);
         await().atMost(LIMIT).until(() -> sees(one, two) && sees(two, one));
 
         one.group().sendTo(two.group().self(), new CmanMessage.Activate(1));
@@ -107,12 +120,13 @@ class JGroupsGroupTest {
     }
 
     private Heard join(String node, Optional<SecretKey> key) throws Exception {
-        return join(node, key, () -> { });
+        return join(node, key, () -> { }, 2);
     }
 
-    private Heard join(String node, Optional<SecretKey> key, Runnable onMessage) throws Exception {
+    private Heard join(String node, Optional<SecretKey> key, Runnable onMessage, int nodes) throws Exception {
         var group = JGroupsGroup.prepare(new GroupSettings("test", node, NetworkInterface.getByInetAddress(LOOPBACK),
-                LOOPBACK, LOOPBACK, InetAddress.ofLiteral("239.192.77.1"), 5477, 0, Duration.ofSeconds(10), key));
+                LOOPBACK, LOOPBACK, InetAddress.ofLiteral("239.192.77.1"), Transport.UDP, nodes,
+                new Hosts(LOOPBACK, 5477, _ -> List.of()), 5477, 0, Duration.ofSeconds(10), key));
         open.add(group);
         var heard = new Heard(group, new CopyOnWriteArrayList<>());
         group.connect(event -> {

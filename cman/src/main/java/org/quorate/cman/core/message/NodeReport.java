@@ -1,6 +1,7 @@
 package org.quorate.cman.core.message;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,7 +32,7 @@ import org.quorate.wire.Positional;
  * @param lastQuorate    largest number of a quorate epoch that it or an earlier start has heard of; 0 for none
  * @param informed       the same of those whose failures are among its standings
  * @param last           number of its last epoch; 0 before the first
- * @param lastMembers    of its last epoch
+ * @param lastMembers    of its last epoch, in the order of their ids
  * @param lastTold       of each of them, the number of the last epoch that it had then, before that one
  * @param since          number of the first epoch of this incarnation; 0 before it
  * @param groups         that its daemons have joined, with the number of that joining
@@ -83,6 +84,7 @@ public record NodeReport(
         CommandedVotes commanded) {
     /** What this version knows. */
     public static final int RULES = 1;
+    private static final Comparator<Start> BY_ID = Comparator.comparing(Start::id);
 
     public NodeReport {
         changes = changes == null ? List.of() : List.copyOf(changes);
@@ -116,13 +118,19 @@ public record NodeReport(
 
     /** Whether that start of that node was a member of its last epoch. */
     public boolean lastHad(NodeReport other) {
-        return lastMembers.contains(other.start());
+        return placeOf(other) >= 0;
     }
 
     /** Whether the other was in its last epoch, and has installed none since it told what that is made of. */
     public boolean lastHadAsItIs(NodeReport other) {
-        int place = lastMembers.indexOf(other.start());
+        int place = placeOf(other);
         return place >= 0 && place < lastTold.size() && lastTold.get(place) == other.last;
+    }
+
+    private int placeOf(NodeReport other) {
+        var start = other.start();
+        int place = Collections.binarySearch(lastMembers, start, BY_ID);
+        return place >= 0 && lastMembers.get(place).equals(start) ? place : -1;
     }
 
     /** Whether it knows that this start of that node ended uncleanly, whatever came of that. */

@@ -78,8 +78,8 @@ public record Admission(List<NodeReport> admitted, SortedMap<Peer, RejectedPeer>
         nodes.forEach(node -> knowledge.merge(node.standings()));
         var victims = new TreeMap<NodeId, NodeName>();
         knowledge.victims().forEach(victim -> victims.put(victim.id(), victim.name()));
-        for (var node : nodes) {
-            node.lastMembers().stream()
+        for (var members : nodes.stream().map(NodeReport::lastMembers).distinct().toList()) {
+            members.stream()
                     .filter(start -> !victims.containsKey(start.id()) && !knowledge.knowsCleanLeave(start)
                             && knowledge.of(start.name()).filter(s -> s.lost() >= start.incarnation()).isEmpty())
                     .forEach(start -> victims.put(start.id(), start.name()));

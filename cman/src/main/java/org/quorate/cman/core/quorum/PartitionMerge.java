@@ -90,8 +90,8 @@ public record PartitionMerge(List<NodeReport> survivors, List<NodeReport> mustDi
      * Numbers do not tell which was first: who misses the end of an exchange may count from less than it had.
      */
     private static boolean lost(NodeReport a, NodeReport b, List<NodeReport> all) {
-        return a.lost(b)
-                && !a.lastHad(b)
+        return !a.lastHad(b)
+                && a.lost(b)
                 && all.stream().noneMatch(c -> c.lastHadAsItIs(a) && c.lastHad(b));
     }
 }
