@@ -1,9 +1,9 @@
 package org.quorate.simulation;
 
 import java.util.Optional;
-import org.quorate.simulation.Simulation.Eventually;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
+import org.quorate.simulation.invariant.Eventually;
 
 /** All machines have all their daemons, and every service runs on exactly one of them. */
 public final class EveryServiceRuns implements Eventually {

@@ -17,6 +17,7 @@ import org.quorate.simulation.daemon.Site;
 import org.quorate.simulation.fault.Administrator;
 import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.FaultContext;
+import org.quorate.simulation.invariant.Eventually;
 import org.quorate.simulation.invariant.Invariant;
 import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
@@ -264,13 +265,6 @@ public final class Simulation {
      * @param end    when it was over
      */
     public record Outcome(long digest, long lines, long steps, Moment end) {}
-
-    /** Something that has to be so in the end. */
-    @FunctionalInterface
-    public interface Eventually {
-        /** What is not so yet. */
-        Optional<String> missing(Site site);
-    }
 
     /** An invariant is broken. */
     private static final class Broken extends RuntimeException {

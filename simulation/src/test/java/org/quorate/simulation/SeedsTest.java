@@ -90,6 +90,11 @@ class SeedsTest {
         assertThat(failure(Scenario.commanded(10_001_076))).isEmpty();
     }
 
+    @Test
+    void aPreferredNodeWhoseLockPortIsBlockedDrawsNoServices() {
+        assertThat(failure(Scenario.lasting(11_000_164))).isEmpty();
+    }
+
     private static List<String> failures(int many, LongFunction<Simulation> scenario) {
         long only = Long.getLong("quorate.seed", -1);
         long first = only >= 0 ? only : Long.getLong("quorate.first", 0);

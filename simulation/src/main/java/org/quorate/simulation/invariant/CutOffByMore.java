@@ -19,6 +19,7 @@ import org.quorate.time.Moment;
 public final class CutOffByMore implements Invariant {
     /** As long as a node may go unheard, and until it has met the others again. */
     private static final Duration UNTIL_KNOWN = Duration.ofSeconds(25);
+    private static final Duration LAUNCH = Duration.ofMillis(1);
 
     /** The epoch that each node is in. */
     private final SortedMap<NodeId, Epoch> present = new TreeMap<>();
@@ -38,8 +39,9 @@ public final class CutOffByMore implements Invariant {
     public void watch(World where) {
         world = where;
         world.whenFencing((by, victim) -> {
-            int its = votesWith(victim, false);
-            int ours = votesWith(by, true) + OneQuorum.diskVotes(present.getOrDefault(by, Epoch.NONE));
+            var decidedIn = epochAtLaunch(by);
+            int its = votesWith(present.getOrDefault(victim, Epoch.NONE), false);
+            int ours = votesWith(decidedIn, true) + OneQuorum.diskVotes(decidedIn);
             if (ours < its && !isJoining(victim, by) && !isOverruled(by) && !isOverruled(victim)) {
                 broken = Optional.of("node " + by + ", together with " + ours + " votes, cuts off node " + victim
                         + ", which is together with " + its);
@@ -77,9 +79,15 @@ public final class CutOffByMore implements Invariant {
         }
     }
 
-    /** The votes of all that are in its epoch, or also were until lately; none where cmand does not run. */
-    private int votesWith(NodeId node, boolean lately) {
-        var epoch = present.getOrDefault(node, Epoch.NONE);
+    /** Fencing is reported a moment after the agent was launched; cmand may have ended in between. */
+    private Epoch epochAtLaunch(NodeId node) {
+        return present.containsKey(node) ? present.get(node) : left.reversed().stream()
+                .filter(one -> one.node().equals(node) && world.time().now().isBefore(one.when().plus(LAUNCH)))
+                .map(Left::epoch).findFirst().orElse(Epoch.NONE);
+    }
+
+    /** The votes of all that are in this epoch, or also were until lately. */
+    private int votesWith(Epoch epoch, boolean lately) {
         return epoch.members().stream()
                 .filter(member -> isSame(present.getOrDefault(member.id(), Epoch.NONE), epoch)
                         || lately && hasJustLeft(member.id(), epoch))

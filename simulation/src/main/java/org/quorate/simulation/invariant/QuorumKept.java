@@ -11,6 +11,8 @@ import org.quorate.simulation.world.WorldEvent;
 /** Where nodes fail, quorum sinks only if those that are left would have had it before. */
 public final class QuorumKept implements Invariant {
     private final SortedMap<NodeId, Epoch> present = new TreeMap<>();
+    /** The epoch that each node had before its present one. */
+    private final SortedMap<NodeId, Epoch> previous = new TreeMap<>();
 
     @Override
     public Optional<String> judge(WorldEvent happening) {
@@ -21,9 +23,11 @@ public final class QuorumKept implements Invariant {
             return Optional.empty();
         }
         var before = Optional.ofNullable(present.put(node, epoch)).orElse(Epoch.NONE);
+        previous.put(node, before);
         boolean failed = epoch.victims().stream().anyMatch(victim -> before.has(victim.id()));
         // The same epoch may bring a cluster.conf that gives the survivors fewer votes.
-        int had = before.members().stream().filter(one -> epoch.has(one.id())).mapToInt(Member::votes).sum();
+        int had = before.members().stream().filter(one -> epoch.has(one.id()))
+                .mapToInt(one -> Math.max(one.votes(), ownVotesBefore(one.id(), epoch))).sum();
         // A node without quorum that joins a quorate partition adopts its quorum.
         boolean joins = !before.quorate() && epoch.members().stream().filter(one -> !before.has(one.id()))
                 .anyMatch(one -> present.getOrDefault(one.id(), Epoch.NONE).quorate());
@@ -31,5 +35,12 @@ public final class QuorumKept implements Invariant {
                 ? Optional.of("quorum sinks from " + before.quorum() + " to " + epoch.quorum() + " as " + epoch.names()
                         + " with " + epoch.votes() + " votes lose " + epoch.victims())
                 : Optional.empty();
+    }
+
+    /** A survivor may have skipped the epoch that lowered its votes, so that change is part of this epoch for it. */
+    private int ownVotesBefore(NodeId node, Epoch epoch) {
+        var own = present.getOrDefault(node, Epoch.NONE);
+        var last = own.number() < epoch.number() ? own : previous.getOrDefault(node, Epoch.NONE);
+        return last.member(node).map(Member::votes).orElse(0);
     }
 }

@@ -11,10 +11,10 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.simulation.Simulation.Eventually;
 import org.quorate.simulation.daemon.LockProbe;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
+import org.quorate.simulation.invariant.Eventually;
 import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 

@@ -7,10 +7,10 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.simulation.Simulation.Eventually;
 import org.quorate.simulation.daemon.Rgmanager;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
+import org.quorate.simulation.invariant.Eventually;
 import org.quorate.simulation.world.WorldEvent;
 
 /**

@@ -6,9 +6,9 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.config.ClusterConfig;
-import org.quorate.simulation.Simulation.Eventually;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
+import org.quorate.simulation.invariant.Eventually;
 import org.quorate.time.Chance;
 import org.quorate.time.Moment;
 

@@ -2,9 +2,9 @@ package org.quorate.simulation.policy;
 
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceState;
-import org.quorate.simulation.Simulation.Eventually;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
+import org.quorate.simulation.invariant.Eventually;
 
 /** Nothing runs but what started services are made of now, where they are; or its agent failed to stop it. */
 public final class NothingElseRuns implements Eventually {
