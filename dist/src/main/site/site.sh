@@ -151,7 +151,11 @@ supply() {
 
 # What a blade asks of its power by sysrq-trigger or reboot(8): b is off and on again at once, o is off.
 panic() {
-    read -r what < $here/$1/power
+    what=s
+    while [ "$what" = s ]; do           # a sync may come first
+        read -r what < $here/$1/power || :
+    done
+    what=${what#s}
     say "$1: told to power ${what:-nothing}"
     [ "$what" != b ] || : > $here/$1/again
     for i in $networks; do ip link set $1-$i down || :; done
