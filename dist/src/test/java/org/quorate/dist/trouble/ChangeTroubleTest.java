@@ -113,6 +113,29 @@ class ChangeTroubleTest {
     }
 
     @Test
+    void restartedNodesWaitForTheNodeWithCommandedVotes() throws Exception {
+        var others = hosts.subList(1, 3);
+        one.run("cman_tool", "votes", "-v", "5").well();
+        for (var host : others) {
+            awaitStatus(host, "Quorum: 4");
+            host.run("cman_tool", "leave").well();
+            await().atMost(LIMIT).until(() -> !host.lives("cmand"));
+        }
+        one.signal("cmand", "KILL");
+        for (var host : others) {
+            join(host);
+        }
+        assertThat(awaitStatus(three, "majority by cman_tool votes")).contains("Activity blocked");
+
+        three.run("cman_tool", "expected", "-e", "2");
+        three.run("cman_tool", "-t", "40", "-q", "wait").well();
+    }
+
+    private static String awaitStatus(Host host, String text) {
+        return await().atMost(LIMIT).until(() -> host.run("cman_tool", "status").out(), out -> out.contains(text));
+    }
+
+    @Test
     void aMemberIsNotTakenOutWhileItRuns() throws Exception {
         var refused = one.run("ccs_tool", "delnode", "10.77.0.3");
         assertThat(refused.status()).isEqualTo(1);

@@ -127,6 +127,31 @@ class FrozenChangeTest {
     }
 
     @Test
+    void remembersARemovedServiceWhileTheManagersDoNotAgree() {
+        var pair = new World(new Random(1), 2, () -> Fixture.configuration(1, 2, text("10.0.0.1", "0")));
+        pair.runUntil(pair.now().plus(Duration.ofSeconds(20)));
+        var owner = pair.node(pair.holder(WEB));
+        var peer = pair.node(3 - pair.holder(WEB));
+        pair.stopFailures = 1;
+        pair.ask(owner, new RgRequest.Act(ServiceRequest.STOP_USER, WEB, 0, false));
+        pair.runUntil(pair.now().plus(Duration.ofSeconds(20)));
+
+        peer.hangs = true;
+        pair.crashManager(owner);
+        pair.startManager(owner);
+        pair.runUntil(pair.now().plus(Duration.ofSeconds(4)));
+        pair.configure(() -> Fixture.configuration(2, 2, ""));
+        pair.runUntil(pair.now().plus(Duration.ofSeconds(4)));
+        assertThat(owner.running).containsKey(WEB);
+
+        pair.stopFailures = 0;
+        pair.crashManager(owner);
+        pair.startManager(owner);
+        pair.runUntil(pair.now().plus(Duration.ofSeconds(4)));
+        assertThat(owner.running).isEmpty();
+    }
+
+    @Test
     void nextManagerStopsLeftoversOfARemovedService() {
         pass();
         world.stopFailures = 1;
