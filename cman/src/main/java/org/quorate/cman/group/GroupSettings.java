@@ -3,7 +3,6 @@ package org.quorate.cman.group;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import javax.crypto.SecretKey;
 import org.quorate.config.network.Transport;
@@ -38,11 +37,4 @@ public record GroupSettings(
         int port,
         int ttl,
         Duration token,
-        Optional<SecretKey> key) {
-    /** Multicast between nodes whose number does not matter. */
-    public GroupSettings(String cluster, String node, NetworkInterface heartbeats, InetAddress source,
-            InetAddress nodeAddress, InetAddress group, int port, int ttl, Duration token, Optional<SecretKey> key) {
-        this(cluster, node, heartbeats, source, nodeAddress, group, Transport.UDP, 0,
-                new Hosts(source, port, name -> List.of()), port, ttl, token, key);
-    }
-}
+        Optional<SecretKey> key) {}

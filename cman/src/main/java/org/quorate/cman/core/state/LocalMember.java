@@ -153,7 +153,8 @@ public final class LocalMember {
                 device.votes(), localVotes.ratchet(), localVotes.changes(), formed, groups.stateful(), epoch.quorate(),
                 seen, lastQuorate, informed, epoch.number(), starts, lastTold, since(self.name()), groups.joinings(),
                 self.addresses(), self.joinedAtMillis(), knowledge.all(), NodeReport.RULES, whole, waitForAll,
-                localVotes.counted(), epoch.members().stream().map(Member::votes).toList(), localVotes.out(), commanded);
+                localVotes.counted(), epoch.members().stream().map(Member::votes).toList(), localVotes.out(),
+                commanded);
     }
 
     /** Tells the shell when this node begins or ceases to hold state. */
