@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core;
 import static org.quorate.api.rgmanager.ServiceRequest.INIT;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -64,7 +65,10 @@ final class StartupRecovery {
         records.wasRemembered(left.remembered());
         records.remember();
         toClean.addAll(left.clean() ? context.services() : List.of());
-        var running = orphans.stream().filter(o -> adopted.contains(o) || left.kept().containsKey(o)).toList();
+        // Of two services with one resource, the older definition has it; the other still waits for it.
+        var running = orphans.stream().filter(o -> adopted.contains(o) || left.kept().containsKey(o))
+                .sorted(Comparator.comparingInt(o -> left.kept().getOrDefault(o, context.configuration()).version()))
+                .toList();
         running.forEach(this::holdOrphan);
         orphans.stream().filter(o -> !running.contains(o)).forEach(this::holdOrphan);
         left.arrivals().forEach(vm -> expect(vm, orphans.contains(vm)));

@@ -152,6 +152,20 @@ class FrozenChangeTest {
     }
 
     @Test
+    void aFrozenServiceKeepsItsAddressAcrossARestartOfTheManager() {
+        world.configure(() -> Fixture.configuration(2, 1, "<service name='app'/>" + text("10.0.0.1", "0")));
+        pass();
+        act(ServiceRequest.FREEZE);
+        world.configure(() -> Fixture.configuration(3, 1, "<service name='app'><ip address='10.0.0.1'/></service>"));
+        pass();
+        world.calls.clear();
+        startTheManagerAgain();
+        world.ask(world.node(1), new RgRequest.Act(ServiceRequest.DISABLE, ServiceName.parse("app"), 0, false));
+        pass();
+        assertThat(world.calls).noneMatch(call -> call.agent().type().equals("ip"));
+    }
+
+    @Test
     void nextManagerStopsLeftoversOfARemovedService() {
         pass();
         world.stopFailures = 1;
