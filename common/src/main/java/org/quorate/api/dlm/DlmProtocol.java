@@ -4,6 +4,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.quorate.wire.MalformedFrameException;
@@ -54,6 +55,8 @@ public final class DlmProtocol {
 
     /** Bytes of the longest of these layouts. */
     private static final int LONGEST = 512;
+    /** Saves most calls of {@link String#intern}, which takes longer than decoding a request. */
+    private static final AtomicReference<String> LAST_INTERNED = new AtomicReference<>("");
 
     private DlmProtocol() {}
 
@@ -103,8 +106,17 @@ public final class DlmProtocol {
 
     /** Reads a resource. */
     public static LockResource resource(ByteBuffer in) {
-        // Interned, so that a million locks do not keep a million copies of the lockspace name.
-        return new LockResource(text(in, StandardCharsets.UTF_8).intern(), text(in, StandardCharsets.ISO_8859_1));
+        return new LockResource(sharedName(text(in, StandardCharsets.UTF_8)), text(in, StandardCharsets.ISO_8859_1));
+    }
+
+    /** Interns a lockspace name, so that a million locks do not keep a million copies of it. */
+    public static String sharedName(String lockspace) {
+        var last = LAST_INTERNED.get();
+        if (!last.equals(lockspace)) {
+            last = lockspace.intern();
+            LAST_INTERNED.set(last);
+        }
+        return last;
     }
 
     private static ByteBuffer putText(ByteBuffer out, String text, java.nio.charset.Charset charset) {

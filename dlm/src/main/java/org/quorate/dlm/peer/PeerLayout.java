@@ -1,16 +1,15 @@
 package org.quorate.dlm.peer;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.dlm.DlmProtocol;
 import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
@@ -37,29 +36,16 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
 
     private static final PeerMessage.Kind[] KINDS = PeerMessage.Kind.values();
 
-    private interface Item<T> {
-        void put(DataOutputStream out, T item) throws IOException;
-    }
-
-    private interface Reading<T> {
-        T take(DataInputStream in) throws IOException;
-    }
-
     @Override
     public byte[] write(SequencedMessage numbered) {
-        var bytes = new ByteArrayOutputStream(160);
-        try {
-            var out = new DataOutputStream(bytes);
-            out.writeLong(numbered.epoch());
-            out.writeLong(numbered.sequence());
-            put(out, numbered.message());
-        } catch (IOException never) {
-            throw new AssertionError("memory is always there", never);
-        }
-        return bytes.toByteArray();
+        var out = new FieldWriter();
+        out.writeLong(numbered.epoch());
+        out.writeLong(numbered.sequence());
+        put(out, numbered.message());
+        return out.toByteArray();
     }
 
-    private static void put(DataOutputStream out, PeerMessage message) throws IOException {
+    private static void put(FieldWriter out, PeerMessage message) {
         switch (message) {
             case PeerMessage.Here m -> {
                 out.writeByte(1);
@@ -117,7 +103,7 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
         }
     }
 
-    private static void putExtension(DataOutputStream out, PeerMessage.Extension message) throws IOException {
+    private static void putExtension(FieldWriter out, PeerMessage.Extension message) {
         switch (message) {
             case PeerMessage.Purge(var lockspace, var pid) -> {
                 out.writeByte(12);
@@ -143,7 +129,7 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
         }
     }
 
-    private static void putTransactionLock(DataOutputStream out, TransactionLock m) throws IOException {
+    private static void putTransactionLock(FieldWriter out, TransactionLock m) {
         out.writeInt(m.node().number());
         out.writeLong(m.number());
         out.writeInt(m.turn());
@@ -155,7 +141,7 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
         out.writeLong(m.ticket());
     }
 
-    private static void putOperate(DataOutputStream out, PeerMessage.Operate m) throws IOException {
+    private static void putOperate(FieldWriter out, PeerMessage.Operate m) {
         out.writeByte(m.kind().ordinal());
         out.writeLong(m.lock());
         out.writeInt(m.turn());
@@ -167,7 +153,7 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
         }
     }
 
-    private static void putAnswer(DataOutputStream out, PeerMessage.Answer m) throws IOException {
+    private static void putAnswer(FieldWriter out, PeerMessage.Answer m) {
         out.writeLong(m.lock());
         out.writeInt(m.turn());
         out.writeInt(m.status().number());
@@ -177,7 +163,7 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
         out.writeLong(m.ticket());
     }
 
-    private static void putHeld(DataOutputStream out, HeldLock m) throws IOException {
+    private static void putHeld(FieldWriter out, HeldLock m) {
         out.writeLong(m.number());
         out.writeInt(m.turn());
         putResource(out, m.resource());
@@ -189,7 +175,7 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
         out.writeLong(m.ticket());
     }
 
-    private static void putStored(DataOutputStream out, StoredValue value) throws IOException {
+    private static void putStored(FieldWriter out, StoredValue value) {
         out.writeLong(value.sequence());
         out.writeByte((value.valid() ? 1 : 0) | (value.present() ? 2 : 0));
         if (value.present()) {
@@ -197,61 +183,63 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
         }
     }
 
-    private static void putLost(DataOutputStream out, PeerMessage.Lost lost) throws IOException {
+    private static void putLost(FieldWriter out, PeerMessage.Lost lost) {
         putResource(out, lost.resource());
         putNodes(out, lost.until());
     }
 
-    private static void putRegion(DataOutputStream out, Region region) throws IOException {
+    private static void putRegion(FieldWriter out, Region region) {
         putNodes(out, region.nodes());
         putNodes(out, region.gone());
         putNodes(out, region.until());
     }
 
-    private static void putNodes(DataOutputStream out, SortedSet<NodeId> nodes) throws IOException {
+    private static void putNodes(FieldWriter out, SortedSet<NodeId> nodes) {
         putAll(out, List.copyOf(nodes), (to, node) -> to.writeInt(node.number()));
     }
 
-    private static void putBasis(DataOutputStream out, BaseEpoch basis) throws IOException {
+    private static void putBasis(FieldWriter out, BaseEpoch basis) {
         out.writeLong(basis.epoch());
         out.writeInt(basis.lowest());
     }
 
-    private static void putResource(DataOutputStream out, LockResource resource) throws IOException {
+    private static void putResource(FieldWriter out, LockResource resource) {
         putText(out, resource.lockspace());
         putBytes(out, resource.name().getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    private static void putText(DataOutputStream out, String text) throws IOException {
+    private static void putText(FieldWriter out, String text) {
         putBytes(out, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void putBytes(DataOutputStream out, byte[] bytes) throws IOException {
+    private static void putBytes(FieldWriter out, byte[] bytes) {
         out.writeShort(bytes.length);
         out.write(bytes);
     }
 
-    private static <T> void putAll(DataOutputStream out, List<T> items, Item<T> item) throws IOException {
+    private static <T> void putAll(FieldWriter out, List<T> items, BiConsumer<FieldWriter, T> item) {
         out.writeInt(items.size());
         for (var one : items) {
-            item.put(out, one);
+            item.accept(out, one);
         }
     }
 
     @Override
     public SequencedMessage read(byte[] payload) throws MalformedFrameException {
-        try (var in = new DataInputStream(new ByteArrayInputStream(payload))) {
+        var in = new FieldReader(payload);
+        try {
             return new SequencedMessage(in.readLong(), in.readLong(), message(in));
-        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException wrong) {
+        } catch (IllegalArgumentException | IndexOutOfBoundsException wrong) {
             throw new MalformedFrameException("malformed message from another dlmd: " + wrong);
         }
     }
 
-    private static PeerMessage message(DataInputStream in) throws IOException {
+    private static PeerMessage message(FieldReader in) {
         int kind = in.readUnsignedByte();
         return switch (kind) {
-            case 1 -> new PeerMessage.Here(basis(in), basis(in), in.readBoolean(), in.read() > 0);
-            case 2 -> new PeerMessage.Report(all(in, PeerLayout::resource), all(in, PeerLayout::lost),
+            case 1 -> new PeerMessage.Here(basis(in), basis(in), in.readBoolean(),
+                    in.available() > 0 && in.readBoolean());
+            case 2 -> new PeerMessage.Report(all(in, PeerLayout::resource), allLost(in),
                     all(in, PeerLayout::held), all(in, PeerLayout::region), all(in, PeerLayout::text),
                     in.readBoolean());
             case 3 -> new PeerMessage.Ready();
@@ -270,11 +258,11 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
             case 15 -> new PeerMessage.Deadlocked(in.readLong(), in.readInt());
             case 16 -> new PeerMessage.Ping();
             case 17 -> new PeerMessage.Pong();
-            default -> throw new MalformedFrameException("unknown kind " + kind);
+            default -> throw new IllegalArgumentException("unknown kind " + kind);
         };
     }
 
-    private static PeerMessage.Operate operate(DataInputStream in) throws IOException {
+    private static PeerMessage.Operate operate(FieldReader in) {
         var kind = KINDS[in.readUnsignedByte()];
         long lock = in.readLong();
         int turn = in.readInt();
@@ -285,12 +273,12 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
                 flags.has(LockFlag.VALBLK) ? block(in) : ValueBlock.ZERO);
     }
 
-    private static TransactionLock transactionLock(DataInputStream in) throws IOException {
+    private static TransactionLock transactionLock(FieldReader in) {
         return new TransactionLock(new NodeId(in.readInt()), in.readLong(), in.readInt(), in.readLong(), resource(in),
                 mode(in), mode(in), new LockFlags(in.readInt()), in.readLong());
     }
 
-    private static HeldLock held(DataInputStream in) throws IOException {
+    private static HeldLock held(FieldReader in) {
         long number = in.readLong();
         int turn = in.readInt();
         var resource = resource(in);
@@ -303,62 +291,61 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
                 in.readLong(), (bits & 2) != 0, (bits & 4) != 0);
     }
 
-    private static StoredValue stored(DataInputStream in) throws IOException {
+    private static StoredValue stored(FieldReader in) {
         long sequence = in.readLong();
         int bits = in.readUnsignedByte();
         boolean present = (bits & 2) != 0;
         return new StoredValue(sequence, present ? block(in) : ValueBlock.ZERO, (bits & 1) != 0, present);
     }
 
-    private static ValueBlock block(DataInputStream in) throws IOException {
-        var bytes = new byte[ValueBlock.BYTES];
-        in.readFully(bytes);
-        return new ValueBlock(bytes);
+    private static ValueBlock block(FieldReader in) {
+        return new ValueBlock(in.read(ValueBlock.BYTES));
     }
 
-    private static PeerMessage.Lost lost(DataInputStream in) throws IOException {
-        return new PeerMessage.Lost(resource(in), nodes(in));
+    /** Nearly all wait for the same nodes, and then share one set. */
+    private static List<PeerMessage.Lost> allLost(FieldReader in) {
+        var sets = new HashMap<List<NodeId>, SortedSet<NodeId>>();
+        return all(in, _ -> new PeerMessage.Lost(resource(in),
+                sets.computeIfAbsent(nodeList(in), nodes -> new TreeSet<>(nodes))));
     }
 
-    private static Region region(DataInputStream in) throws IOException {
+    private static Region region(FieldReader in) {
         return new Region(nodes(in), nodes(in), nodes(in));
     }
 
-    private static SortedSet<NodeId> nodes(DataInputStream in) throws IOException {
-        return new TreeSet<>(all(in, from -> new NodeId(from.readInt())));
+    private static SortedSet<NodeId> nodes(FieldReader in) {
+        return new TreeSet<>(nodeList(in));
     }
 
-    private static BaseEpoch basis(DataInputStream in) throws IOException {
+    private static List<NodeId> nodeList(FieldReader in) {
+        return all(in, from -> new NodeId(from.readInt()));
+    }
+
+    private static BaseEpoch basis(FieldReader in) {
         return new BaseEpoch(in.readLong(), in.readInt());
     }
 
-    private static LockMode mode(DataInputStream in) throws IOException {
+    private static LockMode mode(FieldReader in) {
         return LockMode.of(in.readByte());
     }
 
-    private static LockResource resource(DataInputStream in) throws IOException {
-        return new LockResource(text(in).intern(), new String(bytes(in), StandardCharsets.ISO_8859_1));
+    private static LockResource resource(FieldReader in) {
+        return new LockResource(DlmProtocol.sharedName(text(in)), in.readText(StandardCharsets.ISO_8859_1));
     }
 
-    private static String text(DataInputStream in) throws IOException {
-        return new String(bytes(in), StandardCharsets.UTF_8);
+    private static String text(FieldReader in) {
+        return in.readText(StandardCharsets.UTF_8);
     }
 
-    private static byte[] bytes(DataInputStream in) throws IOException {
-        var bytes = new byte[in.readUnsignedShort()];
-        in.readFully(bytes);
-        return bytes;
-    }
-
-    private static <T> List<T> all(DataInputStream in, Reading<T> item) throws IOException {
+    private static <T> List<T> all(FieldReader in, Function<FieldReader, T> item) {
         int count = in.readInt();
         // Each item has a byte at least: a count beyond that is a lie that must not cost memory.
         if (count < 0 || count > in.available()) {
-            throw new MalformedFrameException("invalid list length: " + count);
+            throw new IllegalArgumentException("invalid list length: " + count);
         }
         var items = new ArrayList<T>(count);
         for (int i = 0; i < count; i++) {
-            items.add(item.take(in));
+            items.add(item.apply(in));
         }
         return items;
     }
