@@ -28,6 +28,9 @@ import org.quorate.wire.RefusedException;
  */
 public final class LockSession implements Closeable {
     private static final LockFlags FORCE = LockFlags.of(LockFlag.FORCEUNLOCK);
+    /** How often the background thread looks at a busy session. With a cache, this delays blocking notifications. */
+    private static final Duration IDLE_WITH_CACHE = Duration.ofMillis(5);
+    private static final Duration IDLE_WITHOUT_CACHE = Duration.ofMillis(25);
 
     private final ReentrantLock mutex = new ReentrantLock();
     private final String lockspace;
@@ -71,7 +74,7 @@ public final class LockSession implements Closeable {
      * @param cached the most released locks to keep; 0 turns the cache off
      * @param ended  called once, with the reason, when the session is over: no lock is held any more
      * @throws IOException      if dlmd is not running
-     * @throws RefusedException if the name is invalid or the caller is not root
+     * @throws RefusedException if the name is invalid or the caller lacks permission
      */
     public static LockSession open(Path socket, String lockspace, int cached, Consumer<String> ended)
             throws IOException, RefusedException, InterruptedException {
@@ -86,7 +89,9 @@ public final class LockSession implements Closeable {
         } finally {
             session.mutex.unlock();
         }
-        Thread.ofPlatform().daemon().name("locks-" + lockspace).start(() -> ended.accept(session.link.readWhileIdle()));
+        var idle = cached > 0 ? IDLE_WITH_CACHE : IDLE_WITHOUT_CACHE;
+        Thread.ofPlatform().daemon().name("locks-" + lockspace)
+                .start(() -> ended.accept(session.link.readWhileIdle(idle)));
         return session;
     }
 

@@ -2,6 +2,7 @@ package org.quorate.api.dlm;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -21,9 +22,6 @@ import org.quorate.wire.RefusedException;
  * saves a thread switch; a background thread reads only while nobody else does. Callers hold the session's mutex.
  */
 final class SessionLink {
-    /** How long the socket goes unread before the background thread takes over; delays a blocking notification. */
-    private static final long IDLE_NANOS = 5_000_000;
-
     private final SessionSocket socket;
     private final ReentrantLock mutex;
     private final Consumer<DlmEvent> events;
@@ -120,11 +118,15 @@ final class SessionLink {
         }
     }
 
-    /** The background thread's work, without the mutex. Returns why the connection ended. */
-    String readWhileIdle() {
+    /**
+     * The background thread's work, without the mutex. Returns why the connection ended.
+     *
+     * @param idle how long the socket goes unread before this thread takes over
+     */
+    String readWhileIdle(Duration idle) {
         long seen = 0;
         while (isOpen()) {
-            LockSupport.parkNanos(IDLE_NANOS);
+            LockSupport.parkNanos(idle.toNanos());
             mutex.lock();
             try {
                 while (isOpen() && !reading && lastId == seen) {
