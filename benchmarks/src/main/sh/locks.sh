@@ -3,7 +3,7 @@
 #
 #   locks.sh SOURCE-TREE INSTALLED-TREE [speed|scale|limit]...      speed and scale without a word
 #
-# speed needs redis-server and cc. Environment: ROUNDS of each workload (5).
+# speed needs redis-server and cc. Environment: ROUNDS of each workload (9).
 set -eu
 export LC_ALL=C
 
@@ -59,7 +59,13 @@ speed() {
     sleep 11    # dlmd returns the memory of its start-up after 10 s
     awk '/^Pss:/ { printf "idle dlmd: %.1f MiB PSS\n", $2 / 1024 }' \
         "/proc/$(cat "$work/n1/run/cluster/dlmd.pid")/smaps_rollup"
-    measure LockSpeed 6379 "${ROUNDS:-5}"
+    for n in 1 2 3; do
+        setsid ip netns exec n$n "$java" -XX:+UseSerialGC -XX:-UsePerfData -Xmn12m --enable-native-access=ALL-UNNAMED \
+            -cp "$source/benchmarks/target/classes:$tree/usr/lib/quorate/*" org.quorate.benchmarks.lock.NettyRelay \
+            $n "$work/n$n/netty.sock" "$work/authkey" > "$work/n$n/netty.log" &
+    done
+    timeout 60 sh -c 'for n in 1 2 3; do until [ -S "$work/n$n/netty.sock" ]; do sleep 0.1; done; done'
+    measure LockSpeed 6379 "${ROUNDS:-9}"
 }
 
 export -f on measure cluster speed

@@ -17,6 +17,7 @@ public final class LockSpeed {
     private static final Duration WARM_UP = Duration.ofSeconds(4);
     /** Three dlmds and the clients compile their code at the same time, which takes over a minute on two cores. */
     private static final int DLMD_WARM_UPS = 14;
+    private static final int RELAY_WARM_UPS = 7;
     private static final Duration ROUND = Duration.ofMillis(600);
     private static final int CACHED = 1024;
 
@@ -29,6 +30,9 @@ public final class LockSpeed {
         services.put("jgroups", new JGroupsLocks());
         services.put("quorate", new QuorateLocks(Path.of(words[0]), 0));
         services.put("cached", new QuorateLocks(Path.of(words[0]), CACHED));
+        for (int i = 0; i < RELAY_WARM_UPS; i++) {
+            Workload.MANY_NAMES.run(relay(words[0], "netty"), WARM_UP);
+        }
         for (int i = 0; i < DLMD_WARM_UPS; i++) {
             var service = services.get(i % 2 == 0 ? "quorate" : "cached");
             for (var workload : Workload.values()) {
@@ -39,8 +43,6 @@ public final class LockSpeed {
             Workload.HANDOFF.run(service, WARM_UP.dividedBy(4));
             Workload.MANY_NAMES.run(service, WARM_UP);
         }
-        LockService relay = node -> new RelayClient(Path.of(words[0], "n" + node, "relay.sock"));
-        Workload.MANY_NAMES.run(relay, WARM_UP.dividedBy(4));
         for (var workload : Workload.values()) {
             var results = new LinkedHashMap<String, List<Workload.Result>>();
             for (int round = 0; round < Integer.parseInt(words[2]); round++) {
@@ -49,7 +51,10 @@ public final class LockSpeed {
                             .add(workload.run(service.getValue(), ROUND));
                 }
                 if (workload == Workload.MANY_NAMES) {
-                    results.computeIfAbsent("relay", _ -> new ArrayList<>()).add(workload.run(relay, ROUND));
+                    for (var name : List.of("relay", "netty")) {
+                        results.computeIfAbsent(name, _ -> new ArrayList<>())
+                                .add(workload.run(relay(words[0], name), ROUND));
+                    }
                 }
             }
             System.out.println(workload.title());
@@ -57,6 +62,10 @@ public final class LockSpeed {
         }
         // JGroups has threads that would keep the process alive.
         System.exit(0);
+    }
+
+    private static LockService relay(String work, String name) {
+        return node -> new RelayClient(Path.of(work, "n" + node, name + ".sock"));
     }
 
     private static void print(String name, List<Workload.Result> rounds, List<Workload.Result> redis) {

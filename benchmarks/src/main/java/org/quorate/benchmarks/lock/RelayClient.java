@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 
-/** A client of {@code relay.c}, which passes a lock's messages but locks nothing. */
+/** A client of {@code relay.c} or {@link NettyRelay}, which pass a lock's messages but lock nothing. */
 final class RelayClient implements LockService.Client {
     private static final byte REQUEST = 0;
     private static final byte UNLOCK = 1;
