@@ -10,7 +10,7 @@ static struct handle *shared;
 static struct handle *default_space(void) {
     pthread_mutex_lock(&mutex);
     if (!shared) {
-        shared = open_handle(OPEN_LOCKSPACE, "default", false);
+        shared = open_handle(OPEN_LOCKSPACE, "default", 0, 0);
     }
     struct handle *space = shared;
     pthread_mutex_unlock(&mutex);

@@ -119,7 +119,7 @@ static struct options parse(int count, char **words) {
 /* Returns the connection that holds the lock. */
 static int acquire(struct options *options) {
     static struct dlm_lksb status;
-    struct handle *space = open_handle(OPEN_LOCKSPACE, options->lockspace, false);
+    struct handle *space = open_handle(OPEN_LOCKSPACE, options->lockspace, 0, 0);
     if (!space && errno == EUNATCH) {
         errx(EX_UNAVAILABLE, "dlmd is not running on this node; start the cman service");
     }

@@ -131,20 +131,24 @@ static struct handle *connect_handle(const char *name) {
     return handle;
 }
 
-static int call_on_lockspace(struct handle *handle, enum request_type type, const char *option, bool value) {
+/* Each type of request reads the fields that it knows. */
+static int call_on_lockspace(struct handle *handle, enum request_type type, uint32_t flags, mode_t mode, bool force) {
     struct frame request = {.type = type};
-    put_record(&request, 2);
+    put_record(&request, 5);
     put_text_field(&request, "name", handle->name);
-    put_flag_field(&request, option, value);
+    put_flag_field(&request, "exclusive", flags & DLM_LSFL_NEWEXCL);
+    put_flag_field(&request, "nodir", flags & DLM_LSFL_NODIR);
+    put_number_field(&request, "permissions", mode & 0777);
+    put_flag_field(&request, "force", force);
     enter(handle);
     int error = call(handle, &request);
     leave(handle, 0);
     return error;
 }
 
-struct handle *open_handle(enum request_type how, const char *name, bool exclusive) {
+struct handle *open_handle(enum request_type how, const char *name, uint32_t flags, mode_t permissions) {
     struct handle *handle = connect_handle(name);
-    int error = handle ? call_on_lockspace(handle, how, "exclusive", exclusive) : 0;
+    int error = handle ? call_on_lockspace(handle, how, flags, permissions, false) : 0;
     if (error) {
         dlm_close_lockspace(handle);
         errno = error;
@@ -154,8 +158,7 @@ struct handle *open_handle(enum request_type how, const char *name, bool exclusi
 }
 
 dlm_lshandle_t dlm_new_lockspace(const char *name, mode_t permissions, uint32_t flags) {
-    (void) permissions;
-    return open_handle(CREATE_LOCKSPACE, name, flags & DLM_LSFL_NEWEXCL);
+    return open_handle(CREATE_LOCKSPACE, name, flags, permissions);
 }
 
 dlm_lshandle_t dlm_create_lockspace(const char *name, mode_t permissions) {
@@ -163,7 +166,7 @@ dlm_lshandle_t dlm_create_lockspace(const char *name, mode_t permissions) {
 }
 
 dlm_lshandle_t dlm_open_lockspace(const char *name) {
-    return open_handle(ATTACH_LOCKSPACE, name, false);
+    return open_handle(ATTACH_LOCKSPACE, name, 0, 0);
 }
 
 static bool unlist(const struct handle *handle) {
@@ -204,7 +207,7 @@ int dlm_release_lockspace(const char *name, dlm_lshandle_t space, int force) {
     if (!handle) {
         return -1;
     }
-    int error = call_on_lockspace(handle, RELEASE_LOCKSPACE, "force", force);
+    int error = call_on_lockspace(handle, RELEASE_LOCKSPACE, 0, 0, force);
     dlm_close_lockspace(handle);
     return result(error);
 }

@@ -32,7 +32,7 @@ struct handle {
 };
 
 /* handle.c. All functions but enter, open_handle and result need the mutex. */
-struct handle *open_handle(enum request_type how, const char *name, bool exclusive);
+struct handle *open_handle(enum request_type how, const char *name, uint32_t flags, mode_t permissions);
 void enter(struct handle *handle);
 /* Undoes enter and returns result(error). */
 int leave(struct handle *handle, int error);

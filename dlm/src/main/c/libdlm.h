@@ -44,7 +44,7 @@ extern "C" {
 #define LKF_TIMEOUT     0x00040000 /* apply the timeout of dlm_ls_lockx */
 #define LKF_WAIT        0x80000000 /* return only when the operation has ended */
 
-#define DLM_LSFL_NODIR 1    /* ignored */
+#define DLM_LSFL_NODIR 1    /* the hash of a name chooses its master */
 #define DLM_LSFL_TIMEWARN 2 /* ignored */
 #define DLM_LSFL_FS 4       /* ignored */
 #define DLM_LSFL_NEWEXCL 8  /* fail with EEXIST if the lockspace exists on this node */
@@ -67,7 +67,10 @@ struct dlm_lksb {
 
 typedef void *dlm_lshandle_t;
 
-/* A lockspace stays on the node from its creation to its release. Permissions are ignored: only root may lock. */
+/*
+ * A lockspace stays on the node from its creation to its release, both of which need root. Other users may open it if
+ * its permissions, as those of a file of root, let them read and write.
+ */
 dlm_lshandle_t dlm_create_lockspace(const char *name, mode_t permissions);
 dlm_lshandle_t dlm_new_lockspace(const char *name, mode_t permissions, uint32_t flags);
 dlm_lshandle_t dlm_open_lockspace(const char *name);

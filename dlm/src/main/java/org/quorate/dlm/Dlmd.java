@@ -93,7 +93,7 @@ public final class Dlmd {
         var reactor = new Reactor("dlm", transport);
         try {
             var status = cman.status();
-            loop.set(new DlmdLoop(reactor, new NodeId(status.nodeId()), tuning));
+            loop.set(new DlmdLoop(reactor, new NodeId(status.nodeId()), tuning, paths.socket("dlmd")));
             var self = new Hello(Hello.PROTOCOL, cluster, status.nodeName(), "dlmd");
             var local = new InetSocketAddress(InetAddress.ofLiteral(status.addresses().getFirst()), port);
             var peers = new Peers(reactor, sockets, local, self, loop.get()::handle);

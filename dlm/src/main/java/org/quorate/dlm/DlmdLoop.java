@@ -1,10 +1,15 @@
 package org.quorate.dlm;
 
 import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.dlm.DlmRequest;
 import org.quorate.daemon.Daemon;
 import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.GroupClient;
@@ -14,6 +19,7 @@ import org.quorate.dlm.core.message.GroupMessage;
 import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.dlm.core.state.UserClass;
 import org.quorate.dlm.net.Reactor;
 import org.quorate.dlm.peer.Peers;
 import org.quorate.system.HeapSizing;
@@ -29,6 +35,7 @@ final class DlmdLoop implements Closeable {
     private static final int EVENTS_PER_HEAP_CHECK = 4096;
 
     private final Reactor reactor;
+    private final Path socket;
     private final LockDaemon core;
     private final LocalRequests programs;
     private final HeapSizing heap = new HeapSizing(FIRST_HEAP_LIMIT_BYTES, 2);
@@ -38,7 +45,8 @@ final class DlmdLoop implements Closeable {
 
     private boolean stopped;
     private int events;
-    DlmdLoop(Reactor reactor, NodeId self, Tuning tuning) {
+    DlmdLoop(Reactor reactor, NodeId self, Tuning tuning, Path socket) {
+        this.socket = socket;
         this.reactor = reactor;
         core = new LockDaemon(self, tuning);
         programs = new LocalRequests(reactor, this::handle);
@@ -67,6 +75,10 @@ final class DlmdLoop implements Closeable {
             for (var effect : core.on(event, Clock.MONOTONIC.now())) {
                 carryOut(effect);
             }
+            if (event instanceof LockEvent.Asked(_, _, var request) && (request instanceof DlmRequest.CreateLockspace
+                    || request instanceof DlmRequest.ReleaseLockspace)) {
+                adjustSocketPermissions();
+            }
             if (++events % EVENTS_PER_HEAP_CHECK == 0) {
                 heap.check();
             }
@@ -75,6 +87,16 @@ final class DlmdLoop implements Closeable {
             stopped = true;
             LOG.error("dlmd: internal error, aborting", bug);
             Daemon.exit(ExitStatus.CONTRADICTION.number());
+        }
+    }
+
+    /** Other users can connect only while a lockspace admits them. The socket is in memory, so this cannot hang. */
+    private void adjustSocketPermissions() {
+        try {
+            Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-"
+                    + (core.admits(UserClass.GROUP) ? "rw-" : "---") + (core.admits(UserClass.OTHER) ? "rw-" : "---")));
+        } catch (IOException failed) {
+            LOG.warn("cannot set the permissions of {}: {}", socket, failed.getMessage());
         }
     }
 

@@ -2,11 +2,14 @@ package org.quorate.dlm;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.quorate.api.dlm.DlmProtocol;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.dlm.core.state.UserClass;
 import org.quorate.dlm.net.Credentials;
 import org.quorate.dlm.net.FrameChannel;
 import org.quorate.dlm.net.Reactor;
@@ -23,10 +26,15 @@ final class LocalRequests {
 
     /** Unread output at which a client is disconnected: over a million answers. */
     private static final int BACKLOG_MIB = 32;
+    // Users other than root must not be able to exhaust dlmd's memory or descriptors: the node would be fenced.
+    private static final int UNPRIVILEGED_BACKLOG_MIB = 1;
+    private static final int UNPRIVILEGED_FRAME_BYTES = 4096;
+    private static final int UNPRIVILEGED_CONNECTIONS = 128;
 
     private final Reactor reactor;
     private final Consumer<LockEvent> core;
     private final Map<Long, Program> programs = new HashMap<>();
+    private final Set<Program> unprivileged = new HashSet<>();
     private long lastClient;
 
     LocalRequests(Reactor reactor, Consumer<LockEvent> core) {
@@ -62,8 +70,9 @@ final class LocalRequests {
             return;
         }
         program.send(frame);
-        if (program.backlogBytes() > BACKLOG_MIB << 20) {
-            LOG.warn("disconnecting {}: it has not read {} MiB of answers", program.name, BACKLOG_MIB);
+        int limitMib = program.caller.privileged() ? BACKLOG_MIB : UNPRIVILEGED_BACKLOG_MIB;
+        if (program.backlogBytes() > limitMib << 20) {
+            LOG.warn("disconnecting {}: it has not read {} MiB of answers", program.name, limitMib);
             program.close();
         }
     }
@@ -82,25 +91,35 @@ final class LocalRequests {
         }
 
         @Override
-        protected void opened(Hello other) throws IOException {
-            name = other.program();
+        protected int admit() throws IOException {
             caller = credentials();
+            if (caller.privileged()) {
+                return super.admit();
+            }
+            if (unprivileged.size() >= UNPRIVILEGED_CONNECTIONS) {
+                throw new IOException("too many connections of users other than root");
+            }
+            unprivileged.add(this);
+            return UNPRIVILEGED_FRAME_BYTES;
+        }
+
+        @Override
+        protected void opened(Hello other) {
+            name = caller.privileged() ? other.program() : "process " + caller.pid();
+            var user = caller.privileged() ? UserClass.OWNER : caller.rootGroup() ? UserClass.GROUP : UserClass.OTHER;
             programs.put(client, this);
-            core.accept(new LockEvent.ClientConnected(client, caller.pid()));
+            core.accept(new LockEvent.ClientConnected(client, caller.pid(), user));
         }
 
         @Override
         protected void received(Frame frame) throws IOException {
             long request = frame.kind() == Frame.Kind.REQUEST ? frame.id() : 0;
-            if (caller.privileged()) {
-                core.accept(new LockEvent.Asked(client, request, DlmProtocol.LOCAL.requests().message(frame)));
-            } else {
-                refuse(new LockEffect.Refuse(client, request, new Refused("EACCES", "only root may use locks")));
-            }
+            core.accept(new LockEvent.Asked(client, request, DlmProtocol.LOCAL.requests().message(frame)));
         }
 
         @Override
         protected void ended() {
+            unprivileged.remove(this);
             if (programs.remove(client) != null) {
                 core.accept(new LockEvent.ClientGone(client));
             }

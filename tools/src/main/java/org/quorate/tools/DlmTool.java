@@ -20,6 +20,7 @@ import org.quorate.wire.RefusedException;
 /** {@code dlm_tool}: shows and manages the lockspaces of this node. dlm_tool(8). */
 public final class DlmTool {
     private static final String NAME = "dlm_tool";
+    private static final int JOIN_OR_LEAVE_FAILED = 255;
     private static final List<String> OPERATIONS = List.of("ls", "lockdump", "lockdebug", "dump", "log_plock",
             "plocks", "join", "leave", "joinleave", "deadlock_check");
     private static final String HELP = """
@@ -43,11 +44,13 @@ public final class DlmTool {
               -w               In lockdebug, print a value block on one line
               -e 0|1           In join, 1 fails if the lockspace exists
               -v               In lockdebug, print the flags of each lock
-              -d, -f, -m       In join, settings of the kernel's lock manager: accepted for compatibility, ignored
+              -d 0|1           In join, a name is mastered by: 0 the node it hashes to (default), 1 its user
+              -m <mode>        In join, who may take locks, in octal (default 0600; 0666 for all users)
+              -f 0|1           In join, 1 sets the flag FS, which affects only kernel memory: no effect
               -h, --help       Print this help, then exit
               -V               Print program version information, then exit
 
-            Exit status: 0 success, 1 dlmd is not running, no such lockspace, request refused, or usage error.
+            Exit status: 0 success, 1 dlmd is not running, no such lockspace or usage error, 255 join or leave failed.
             """;
 
     private final Paths paths;
@@ -108,25 +111,39 @@ public final class DlmTool {
                 dlmd.checkDeadlocks(known(dlmd, space.get()));
                 return 0;
             });
-            default -> withDaemon((dlmd, _) -> joinOrLeave(dlmd, line, operation, space.get()));
+            default -> joinOrLeave(line, operation, space.get());
         };
     }
 
-    private int joinOrLeave(DlmClient dlmd, CommandLine line, String operation, String space)
+    private int joinOrLeave(CommandLine line, String operation, String space) {
+        var mode = line.value('m').orElse("600");
+        if (!mode.matches("0*[0-7]{1,3}")) {
+            return fail("-m " + mode + ": invalid mode; use octal permissions such as 0666");
+        }
+        int status = withDaemon((dlmd, _) -> {
+            if (operation.startsWith("join")) {
+                join(dlmd, line, space, Integer.parseInt(mode, 8));
+            }
+            if (operation.endsWith("leave")) {
+                // Never by force: orphans may protect running services.
+                dlmd.releaseLockspace(space, false);
+                out.println("Leaving lockspace \"" + space + "\"");
+                out.println("done");
+            }
+            return 0;
+        });
+        return status == 0 ? 0 : JOIN_OR_LEAVE_FAILED;
+    }
+
+    private void join(DlmClient dlmd, CommandLine line, String space, int permissions)
             throws IOException, RefusedException {
-        if (operation.startsWith("join")) {
-            boolean exclusive = line.number('e', 0) != 0;
-            dlmd.createLockspace(space, exclusive);
-            out.println("Joining lockspace \"" + space + "\" permission 600 " + (exclusive ? "flags NEWEXCL " : ""));
-            out.println("done");
-        }
-        if (operation.endsWith("leave")) {
-            // Never by force: orphans may protect running services.
-            dlmd.releaseLockspace(space, false);
-            out.println("Leaving lockspace \"" + space + "\"");
-            out.println("done");
-        }
-        return 0;
+        boolean nodir = line.number('d', 0) == 0;
+        boolean exclusive = line.number('e', 0) != 0;
+        dlmd.createLockspace(space, exclusive, nodir, permissions);
+        var flags = (nodir ? "NODIR " : "") + (exclusive ? "NEWEXCL " : "") + (line.number('f', 0) != 0 ? "FS " : "");
+        out.println("Joining lockspace \"" + space + "\" permission " + Integer.toOctalString(permissions) + " "
+                + (flags.isEmpty() ? "" : "flags " + flags));
+        out.println("done");
     }
 
     private int list(DlmClient dlmd, CmanReply.Status status, Optional<String> wanted, boolean allNodes)

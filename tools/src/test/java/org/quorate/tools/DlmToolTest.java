@@ -137,6 +137,7 @@ class DlmToolTest {
             lockdump       | lockspace name required
             lockdump gfs   | dlm_tool: no lockspace gfs is open on this node; open lockspaces: clvmd, rgmanager
             ls gfs         | dlm_tool: no lockspace gfs is open on this node; open lockspaces: clvmd, rgmanager
+            join -m 68 a   | dlm_tool: -m 68: invalid mode; use octal permissions such as 0666
             join           | lockspace name required
             """)
     void reportsUnsupportedRequests(String words, String told) {

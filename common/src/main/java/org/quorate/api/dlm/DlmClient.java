@@ -132,8 +132,9 @@ public final class DlmClient implements Closeable {
     }
 
     /** Opens a lockspace that stays on this node after this client ends; {@code exclusive}: only if it is new. */
-    public void createLockspace(String name, boolean exclusive) throws IOException, RefusedException {
-        call(new DlmRequest.CreateLockspace(name, exclusive));
+    public void createLockspace(String name, boolean exclusive, boolean nodir, int permissions)
+            throws IOException, RefusedException {
+        call(new DlmRequest.CreateLockspace(name, exclusive, nodir, permissions));
     }
 
     /** Undoes one {@link #createLockspace} of any client; see {@link DlmRequest.ReleaseLockspace}. */

@@ -49,8 +49,13 @@ public sealed interface DlmRequest {
     /** Asks for the next {@link DlmReply.Locks} of a long list, after its first {@code skip} lines. */
     record MoreLocksQuery(String lockspace, boolean mastered, int skip) implements DlmRequest {}
 
-    /** As {@link OpenLockspace}, but the lockspace outlives the client, until a matching {@link ReleaseLockspace}. */
-    record CreateLockspace(String name, boolean exclusive) implements DlmRequest {}
+    /**
+     * As {@link OpenLockspace}, but the lockspace outlives the client, until a matching {@link ReleaseLockspace}.
+     *
+     * @param nodir       whether the hash of a new name chooses its master; the first creation decides
+     * @param permissions who may take locks on this node, as for a file of root; 0 keeps them, at first 0600
+     */
+    record CreateLockspace(String name, boolean exclusive, boolean nodir, int permissions) implements DlmRequest {}
 
     /** As {@link OpenLockspace}, but refused with {@code ENOENT} unless the lockspace exists on this node. */
     record AttachLockspace(String name) implements DlmRequest {}

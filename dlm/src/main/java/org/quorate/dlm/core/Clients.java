@@ -18,6 +18,7 @@ import org.quorate.dlm.core.message.PeerMessage.Kind;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.Lockspaces;
 import org.quorate.dlm.core.state.Outbox;
+import org.quorate.dlm.core.state.UserClass;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 
@@ -42,8 +43,14 @@ final class Clients {
         final Map<Integer, LocalLock> locks = new LinkedHashMap<>();
         /** Its process; 0 if unknown. */
         int pid;
+        /** Its user; set when it connects. */
+        UserClass user = UserClass.OWNER;
         /** Whether it asked to be told when quorum is lost. */
         boolean watchesQuorum;
+
+        boolean mayUseReserve() {
+            return user == UserClass.OWNER && locks.size() < MODEST;
+        }
     }
 
     Clients(Outbox outbox, LocalLocks localLocks, Lockspaces lockspaces, AbandonedLocks abandoned,
@@ -68,8 +75,13 @@ final class Clients {
     }
 
     /** Records a client's process. */
-    void connected(long id, int pid) {
+    void connected(long id, int pid, UserClass user) {
         client(id).pid = pid;
+        client(id).user = user;
+    }
+
+    UserClass userOf(long id) {
+        return client(id).user;
     }
 
     private Client client(long id) {
@@ -111,7 +123,7 @@ final class Clients {
 
     void create(long id, long request, DlmRequest.CreateLockspace asked) {
         if (open(id, request, new DlmRequest.OpenLockspace(asked.name(), asked.exclusive()))) {
-            lockspaces.create(asked.name());
+            lockspaces.create(asked.name(), asked.nodir(), asked.permissions());
         }
     }
 
@@ -200,15 +212,16 @@ final class Clients {
             answer(id, request, asked.lock(), LockStatus.EINVAL, LockMode.IV);
         } else if (asked.flags().has(LockFlag.ORPHAN)) {
             adopt(id, client, request, asked);
-        } else if (localLocks.all().size() >= lockLimit + (client.locks.size() < MODEST ? lockLimit / 16 : 0)) {
+        } else if (localLocks.all().size() >= lockLimit + (client.mayUseReserve() ? lockLimit / 16 : 0)) {
             outbox.add(new LockEffect.Refuse(id, request, new Refused("ENOMEM",
                     "this node has reached its limit of " + lockLimit + " locks", "release some first")));
         } else {
             var lock = localLocks.create(asked.resource(), id, asked.lock());
             lock.pid = client.pid;
+            lock.refusable = !client.mayUseReserve();
             lockspaces.retain(lockspace);
             client.locks.put(asked.lock(), lock);
-            lock.refusable = client.locks.size() > MODEST;
+            lock.direct = lockspaces.isNodir(lockspace);
             localLocks.begin(lock, Kind.REQUEST, asked.mode(), asked.flags(), asked.value(), request);
             deadlines.begun(lock, asked.timeoutCentis(), now);
         }

@@ -37,17 +37,21 @@ final class Directory {
      * remembered then and answered by {@link #retry}.
      */
     Optional<NodeId> lookUp(LockResource resource, NodeId asker) {
-        var master = masters.get(resource);
-        if (master == null && (!choosing || isFrozen(resource))) {
-            deferred.computeIfAbsent(resource, _ -> new ArrayList<>()).add(asker);
-            return Optional.empty();
-        }
+        var master = assign(resource, asker) ? asker : masters.get(resource);
         if (master == null) {
-            masters.put(resource, asker);
-            lost.remove(resource);
-            return Optional.of(asker);
+            deferred.computeIfAbsent(resource, _ -> new ArrayList<>()).add(asker);
         }
-        return Optional.of(master);
+        return Optional.ofNullable(master);
+    }
+
+    /** Makes a node the master; false if the resource has one, or may have one elsewhere. */
+    boolean assign(LockResource resource, NodeId master) {
+        if (masters.containsKey(resource) || !choosing || isFrozen(resource)) {
+            return false;
+        }
+        masters.put(resource, master);
+        lost.remove(resource);
+        return true;
     }
 
     /**

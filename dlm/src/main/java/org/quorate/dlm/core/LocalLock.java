@@ -45,6 +45,8 @@ final class LocalLock {
     boolean persistent;
     /** Whether its client had so many locks that a master at its limit may refuse this one. */
     boolean refusable;
+    /** Whether its request goes to the directory node without a look-up (NODIR); false once that has refused it. */
+    boolean direct;
     /** Whether any operation had VALBLK; never reset. */
     boolean usesValue;
     /** The mode held; IV for none. During a conversion only {@link #sure} can be relied on. */
@@ -108,6 +110,7 @@ final class LocalLock {
 
     PeerMessage.Operate operation() {
         var sent = kind == PeerMessage.Kind.UNLOCK && request == 0 ? flags.with(LockFlag.QUIET) : flags;
+        sent = direct ? sent.with(PeerMessage.Operate.DIRECT) : sent;
         return new PeerMessage.Operate(kind, number, turn, resource, mode,
                 refusable ? sent.with(PeerMessage.Operate.REFUSABLE) : sent, offered);
     }

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -29,6 +28,7 @@ import org.quorate.dlm.core.message.Rendezvous;
 import org.quorate.dlm.core.message.StoredValue;
 import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LockEffect;
+import org.quorate.dlm.core.state.MasterHints;
 import org.quorate.dlm.core.state.Outbox;
 import org.quorate.wire.Refused;
 
@@ -38,11 +38,10 @@ final class LocalLocks {
     private final Consumer<LocalLock> ended;
     /** All locks of this node by number. */
     private final Map<Long, LocalLock> locks = new LinkedHashMap<>();
-    /** Remote masters seen in this epoch, oldest first. Only hints for new locks: a wrong one answers NotMaster. */
-    private final SequencedMap<LockResource, NodeId> hints = new LinkedHashMap<>();
+    /** Remote masters seen in this epoch. Only hints for new locks: a wrong one answers NotMaster. */
+    private final MasterHints hints;
     /** Locks that wait for the directory, by resource; may include some that have ended since. */
     private final Map<LockResource, List<LocalLock>> homeless = new LinkedHashMap<>();
-    private final int mostHints;
     private final PendingRequests unanswered;
     private final Predicate<LockResource> masteredHere;
     /** The members of the last recovered epoch, over which the directory is spread. */
@@ -55,7 +54,7 @@ final class LocalLocks {
     /** {@code ended} is told of each lock that is no more. */
     LocalLocks(Outbox outbox, PendingRequests unanswered, Predicate<LockResource> masteredHere,
             Consumer<LocalLock> ended, int mostHints) {
-        this.mostHints = mostHints;
+        hints = new MasterHints(mostHints);
         this.outbox = outbox;
         this.unanswered = unanswered;
         this.masteredHere = masteredHere;
@@ -100,7 +99,10 @@ final class LocalLocks {
             return;
         }
         if (lock.master == null) {
-            lock.master = masteredHere.test(lock.resource) ? outbox.self() : hints.get(lock.resource);
+            lock.master = masteredHere.test(lock.resource) ? outbox.self() : hints.find(lock.resource).orElse(null);
+        }
+        if (lock.master == null && lock.direct) {
+            lock.master = Rendezvous.directoryOf(lock.resource, roster.members().keySet());
         }
         if (lock.master == null) {
             lookUp(lock);
@@ -208,10 +210,7 @@ final class LocalLocks {
     void mastered(LockResource name, NodeId master) {
         unanswered.lookedUp(name);
         if (!master.equals(outbox.self())) {
-            hints.putLast(name, master);
-            if (hints.size() > mostHints) {
-                hints.pollFirstEntry();
-            }
+            hints.put(name, master);
         }
         var waiting = homeless.remove(name);
         if (waiting != null) {
@@ -234,7 +233,8 @@ final class LocalLocks {
             return;
         }
         assert lock.kind == Kind.REQUEST : "node " + from + " lost lock " + number;
-        hints.remove(lock.resource, from);
+        boolean wasHinted = hints.remove(lock.resource, from);
+        lock.direct &= wasHinted;
         lock.master = null;
         askAgain(lock);
     }

@@ -33,13 +33,14 @@ import org.quorate.dlm.core.state.LockEvent.Told;
 import org.quorate.dlm.core.state.Lockspaces;
 import org.quorate.dlm.core.state.Outbox;
 import org.quorate.dlm.core.state.UnfencedNodes;
+import org.quorate.dlm.core.state.UserClass;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 
 /** The lock daemon of one node: clients' requests and other dlmds' messages come in, answers and messages go out. */
 public final class LockDaemon {
     /** Between two slices of bulk work; leaves most of the time, here and on the masters, to other clients. */
-    private static final Duration SLICE_INTERVAL = Duration.ofMillis(5);
+    private static final Duration SLICE_INTERVAL = Duration.ofNanos(1_250_000);
 
     private final Outbox outbox;
     private final Directory directory;
@@ -98,7 +99,7 @@ public final class LockDaemon {
             case Heard heard -> hear(heard);
             case Asked asked -> ask(asked, now);
             case ClientGone(var client) -> clients.gone(client);
-            case ClientConnected(var client, var pid) -> clients.connected(client, pid);
+            case ClientConnected(var client, var pid, var user) -> clients.connected(client, pid, user);
             case TimePassed(var until) -> deadlines.passed(until);
             case SliceDue() -> slicing = false;
             case DeadlockCheckDue() -> deadlocks.check();
@@ -145,7 +146,7 @@ public final class LockDaemon {
     }
 
     private void workOneSlice(Moment now) {
-        abandoned.release(tuning.part());
+        abandoned.release(tuning.slice());
         hearSelf(now);
         if (recovery.isOpen()) {
             masters.dropSurplus(localLocks::isAsking).forEach(resource -> outbox.send(Rendezvous.directoryOf(
@@ -215,7 +216,7 @@ public final class LockDaemon {
                 localLocks.mastered(resource, master);
             }
             case PeerMessage.Remove(var resource) -> directory.remove(resource, from);
-            case PeerMessage.Operate asked -> masters.operate(from, asked);
+            case PeerMessage.Operate asked -> operate(from, asked);
             case PeerMessage.Answer answer -> localLocks.answered(from, answer);
             case PeerMessage.Blocking(var lock, var mode) -> localLocks.blocks(lock, mode);
             case PeerMessage.NotMaster(var lock, var turn) -> localLocks.notMaster(from, lock, turn);
@@ -230,13 +231,32 @@ public final class LockDaemon {
         }
     }
 
+    private void operate(NodeId from, PeerMessage.Operate asked) {
+        var resource = asked.resource();
+        if (asked.isDirect() && !masters.has(resource)
+                && Rendezvous.directoryOf(resource, recovery.roster().members().keySet()).equals(outbox.self())
+                && directory.assign(resource, outbox.self())) {
+            masters.begin(resource);
+        }
+        masters.operate(from, asked);
+    }
+
     private void ask(Asked asked, Moment now) {
         long client = asked.client();
         long request = asked.request();
         if (ArgumentRules.lacksLockspace(asked.asked())) {
             outbox.add(new LockEffect.Refuse(client, request, new Refused("EINVAL", "the request names no lockspace")));
-            return;
+        } else if (!lockspaces.permits(clients.userOf(client), asked.asked())) {
+            outbox.add(new LockEffect.Refuse(client, request, new Refused("EACCES", "permission denied",
+                    "only root may do this; others may lock where dlm_tool join -m allows it")));
+        } else {
+            serve(asked, now);
         }
+    }
+
+    private void serve(Asked asked, Moment now) {
+        long client = asked.client();
+        long request = asked.request();
         switch (asked.asked()) {
             case DlmRequest.OpenLockspace open -> clients.open(client, request, open);
             case DlmRequest.CloseLockspace close -> clients.close(client, request, close);
@@ -319,6 +339,11 @@ public final class LockDaemon {
 
     int locksHere() {
         return localLocks.all().size();
+    }
+
+    /** Whether a user may take locks in any lockspace of this node. */
+    public boolean admits(UserClass user) {
+        return lockspaces.anyAdmits(user);
     }
 
     /** Whether a program may still rely on a lock of this node. */

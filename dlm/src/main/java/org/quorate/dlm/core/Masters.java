@@ -39,16 +39,23 @@ final class Masters {
     private final UnfencedNodes victims;
     /** The resources mastered here. */
     private final Map<LockResource, Mastered> resources = new LinkedHashMap<>();
+    /** The resources that recovery and fencing visit: all, but from {@link #pause} to {@link #resume} the closed. */
+    private Collection<Map.Entry<LockResource, Mastered>> affected = resources.entrySet();
+    /** The queue entries of the resources that are not in {@link #affected}. */
+    private int unaffectedEntries;
     /** Whether locks may be granted; true only in a quorate epoch whose recovery is finished. */
     private boolean granting;
 
-    /** Resources without locks, oldest first, each with the number of sweeps when it became unused. */
+    /**
+     * Candidates for dropping, oldest first, each with the number of sweeps when it was listed. Has every resource
+     * without locks. One that is used again keeps its place: moving it each time would cost more than the lock.
+     */
     private final SequencedMap<LockResource, Integer> unused = new LinkedHashMap<>();
     /** The number of sweeps so far. */
     private int sweeps;
     /** Whether masters step down for their only user; false while a member runs release 0.1.0. */
     private boolean moving;
-    /** The entries of all queues; counted anew by {@link #grant} and {@link #free}. */
+    /** The entries of all queues; counted anew by {@link #resume} and {@link #free}. */
     private int entries;
     /** A resource, and whom it waits for if its last master is lost. A subclass, to save an object for each. */
     private static final class Mastered extends LockQueues {
@@ -57,7 +64,11 @@ final class Masters {
         /** The id of the node that sent the last request. */
         int lastUser;
         /** How many requests in a row came from {@link #lastUser} and found the resource unused. */
-        int streak;
+        byte streak;
+        /** Whether it is in {@link Masters#unused}. */
+        boolean listed;
+        /** Whether it was used since it was listed, which earns it another round. */
+        boolean reused;
 
         Mastered(Consumer<QueueOutcome> outcomes) {
             super(outcomes);
@@ -107,18 +118,21 @@ final class Masters {
             outbox.send(from, new PeerMessage.NotMaster(asked.lock(), asked.turn()));
             return;
         }
+        assert granting || !mastered.isOpen() : asked.resource() + " is open while nothing may be granted";
         var id = new LockId(from, asked.lock());
         if (entries >= tuning.masterLimit() && asked.isRefusable() && !mastered.has(id)) {
             outbox.send(from, new PeerMessage.Answer(asked.lock(), asked.turn(), LockStatus.EAGAIN, LockMode.IV,
                     PeerMessage.Answer.FULL, StoredValue.NONE, 0));
             return;
         }
-        boolean wasUnused = mastered.isUnused();
-        if (wasUnused) {
-            unused.remove(asked.resource());
-        }
         if (asked.kind() == PeerMessage.Kind.REQUEST) {
-            mastered.streak = wasUnused && mastered.lastUser == from.number() ? mastered.streak + 1 : 1;
+            if (mastered.lastUser == 0 && mastered.listed) {
+                // Its first lock, which may be held for long.
+                unused.remove(asked.resource());
+                mastered.listed = false;
+            }
+            boolean again = mastered.isUnused() && mastered.lastUser == from.number() && !asked.isDirect();
+            mastered.streak = (byte) (again ? Math.min(mastered.streak + 1, Byte.MAX_VALUE) : 1);
             mastered.lastUser = from.number();
         }
         entries -= mastered.size();
@@ -141,16 +155,63 @@ final class Masters {
         if (mastered.streak >= tuning.moveAfter() && mastered.lastUser != outbox.self().number()
                 && moving && granting && victims.isEmpty()) {
             unused.putFirst(resource, sweeps - 2);
+            mastered.listed = true;
+            mastered.reused = false;
+        } else if (mastered.listed) {
+            mastered.reused = true;
         } else {
-            unused.put(resource, sweeps);
+            list(resource, mastered);
         }
     }
 
-    /** Whether anything is granted at all. */
-    void grant(boolean mayGrant) {
-        granting = mayGrant;
-        entries = 0;
-        resources.forEach(this::adjust);
+    private void list(LockResource resource, Mastered mastered) {
+        unused.put(resource, sweeps);
+        mastered.listed = true;
+        mastered.reused = false;
+    }
+
+    /**
+     * Recovery begins, during which no operation arrives. An open resource that only this node uses has nothing to
+     * grant and nothing to lose, so it stays open and is not visited again.
+     */
+    void pause() {
+        granting = false;
+        affected = new ArrayList<>();
+        unaffectedEntries = 0;
+        for (var entry : resources.entrySet()) {
+            var mastered = entry.getValue();
+            if (mastered.isOpen() && mastered.isPrivateTo(outbox.self())) {
+                unaffectedEntries += mastered.size();
+            } else {
+                adjust(entry.getKey(), mastered);
+                affected.add(entry);
+            }
+        }
+    }
+
+    /** Recovery has ended; without quorum, all queues are closed. */
+    void resume(boolean quorate) {
+        granting = quorate;
+        if (!quorate) {
+            closeAll();
+        }
+        entries = unaffectedEntries;
+        affected.forEach(entry -> adjust(entry.getKey(), entry.getValue()));
+        affected = resources.entrySet();
+        unaffectedEntries = 0;
+    }
+
+    private void closeAll() {
+        resources.forEach(this::close);
+    }
+
+    /** Includes a resource that {@link #pause} left open in the recovery after all. */
+    private void close(LockResource resource, Mastered mastered) {
+        if (mastered.isOpen()) {
+            mastered.open(false);
+            unaffectedEntries -= mastered.size();
+            affected.add(Map.entry(resource, mastered));
+        }
     }
 
     /** Release 0.1.0 keeps one master for all its locks on a resource, which late answers about moves could corrupt. */
@@ -163,8 +224,8 @@ final class Masters {
         mastered.frozenUntil = victims.among(mastered.frozenUntil);
         mastered.open(granting && mastered.frozenUntil.isEmpty());
         entries += mastered.size();
-        if (mastered.isUnused()) {
-            unused.putIfAbsent(resource, sweeps);
+        if (mastered.isUnused() && !mastered.listed) {
+            list(resource, mastered);
         }
     }
 
@@ -177,8 +238,11 @@ final class Masters {
     LockEffect.Freed free(NodeId node) {
         int thawed = 0;
         int locks = 0;
-        entries = 0;
-        for (var entry : resources.entrySet()) {
+        if (!granting && node.equals(outbox.self())) {
+            closeAll();
+        }
+        entries = unaffectedEntries;
+        for (var entry : affected) {
             var mastered = entry.getValue();
             boolean frozen = !mastered.frozenUntil.isEmpty();
             if (node.equals(outbox.self()) || !mastered.isPrivateTo(outbox.self())) {
@@ -204,14 +268,18 @@ final class Masters {
      */
     void rebuild(EpochMembers before, EpochMembers now, Map<NodeId, List<HeldLock>> held,
             Predicate<LockResource> elsewhere, boolean more, SortedSet<NodeId> lostTo) {
-        granting = false;
+        assert !granting : "queues are rebuilt while they grant";
         var told = byResource(held);
         var unfenced = victims.among(lostTo);
         boolean selfStays = now.hasStill(outbox.self(), before) && !victims.has(outbox.self());
-        resources.forEach((resource, mastered) -> {
-            mastered.open(false);
+        if (!selfStays) {
+            closeAll();
+        }
+        told.keySet().stream().filter(this::has).forEach(resource -> close(resource, resources.get(resource)));
+        affected.forEach(entry -> {
+            var mastered = entry.getValue();
             mastered.frozenUntil = victims.carried(mastered.frozenUntil, more);
-            var locks = told.getOrDefault(resource, Collections.emptyMap());
+            var locks = told.getOrDefault(entry.getKey(), Collections.emptyMap());
             if (!selfStays || !locks.isEmpty() || !mastered.isPrivateTo(outbox.self())) {
                 align(mastered, before, now, locks);
             }
@@ -220,6 +288,7 @@ final class Masters {
             if (!has(resource) && !elsewhere.test(resource)
                     && locks.values().stream().anyMatch(HeldLock::masterLost)) {
                 var mastered = create(resource);
+                affected.add(Map.entry(resource, mastered));
                 mastered.frozenUntil = unfenced;
                 restoreInOrder(mastered, locks);
                 judgeValue(mastered, locks.values());
@@ -258,7 +327,7 @@ final class Masters {
         queues.valueAfterLoss(sure, used);
     }
 
-    /** Ages the unused resources: each expires at its second sweep. */
+    /** Ages the unused resources: each expires at its second sweep, unless it was used meanwhile. */
     void sweep() {
         sweeps++;
     }
@@ -279,13 +348,14 @@ final class Masters {
      */
     List<LockResource> dropSurplus(Predicate<LockResource> wanted) {
         var dropped = new ArrayList<LockResource>();
-        for (int i = 0; i < tuning.part() && hasSurplus(); i++) {
+        for (int i = 0; i < tuning.slice() && hasSurplus(); i++) {
             var resource = unused.pollFirstEntry().getKey();
             var mastered = resources.get(resource);
-            // Recovery may have restored locks on it. A frozen one is listed again when it thaws.
+            mastered.listed = false;
+            // One with locks is listed again when the last goes, and a frozen one when it thaws.
             boolean droppable = mastered.isUnused() && mastered.frozenUntil.isEmpty();
-            if (droppable && wanted.test(resource)) {
-                unused.put(resource, sweeps);
+            if (droppable && (mastered.reused || wanted.test(resource))) {
+                list(resource, mastered);
             } else if (droppable) {
                 resources.remove(resource);
                 dropped.add(resource);
@@ -298,6 +368,8 @@ final class Masters {
     void reset() {
         granting = false;
         entries = 0;
+        unaffectedEntries = 0;
+        affected.clear();
         resources.clear();
         unused.clear();
     }

@@ -187,7 +187,7 @@ final class Recovery {
         ready.clear();
         outbox.enter(installed.number());
         localLocks.interrupt();
-        masters.grant(false);
+        masters.pause();
         directory.forgetAskers();
         directory.choose(installed.quorate());
         if (!roster.has(outbox.self())) {
@@ -240,7 +240,7 @@ final class Recovery {
             more = !epoch.quorate();
             told = new TreeMap<>();
             masters.allowMoves(here.values().stream().allMatch(PeerMessage.Here::extended));
-            masters.grant(epoch.quorate());
+            masters.resume(epoch.quorate());
             localLocks.open();
             outbox.add(new LockEffect.Opened(epoch.number(), List.copyOf(roster.members().keySet()),
                     epoch.quorate(), localLocks.all().size(), masters.names().size(),

@@ -8,7 +8,7 @@ import java.util.Optional;
  * happens all the time.
  *
  * @param round         of the roll call, see {@link RollCall}
- * @param part          the most items in one message of a report or one slice of bulk work, at least 1
+ * @param part          the most items in one message of a report, at least 1
  * @param keptUnused    how long a resource that nobody uses stays mastered, at least
  * @param remembered    the most unused resources kept, and the most remote masters remembered
  * @param moveAfter     uncontended requests in a row from one other node after which the master steps down
@@ -35,6 +35,11 @@ public record Tuning(Duration round, int part, Duration keptUnused, int remember
         var half = token.dividedBy(2);
         return new Tuning(half.compareTo(SHORTEST_ROUND) > 0 ? half : SHORTEST_ROUND, PART, KEPT_UNUSED, REMEMBERED,
                 MOVE_AFTER, LOCK_LIMIT, Optional.empty());
+    }
+
+    /** The most items in one slice of bulk work. */
+    int slice() {
+        return Math.ceilDiv(part, 4);
     }
 
     /** The most locks, of all nodes together, that a master accepts from large clients. */

@@ -29,6 +29,7 @@ public abstract class FrameChannel extends ByteToMessageDecoder {
 
     /** Frames not yet handed to the socket; null if there are none. */
     private ByteBuf output;
+    private int longestFrame;
     private boolean flushQueued;
     private boolean lingering;
     private boolean greeted;
@@ -37,6 +38,11 @@ public abstract class FrameChannel extends ByteToMessageDecoder {
     protected FrameChannel(Reactor reactor, Hello self) {
         this.reactor = reactor;
         this.self = self;
+    }
+
+    /** Called before anything is read; returns the longest frame to accept. An exception closes the connection. */
+    protected int admit() throws IOException {
+        return Frame.MAXIMUM_BYTES;
     }
 
     /** The other side has identified itself. An exception closes the connection. */
@@ -131,12 +137,13 @@ public abstract class FrameChannel extends ByteToMessageDecoder {
     }
 
     @Override
-    public final void channelActive(ChannelHandlerContext active) {
+    public final void channelActive(ChannelHandlerContext active) throws IOException {
         context = active;
         if (closed) {
             active.close();
             return;
         }
+        longestFrame = admit();
         send(Greeting.of(self));
         reactor.schedule(Duration.ofSeconds(GREETING_SECONDS), () -> {
             if (!greeted) {
@@ -149,7 +156,7 @@ public abstract class FrameChannel extends ByteToMessageDecoder {
     protected final void decode(ChannelHandlerContext ignored, ByteBuf in, List<Object> none) throws IOException {
         while (!closed && in.readableBytes() >= Integer.BYTES) {
             long length = in.getUnsignedInt(in.readerIndex());
-            if (length < Frame.HEADER_BYTES || length > Frame.MAXIMUM_BYTES) {
+            if (length < Frame.HEADER_BYTES || length > longestFrame) {
                 throw new MalformedFrameException("invalid frame length " + length);
             }
             if (in.readableBytes() < Integer.BYTES + length) {

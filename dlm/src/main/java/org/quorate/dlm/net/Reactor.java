@@ -42,7 +42,7 @@ public final class Reactor implements Closeable {
 
     /** Read from a connection in one turn: a client that floods dlmd delays others by some 200 requests. */
     private static final int CLIENT_READ_BYTES = 8 * 1024;
-    private static final int PEER_READ_BYTES = 64 * 1024;
+    private static final int PEER_READ_BYTES = 16 * 1024;
 
     private final Transport transport;
     private final EventLoopGroup group;

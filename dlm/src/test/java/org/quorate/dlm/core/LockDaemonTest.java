@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.dlm.DlmEvent;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.DlmRequest;
@@ -22,6 +24,7 @@ import org.quorate.api.dlm.LockFlag;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.dlm.core.state.UserClass;
 
 class LockDaemonTest {
     private final ScriptedCluster cluster = new ScriptedCluster(USUAL);
@@ -51,6 +54,72 @@ class LockDaemonTest {
     }
 
     @Test
+    void dropsAResourceOnlyAfterItsUseHasEnded() {
+        for (int minute = 0; minute < 10; minute++) {
+            List.of(1, 2, 3).forEach(node -> use(node, 1));
+            assertThat(messages()).noneMatch(PeerMessage.NotMaster.class::isInstance);
+            cluster.pass(USUAL.keptUnused());
+        }
+        cluster.pass(USUAL.keptUnused().multipliedBy(3));
+        use(2, 1);
+        assertThat(messages()).anyMatch(PeerMessage.NotMaster.class::isInstance);
+    }
+
+    @Test
+    void nodirNeedsNoLookupAndKeepsTheMasterInPlace() {
+        for (int node : List.of(1, 2, 3)) {
+            cluster.ask(node, new DlmRequest.CreateLockspace(SPACE, false, true, 0));
+            use(node, 20);
+        }
+        assertThat(messages()).as("two remote nodes, 20 times, two operations with their answers").hasSize(2 * 20 * 4);
+    }
+
+    @Test
+    void nodirFindsMastersThatOtherNodesChose() {
+        cluster.ask(2, new DlmRequest.CreateLockspace(SPACE, false, true, 0));
+        for (int i = 0; i < 20; i++) {
+            cluster.ask(1, lock(i, "r" + i, EX));
+            cluster.ask(2, lock(i, "r" + i, EX, LockFlag.NOQUEUE));
+            assertThat(cluster.results()).containsExactly(i + " GRANTED", i + " EAGAIN");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, OWNER, true", "0, OTHER, false", "0600, GROUP, false", "0660, GROUP, true", "0660, OTHER, false",
+        "0644, OTHER, false", "0666, OTHER, true", "0606, GROUP, false"})
+    void permissionsDecideWhoMayLock(int permissions, UserClass user, boolean allowed) {
+        cluster.ask(1, new DlmRequest.CreateLockspace(SPACE, false, false, permissions));
+        cluster.feed(1, new LockEvent.ClientConnected(2, 77, user));
+        cluster.feed(1, new LockEvent.Asked(2, 1, new DlmRequest.AttachLockspace(SPACE)));
+        cluster.feed(1, new LockEvent.Asked(2, 2, lock(1, "a", EX)));
+        assertThat(cluster.locksOn(1)).isEqualTo(allowed ? 1 : 0);
+    }
+
+    @Test
+    void otherUsersNeitherAdministerNorUseTheReserve() {
+        var small = new ScriptedCluster(new Tuning(USUAL.round(), 400, USUAL.keptUnused(), 1, 8, 32, Optional.empty()));
+        small.ask(1, new DlmRequest.CreateLockspace(SPACE, false, false, 0666));
+        small.feed(1, new LockEvent.ClientConnected(1, 77, UserClass.OTHER));
+        small.ask(1, new DlmRequest.Purge(SPACE));
+        small.ask(1, new DlmRequest.ReleaseLockspace(SPACE, true));
+        small.ask(1, new DlmRequest.CreateLockspace("rgmanager", false, false, 0666));
+        IntStream.rangeClosed(1, 33).forEach(i -> small.ask(1, lock(i, "a", NL)));
+        assertThat(small.take(LockEffect.Refuse.class)).extracting(it -> it.refused().code())
+                .containsExactly("EACCES", "EACCES", "EACCES", "ENOMEM");
+    }
+
+    @Test
+    void grantsNothingOnAPrivateResourceWithoutQuorum() {
+        cluster.ask(1, lock(1, "a", PR));
+        cluster.beginEpoch(false);
+        cluster.ask(1, lock(2, "a", PR));
+        assertThat(cluster.results()).containsExactly("1 GRANTED");
+        cluster.beginEpoch(true);
+        cluster.deliver(Integer.MAX_VALUE);
+        assertThat(cluster.results()).containsExactly("2 GRANTED");
+    }
+
+    @Test
     void remoteHandoffTakesThreeUrgentMessages() {
         use(1, 1);
         use(3, 1);
@@ -66,7 +135,7 @@ class LockDaemonTest {
     void releasesTheLocksOfALargeClientInSlices() {
         IntStream.range(0, 5000).forEach(i -> cluster.ask(1, lock(i, "r" + i, EX)));
         cluster.feed(1, new LockEvent.ClientGone(1));
-        assertThat(cluster.locksOn(1)).isEqualTo(5000 - USUAL.part());
+        assertThat(cluster.locksOn(1)).isEqualTo(5000 - USUAL.slice());
         cluster.pass(Duration.ofSeconds(1));
         assertThat(cluster.locksOn(1)).isZero();
     }
@@ -149,7 +218,7 @@ class LockDaemonTest {
 
     @Test
     void purgesTheOrphansOfOneProcessOnAnotherNode() {
-        cluster.feed(2, new LockEvent.ClientConnected(1, 77));
+        cluster.feed(2, new LockEvent.ClientConnected(1, 77, UserClass.OWNER));
         cluster.ask(2, lock(1, "a", EX, LockFlag.PERSISTENT));
         cluster.feed(2, new LockEvent.ClientGone(1));
         cluster.ask(1, new DlmRequest.PurgeProcess(SPACE, 2, 78));

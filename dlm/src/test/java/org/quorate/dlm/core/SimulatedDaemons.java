@@ -22,6 +22,8 @@ import org.quorate.time.Moment;
 /** The lock daemons of the nodes that are on, the programs that use them, and what must hold between these. */
 final class SimulatedDaemons {
     static final String SPACE = "space";
+    /** One in so many clients switches its node to NODIR, so that nodes with and without it meet. */
+    private static final int NODIR_EVERY = 7;
     /** Reports come in many parts. */
     private static final Tuning TUNING = Tuning.of(Duration.ofSeconds(4)).scaledDown(2, Duration.ofSeconds(10));
 
@@ -94,6 +96,9 @@ final class SimulatedDaemons {
         var client = new SimulatedClient(++lastClient, values);
         clients.get(node).put(client.id, client);
         feed(node, client.ask(new DlmRequest.OpenLockspace(SPACE, false)));
+        if (client.id % NODIR_EVERY == 0) {
+            feed(node, client.ask(new DlmRequest.CreateLockspace(SPACE, false, true, 0)));
+        }
         return client;
     }
 

@@ -93,6 +93,12 @@ public sealed interface PeerMessage {
             ValueBlock value) implements PeerMessage {
         /** A flag that release 0.1.0 neither sets nor reads: a master at its limit may refuse this request. */
         public static final LockFlags REFUSABLE = new LockFlags(0x20000000);
+        /** Another such flag: the request was sent to the directory node, which is to master the resource if it can. */
+        public static final LockFlags DIRECT = new LockFlags(0x10000000);
+
+        public boolean isDirect() {
+            return kind == Kind.REQUEST && (flags.bits() & DIRECT.bits()) != 0;
+        }
 
         public boolean isRefusable() {
             return kind == Kind.REQUEST && (flags.bits() & REFUSABLE.bits()) != 0;

@@ -27,6 +27,11 @@ public final class Rendezvous {
         return best;
     }
 
+    /** A hash that, unlike {@link String#hashCode}, rarely collides for similar names. */
+    public static int fingerprint(LockResource resource) {
+        return (int) mix(hash(resource));
+    }
+
     private static long hash(LockResource resource) {
         return hash(hash(0xcbf29ce484222325L, resource.lockspace()) * 31, resource.name());
     }

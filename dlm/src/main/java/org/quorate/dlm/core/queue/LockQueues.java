@@ -113,6 +113,10 @@ public class LockQueues {
         }
     }
 
+    public boolean isOpen() {
+        return open;
+    }
+
     /** Removes locks and returns their number. A writer that goes uncleanly invalidates the value block. */
     public int drop(Predicate<LockId> gone, boolean uncleanly) {
         int dropped = 0;
@@ -371,7 +375,8 @@ public class LockQueues {
     }
 
     private void clearIfUnused() {
-        if (isUnused()) {
+        // Most resources never have a value, and a new object for each unlock would keep the collector busy.
+        if (isUnused() && (value.sequence() != 0 || !value.valid())) {
             value = value.cleared();
         }
     }

@@ -34,7 +34,7 @@ public sealed interface LockEvent {
     record ClientGone(long client) implements LockEvent {}
 
     /** A client has connected from this process. */
-    record ClientConnected(long client, int pid) implements LockEvent {}
+    record ClientConnected(long client, int pid, UserClass user) implements LockEvent {}
 
     /** The time limits up to this moment have passed. */
     record TimePassed(Moment until) implements LockEvent {}

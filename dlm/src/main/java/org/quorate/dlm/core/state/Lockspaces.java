@@ -5,14 +5,15 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.dlm.DlmReply;
+import org.quorate.api.dlm.DlmRequest;
 
 /** The lockspaces in use on this node. cmand is told while there are any: if dlmd dies then, the node is fenced. */
 public final class Lockspaces {
     private final Outbox outbox;
     /** By name, the clients that have it open, plus its locks, plus its creations; always positive. */
     private final SortedMap<String, Integer> references = new TreeMap<>();
-    /** By name, the creations that are not released yet; always positive. */
-    private final SortedMap<String, Integer> creations = new TreeMap<>();
+    /** By name, the creations that are not released yet; their count is always positive. */
+    private final SortedMap<String, Created> creations = new TreeMap<>();
     /** Requests to open a lockspace; each is answered only once cmand knows that this node holds state. */
     private final List<Opening> openings = new ArrayList<>();
     /** The number of the latest HoldState; only grows. */
@@ -27,6 +28,10 @@ public final class Lockspaces {
     private boolean recovered;
     /** Whether {@link #openings} wait for the first recovery; never together with {@link #recovered}. */
     private boolean joining;
+
+    private record Created(int count, boolean nodir, int permissions) {
+        static final Created NEVER = new Created(0, false, 0);
+    }
 
     private record Opening(long client, long request, long after) {}
 
@@ -46,19 +51,48 @@ public final class Lockspaces {
     }
 
     /** Keeps a lockspace even while nothing uses it. */
-    public void create(String name) {
-        creations.merge(name, 1, Integer::sum);
+    public void create(String name, boolean nodir, int permissions) {
+        creations.merge(name, new Created(1, nodir, permissions), (old, _) ->
+                new Created(old.count() + 1, old.nodir(), permissions == 0 ? old.permissions() : permissions));
         retain(name);
     }
 
     /** Undoes one {@link #create}. */
     public void destroy(String name) {
-        creations.compute(name, (_, count) -> count == 1 ? null : count - 1);
+        creations.compute(name, (_, old) ->
+                old.count() == 1 ? null : new Created(old.count() - 1, old.nodir(), old.permissions()));
         release(name);
     }
 
     public int creations(String name) {
-        return creations.getOrDefault(name, 0);
+        return creations.getOrDefault(name, Created.NEVER).count();
+    }
+
+    public boolean isNodir(String name) {
+        return creations.getOrDefault(name, Created.NEVER).nodir();
+    }
+
+    /** Whether a user may make a request. Others than the owner may only handle their own locks, where permitted. */
+    public boolean permits(UserClass user, DlmRequest request) {
+        return user == UserClass.OWNER || switch (request) {
+            case DlmRequest.OpenLockspace asked -> admits(user, asked.name());
+            case DlmRequest.AttachLockspace asked -> admits(user, asked.name());
+            case DlmRequest.Lock asked -> admits(user, asked.resource().lockspace());
+            case DlmRequest.Convert _, DlmRequest.Unlock _, DlmRequest.CloseLockspace _, DlmRequest.WatchQuorum _,
+                    DlmRequest.JoinTransaction _, DlmRequest.CancelDeadlocked _ -> true;
+            case DlmRequest.CreateLockspace _, DlmRequest.ReleaseLockspace _, DlmRequest.OrphansQuery _,
+                    DlmRequest.Purge _, DlmRequest.PurgeProcess _, DlmRequest.LockspacesQuery _,
+                    DlmRequest.LocksQuery _, DlmRequest.MoreLocksQuery _, DlmRequest.CheckDeadlocks _ -> false;
+        };
+    }
+
+    private boolean admits(UserClass user, String name) {
+        return user.mayUse(creations.getOrDefault(name, Created.NEVER).permissions());
+    }
+
+    /** Whether a user may take locks in any lockspace. */
+    public boolean anyAdmits(UserClass user) {
+        return creations.keySet().stream().anyMatch(name -> admits(user, name));
     }
 
     public boolean exists(String name) {
