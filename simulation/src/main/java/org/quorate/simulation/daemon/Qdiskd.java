@@ -56,8 +56,11 @@ final class Qdiskd {
             case QdiskEffect.RunHeuristic(var index, _) -> process.at(node.now().plus(HEURISTIC_TIME), () ->
                     on(new QdiskEvent.HeuristicEnded(index, !node.failingHeuristics().contains(index), "fault")));
             case QdiskEffect.Lease(var number, var lease) -> {
-                node.site().world().happened(new WorldEvent.DiskVotesLeased(node.machine().id(), incarnation,
-                        node.now(), lease.granted().isEmpty() ? node.now() : new Moment(lease.untilNanos())));
+                // qdiskd may not have noticed yet that its cmand has exited; nobody gets such a lease.
+                if (node.cmand().isPresent()) {
+                    node.site().world().happened(new WorldEvent.DiskVotesLeased(node.machine().id(), incarnation,
+                            node.now(), lease.granted().isEmpty() ? node.now() : new Moment(lease.untilNanos())));
+                }
                 cman.ask(lease, _ -> on(new QdiskEvent.LeaseAccepted(number)));
             }
             case QdiskEffect.AskCman(var request) -> cman.tell(request);
