@@ -32,7 +32,9 @@ export async function simulate(real, forms) {
   async function answer(node, path, known) {
     if (path !== 'status') return { hello: { cluster: 'large' }, 'config/active': { text }, forms }[path] ?? [];
     if (known === tag) await once(changes, 'change', { signal: AbortSignal.timeout(2000) }).catch(() => {});
-    return { tag, changed: known === tag ? [] : [{ ...real, cluster: 'large', node, nodes, services }] };
+    const patch = known !== '';
+    const status = { ...real, cluster: 'large', node, nodes, services: patch ? services.slice(0, 100) : services };
+    return { tag, patch, changed: known === tag ? [] : [status] };
   }
 
   const agents = {};
@@ -40,7 +42,8 @@ export async function simulate(real, forms) {
     const pem = newIdentity(node);
     const server = createSecureServer({ key: pem, cert: pem }, async (request, response) => {
       await once(request.resume(), 'end');
-      response.end(JSON.stringify(await answer(node, ...request.url.replace('/agent/v1/', '').split('?tag='))));
+      const [path, known] = request.url.replace('/agent/v1/', '').split('?patch=true&tag=');
+      response.end(JSON.stringify(await answer(node, path, known)));
     });
     await once(server.listen(0, '127.0.0.1'), 'listening');
     const fingerprint = createHash('sha256').update(new X509Certificate(pem).raw).digest('hex');

@@ -110,7 +110,7 @@ for (const pem of identities) {
   for (let i = 0; i < 8 && streams < 200; i++, streams++) {
     const [opened] = await once(
       connection
-        .request({ ':path': '/api/v1/clusters/large/stream', cookie })
+        .request({ ':path': '/api/v1/clusters/large/stream', 'accept-encoding': 'gzip', cookie })
         .on('close', () => streams--)
         .resume(),
       'response',

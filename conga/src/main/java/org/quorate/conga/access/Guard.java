@@ -84,6 +84,10 @@ public final class Guard {
         return findAccount(call).filter(account -> may(call, account, Permission.VIEW, cluster)).isPresent();
     }
 
+    public boolean isLoggedIn(Exchange call) {
+        return findAccount(call).isPresent();
+    }
+
     void requireFresh(Exchange call) {
         if (findLogin(call).filter(sessions::fresh).isEmpty()) {
             throw new ApiException(403, "fresh-login", "enter your password again for this; a token is not enough");

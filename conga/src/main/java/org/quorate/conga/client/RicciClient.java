@@ -105,7 +105,7 @@ public final class RicciClient implements Closeable {
     }
 
     public NodeStatus.Poll poll(String tag) throws IOException {
-        return call("GET", "status?tag=" + encode(tag), new byte[0], NodeStatus.Poll.class, QUICK);
+        return call("GET", "status?patch=true&tag=" + encode(tag), new byte[0], NodeStatus.Poll.class, QUICK);
     }
 
     public NodeStatus status() throws IOException {

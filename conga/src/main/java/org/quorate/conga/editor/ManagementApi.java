@@ -20,7 +20,7 @@ final class ManagementApi implements Closeable {
 
     ManagementApi(Router<Permission> router, Paths paths) throws IOException {
         node = ManagedNode.open(paths, tasks);
-        router.add("GET", "/api/v1/status", Permission.VIEW, call -> node.status().poll(call.parameter("tag")));
+        router.add("GET", "/api/v1/status", Permission.VIEW, call -> node.status().poll(call.parameter("tag"), false));
         router.add("POST", DraftApi.CLUSTER + "/service-actions", Permission.SERVICE, call -> {
             var operation = call.body(Operation.class);
             if (!Operation.SERVICE_ACTIONS.containsKey(operation.action())) {

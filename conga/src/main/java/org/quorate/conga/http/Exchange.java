@@ -202,11 +202,7 @@ public final class Exchange {
     }
 
     /** Sends a part of an event stream. It fails when the client reads nothing for the idle timeout. */
-    public void stream(byte[] events) throws IOException {
-        if (!answered()) {
-            respondWith("Content-Type", "text/event-stream");
-            respondWith("X-Accel-Buffering", "no");
-        }
+    void stream(byte[] events) throws IOException {
         Content.Sink.write(response, false, ByteBuffer.wrap(events));
     }
 

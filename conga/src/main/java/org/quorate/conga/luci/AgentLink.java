@@ -21,6 +21,8 @@ final class AgentLink implements Closeable {
     private volatile Report report = new Report(NodeStatus.stopped(List.of()), "connecting");
     /** Whether the machine was last seen in another cluster, which the users of this one must not reach. */
     private volatile boolean foreign;
+    /** The status that belongs to the last tag; only the link's thread uses it. */
+    private NodeStatus status = NodeStatus.stopped(List.of());
 
     /** The node's status, or the reason why there is none. */
     record Report(NodeStatus status, String trouble) {}
@@ -61,7 +63,8 @@ final class AgentLink implements Closeable {
     private String poll(String tag) {
         try {
             var answer = client.poll(tag);
-            answer.changed().forEach(status -> {
+            answer.changed().forEach(sent -> {
+                status = answer.patch() ? status.patchedBy(sent) : sent;
                 foreign = status.member() ? !status.cluster().equals(cluster) : foreign;
                 report = foreign ? new Report(NodeStatus.stopped(List.of()), FOREIGN) : new Report(status, "");
             });

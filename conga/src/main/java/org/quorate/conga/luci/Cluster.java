@@ -24,13 +24,15 @@ final class Cluster implements Closeable {
 
     private final String name;
     private final Identity identity;
+    private final Runnable changed;
     private final Timeline timeline;
     private final ClusterTarget target;
     private final Changes changes = new Changes();
     private final SortedMap<String, AgentLink> links = new ConcurrentSkipListMap<>();
     private volatile Publication latest;
 
-    Cluster(String name, Identity identity, Path folder) throws IOException {
+    Cluster(String name, Identity identity, Path folder, Runnable changed) throws IOException {
+        this.changed = changed;
         this.name = name;
         this.identity = identity;
         timeline = new Timeline(folder.resolve("events.json"));
@@ -59,14 +61,14 @@ final class Cluster implements Closeable {
         });
         tasks.sort(Comparator.comparingLong(one -> -one.task().atMs()));
         var status = best("").map(link -> link.report().status()).orElse(NodeStatus.stopped(List.of()));
-        // During an update, the node with the newest epoch may still have the old version.
-        int version = links.values().stream().mapToInt(link -> link.report().status().configVersion()).max().orElse(0);
-        timeline.observe(status, version, System.currentTimeMillis());
+        timeline.observe(status, links.values().stream().map(link -> link.report().status()).toList(),
+                System.currentTimeMillis());
         var next = new ClusterState(name, status, agents, tasks.stream().limit(SHOWN).toList(),
                 timeline.events().stream().limit(SHOWN).toList());
         if (!next.equals(state())) {
             latest = latest.next(next);
             changes.signal();
+            changed.run();
         }
     }
 

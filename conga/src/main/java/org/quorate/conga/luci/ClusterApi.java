@@ -36,12 +36,15 @@ final class ClusterApi {
     ClusterApi(Router<Permission> router, Clusters clusters, Guard guard) {
         this.clusters = clusters;
         var drafts = new DraftApi(router, mask, call -> clusters.of(call).target());
-        router.add("GET", "/api/v1/clusters", Permission.SELF, call -> clusters.all().stream()
-                .filter(one -> guard.mayView(call, one.name())).map(Cluster::state).toList())
+        var streams = new StateStreams(clusters, guard);
+        router.action("GET", "/api/v1/stream", Permission.SELF, streams::all)
+                .summary("All clusters as events: snapshot, patch, gone and alive").returnsText("text/event-stream");
+        router.add("GET", "/api/v1/clusters", Permission.SELF,
+                call -> streams.visible(call).stream().map(Cluster::state).toList())
                 .summary("The clusters that you may view").returns(ClusterState[].class);
         router.add("GET", CLUSTER + "/state", Permission.VIEW, call -> clusters.of(call).state())
                 .summary("Nodes, services and recent tasks").returns(ClusterState.class);
-        router.action("GET", CLUSTER + "/stream", Permission.VIEW, new StateStreams(clusters, guard))
+        router.action("GET", CLUSTER + "/stream", Permission.VIEW, streams::one)
                 .summary("The state as events: snapshot, patch and alive").returnsText("text/event-stream");
         router.add("GET", CLUSTER + "/events", Permission.VIEW, call -> clusters.of(call).timeline().events())
                 .summary("The changes that luci has seen").returns(Timeline.Event[].class);

@@ -12,12 +12,14 @@ import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Json;
+import org.quorate.conga.node.Changes;
 import org.quorate.conga.security.Identity;
 
 /** All clusters of this console. */
 final class Clusters implements Closeable {
     private final Path folder;
     private final Identity identity;
+    private final Changes changes = new Changes();
     private final SortedMap<String, Cluster> byName = new ConcurrentSkipListMap<>();
 
     Clusters(Path folder, Identity identity) throws IOException {
@@ -29,10 +31,16 @@ final class Clusters implements Closeable {
     }
 
     private Cluster open(Registration stored) throws IOException {
-        var cluster = new Cluster(stored.name(), identity, stored.data(folder));
+        var cluster = new Cluster(stored.name(), identity, stored.data(folder), changes::signal);
         stored.agents().forEach(cluster::link);
         byName.put(stored.name(), cluster);
+        changes.signal();
         return cluster;
+    }
+
+    /** Counts the changes of any cluster, and of their list. */
+    Changes changes() {
+        return changes;
     }
 
     Collection<Cluster> all() {
@@ -63,6 +71,7 @@ final class Clusters implements Closeable {
         var stored = Registration.load(folder, cluster.name());
         Files.delete(stored.file(folder));
         byName.remove(cluster.name());
+        changes.signal();
         cluster.close();
         try (var files = Files.walk(Files.createDirectories(stored.data(folder)))) {
             for (var file : files.toList().reversed()) {

@@ -27,6 +27,7 @@ import org.quorate.conga.http.WebServer;
 import org.quorate.conga.security.HostCertificate;
 import org.quorate.conga.security.Identity;
 import org.quorate.conga.security.Permission;
+import org.quorate.system.HeapSizing;
 import org.quorate.system.Paths;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,8 +49,6 @@ public final class Luci implements Closeable {
     private final Clusters clusters;
     private final WebServer server;
     private final ServerCertificate certificate;
-    /** The heap's size after the last full collection; only the timer's thread uses it. */
-    private long heapBytes = Runtime.getRuntime().totalMemory();
 
     /** {@code certificate} says whether this connection has one to log in with. */
     private record About(String mode, boolean setup, String fingerprint, boolean certificate) {}
@@ -82,7 +81,7 @@ public final class Luci implements Closeable {
         server.start();
         timer.scheduleWithFixedDelay(audit::sealFinishedDay, 1, 1, TimeUnit.MINUTES);
         timer.scheduleWithFixedDelay(this::saveEvents, 10, 10, TimeUnit.SECONDS);
-        timer.scheduleWithFixedDelay(this::trimHeap, 500, 500, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(new HeapSizing(0, 4.0 / 3)::check, 500, 500, TimeUnit.MILLISECONDS);
         LOG.info("listening on port {}, fingerprint {}{}", port(), certificate.fingerprint(),
                 accounts.isEmpty() ? "; run 'luci_admin init' for the first log-in" : "");
     }
@@ -125,14 +124,6 @@ public final class Luci implements Closeable {
 
     void reloadCertificate() {
         certificate.reload();
-    }
-
-    /** The serial collector would fill the largest allowed heap with old states before it collects any of them. */
-    private void trimHeap() {
-        if (Runtime.getRuntime().totalMemory() > heapBytes + heapBytes / 3) {
-            System.gc();
-            heapBytes = Runtime.getRuntime().totalMemory();
-        }
     }
 
     private void saveEvents() {

@@ -1,23 +1,27 @@
 package org.quorate.conga.luci;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.quorate.conga.access.Guard;
 import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.EventStream;
 import org.quorate.conga.http.Exchange;
-import org.quorate.conga.http.Router;
+import org.quorate.conga.http.ServerEvent;
+import org.quorate.conga.node.Changes;
 
-/** Sends a cluster's state as server-sent events. A slow reader gets only the latest state, so nothing is queued. */
-final class StateStreams implements Router.Action {
+/** Sends clusters' states as server-sent events. A slow reader gets only the latest state, so nothing is queued. */
+final class StateStreams {
     private static final int MOST = 200;
     private static final int PER_USER = 8;
     private static final Duration HEARTBEAT = Duration.ofSeconds(4);
-    private static final byte[] ALIVE = "event: alive\ndata:\n\n".getBytes(UTF_8);
+    private static final ServerEvent ALIVE = new ServerEvent("alive", Map.of());
 
     private final Clusters clusters;
     private final Guard guard;
@@ -29,22 +33,58 @@ final class StateStreams implements Router.Action {
         this.guard = guard;
     }
 
-    @Override
-    public void handle(Exchange call) throws IOException, InterruptedException {
+    /** Follows the cluster in the request's path. */
+    void one(Exchange call) throws IOException, InterruptedException {
         var cluster = clusters.of(call);
+        follow(call, cluster.changes(), () -> Optional.of(List.of(cluster))
+                .filter(_ -> guard.mayView(call, cluster.name()) && clusters.all().contains(cluster)));
+    }
+
+    /** Follows all clusters that the user may view. */
+    void all(Exchange call) throws IOException, InterruptedException {
+        follow(call, clusters.changes(), () -> Optional.of(visible(call)).filter(_ -> guard.isLoggedIn(call)));
+    }
+
+    List<Cluster> visible(Exchange call) {
+        return clusters.all().stream().filter(one -> guard.mayView(call, one.name())).toList();
+    }
+
+    /** Sends the clusters that {@code allowed} gives, until it gives no list. */
+    private void follow(Exchange call, Changes changes, Supplier<Optional<List<Cluster>>> allowed)
+            throws IOException, InterruptedException {
         admit(call.user());
         try {
-            long sent = -1;
-            while (guard.mayView(call, cluster.name()) && clusters.all().contains(cluster)) {
-                long changes = cluster.changes().count();
-                var latest = cluster.latest();
-                call.stream(latest.number() == sent ? ALIVE : latest.eventAfter(sent));
-                sent = latest.number();
-                cluster.changes().await(changes, HEARTBEAT);
+            var out = new EventStream(call);
+            var sent = new HashMap<Cluster, Long>();
+            long seen = changes.count();
+            for (var shown = allowed.get(); shown.isPresent(); shown = allowed.get()) {
+                for (var event : news(shown.get(), sent)) {
+                    out.send(event);
+                }
+                changes.await(seen, HEARTBEAT);
+                seen = changes.count();
             }
+            out.finish();
         } finally {
             release(call.user());
         }
+    }
+
+    /** The events that bring a reader up to date. Updates {@code sent}, the number of each state that it has. */
+    private static List<ServerEvent> news(List<Cluster> shown, Map<Cluster, Long> sent) {
+        var events = new ArrayList<ServerEvent>();
+        sent.keySet().stream().filter(old -> !shown.contains(old))
+                .forEach(old -> events.add(new ServerEvent("gone", Map.of("name", old.name()))));
+        sent.keySet().retainAll(shown);
+        for (var cluster : shown) {
+            var latest = cluster.latest();
+            long known = sent.getOrDefault(cluster, -1L);
+            if (known != latest.number()) {
+                events.add(latest.eventAfter(known));
+                sent.put(cluster, latest.number());
+            }
+        }
+        return events.isEmpty() ? List.of(ALIVE) : events;
     }
 
     private synchronized void admit(String user) {

@@ -17,6 +17,8 @@ final class Timeline {
     private final Path file;
     private volatile List<Event> events;
     private List<Event> saved;
+    /** The last status; null at first. Each node reports each change, so most calls repeat it. */
+    private NodeStatus observed;
     /** The latest event about each subject. */
     private final Map<String, Event> latest = new HashMap<>();
 
@@ -35,13 +37,24 @@ final class Timeline {
     }
 
     /** Records the differences from what was seen before. For one thread at a time. */
-    void observe(NodeStatus status, int configVersion, long now) {
+    void observe(NodeStatus status, List<NodeStatus> reports, long now) {
+        // During an update, the node with the newest epoch may still have the old version.
+        int version = reports.stream().mapToInt(NodeStatus::configVersion).max().orElse(0);
+        if (status.member()) {
+            record(List.of(new Event(now, "config", "", String.valueOf(version), "")));
+        }
+        if (!status.equals(observed)) {
+            observed = status;
+            recordStates(status, now);
+        }
+    }
+
+    private void recordStates(NodeStatus status, long now) {
         if (!status.member()) {
             record(unknown("node|service|quorum", now));
             return;
         }
         var seen = new ArrayList<Event>();
-        seen.add(new Event(now, "config", "", String.valueOf(configVersion), ""));
         status.nodes().forEach(node -> seen.add(new Event(now, "node", node.name(), node.state(), "")));
         seen.add(new Event(now, "quorum", "", status.quorum().quorate() ? "quorate" : "inquorate", ""));
         if (status.servicesKnown()) {

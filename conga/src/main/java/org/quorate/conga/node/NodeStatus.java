@@ -1,6 +1,9 @@
 package org.quorate.conga.node;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The cluster as one node sees it.
@@ -27,8 +30,12 @@ public record NodeStatus(String cluster, String node, int configVersion, Quorum 
     public record Service(String name, String state, String owner, String lastOwner, int restarts, long sinceMs,
             boolean frozen, boolean partial) {}
 
-    /** The answer to a long poll. It holds the status only if the caller had another tag. */
-    public record Poll(String tag, List<NodeStatus> changed) {}
+    /**
+     * The answer to a long poll. It holds the status only if the caller had another tag.
+     *
+     * @param patch whether the status has only the services that changed since the caller's tag
+     */
+    public record Poll(String tag, List<NodeStatus> changed, boolean patch) {}
 
     /** A service's state, or {@code unknown} if its owner is gone: its record still says "started" then. */
     public String stateOf(Service service) {
@@ -39,6 +46,26 @@ public record NodeStatus(String cluster, String node, int configVersion, Quorum 
 
     public NodeStatus withServices(List<Service> some) {
         return new NodeStatus(cluster, node, configVersion, quorum, nodes, servicesKnown, locked, some, tasks);
+    }
+
+    /** This status with only the services that differ from an earlier one's; empty if any was added or removed. */
+    public Optional<NodeStatus> patchFrom(NodeStatus earlier) {
+        if (!serviceNames().equals(earlier.serviceNames())) {
+            return Optional.empty();
+        }
+        return Optional.of(withServices(IntStream.range(0, services.size())
+                .filter(i -> !services.get(i).equals(earlier.services.get(i))).mapToObj(services::get).toList()));
+    }
+
+    /** The inverse of {@link #patchFrom}. */
+    public NodeStatus patchedBy(NodeStatus patch) {
+        var changed = new HashMap<String, Service>();
+        patch.services.forEach(one -> changed.put(one.name(), one));
+        return patch.withServices(services.stream().map(one -> changed.getOrDefault(one.name(), one)).toList());
+    }
+
+    private List<String> serviceNames() {
+        return services.stream().map(Service::name).toList();
     }
 
     public boolean member() {

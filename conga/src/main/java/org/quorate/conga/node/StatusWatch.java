@@ -20,8 +20,6 @@ import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.conga.http.ApiException;
-import org.quorate.conga.http.Json;
-import org.quorate.conga.security.Tokens;
 import org.quorate.system.Paths;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
@@ -38,6 +36,7 @@ public final class StatusWatch implements Closeable {
     private final Paths paths;
     private final Tasks tasks;
     private final Changes changes;
+    private final RecentStatuses answered = new RecentStatuses();
     private CmanClient cman;
     private FrameClient<RgRequest, RgReply, RgEvent> rgmanager;
 
@@ -50,16 +49,14 @@ public final class StatusWatch implements Closeable {
     }
 
     /** Returns at once if the status differs from the tagged one, and otherwise at the next event or after 2 s. */
-    public NodeStatus.Poll poll(String known) throws IOException, InterruptedException {
+    public NodeStatus.Poll poll(String known, boolean patches) throws IOException, InterruptedException {
         long seen = changes.count();
-        var answer = compare(known);
-        return answer.changed().isEmpty() && changes.await(seen, POLL) ? compare(known) : answer;
+        var answer = compare(known, patches);
+        return answer.changed().isEmpty() && changes.await(seen, POLL) ? compare(known, patches) : answer;
     }
 
-    private NodeStatus.Poll compare(String known) throws IOException {
-        var status = read();
-        String tag = Tokens.digest(Json.bytes(status));
-        return new NodeStatus.Poll(tag, tag.equals(known) ? List.of() : List.of(status));
+    private synchronized NodeStatus.Poll compare(String known, boolean patches) throws IOException {
+        return answered.answer(read(), known, patches);
     }
 
     public synchronized NodeStatus read() throws IOException {

@@ -38,7 +38,8 @@ final class AgentApi implements Router.Endpoint {
         router.action("POST", V1 + "enrolment", Access.ANY_CERTIFICATE, this::enrol);
         router.action("DELETE", V1 + "enrolment", Access.READ, call -> clients.revoke(fingerprint(call)));
         router.add("GET", V1 + "hello", Access.READ, _ -> node.greeting());
-        router.add("GET", V1 + "status", Access.READ, call -> node.status().poll(call.parameter("tag")));
+        router.add("GET", V1 + "status", Access.READ,
+                call -> node.status().poll(call.parameter("tag"), call.parameter("patch").equals("true")));
         router.add("GET", V1 + "explain", Access.READ, call -> node.status().explain(call.parameter("service")));
         router.action("GET", "/metrics", Access.READ, call -> call.send(200,
                 "text/plain; version=0.0.4; charset=utf-8", Metrics.of(node.status().read()).getBytes(UTF_8)));

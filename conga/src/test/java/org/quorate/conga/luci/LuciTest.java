@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,7 +63,7 @@ class LuciTest {
             all: GET /session, DELETE /session, POST /session/fresh, GET /session/list, DELETE /session/list/{id}
             all: PUT /password, GET /tokens, POST /tokens, DELETE /tokens/{id}, GET /clusters
             all: GET ~/state, GET ~/stream, GET ~/events, GET ~/explain, GET ~/versions, GET ~/versions/{version}
-            all: GET ~/forms, GET ~/forms/{agent}, GET ~/draft, GET /openapi.json
+            all: GET ~/forms, GET ~/forms/{agent}, GET ~/draft, GET /openapi.json, GET /stream
             PLANNER CONFIGURATOR CLUSTER_ADMIN: PUT ~/draft, PATCH ~/draft, DELETE ~/draft, POST ~/draft/undo
             PLANNER CONFIGURATOR CLUSTER_ADMIN: POST ~/draft/rebase, POST ~/draft/preview
             CONFIGURATOR CLUSTER_ADMIN: POST ~/draft/apply, POST ~/draft/fence-test, POST ~/versions/{version}/rollback
@@ -363,6 +364,30 @@ class LuciTest {
         for (var stream : streams) {
             assertThat(new String(stream.readAllBytes(), UTF_8)).startsWith("event: snapshot");
         }
+    }
+
+    @Test
+    @Timeout(60)
+    void streamsTheVisibleClustersWithGzipUntilLogOut() throws Exception {
+        grantBob("alpha", Role.VIEWER);
+        var session = nobody.logIn("bob");
+        var body = session.with("Accept-Encoding", "gzip").open("GET", "/stream", "").body();
+        try (var in = new GZIPInputStream(body)) {
+            assertThat(nextChange(in)).startsWith("event: snapshot\ndata: {\"name\":\"alpha\"");
+            grantBob("beta", Role.VIEWER);
+            assertThat(nextChange(in)).isEqualTo("event: gone\ndata: {\"name\":\"alpha\"}\n\n");
+            session.call("DELETE", "/session", "").ok();
+            assertThat(new String(in.readAllBytes(), UTF_8)).doesNotContain("alpha");
+        }
+    }
+
+    /** The next event that adds or removes a cluster. A Reader would wait for more than has arrived. */
+    private static String nextChange(InputStream in) throws IOException {
+        var event = new StringBuilder();
+        while (event.indexOf("\n\n") < 0) {
+            event.appendCodePoint(in.read());
+        }
+        return event.toString().matches("(?s)event: (alive|patch).*") ? nextChange(in) : event.toString();
     }
 
     @Test

@@ -23,7 +23,7 @@ class PublicationTest {
             """)
     void patchesOnlyWhatTheReaderCanApply(String next, long seen, String event, String sent, String why)
             throws IOException {
-        var lines = new String(new Publication(state("a:n1 b:n1")).next(state(next)).eventAfter(seen), UTF_8)
+        var lines = new Publication(state("a:n1 b:n1")).next(state(next)).eventAfter(seen).toString()
                 .split("\ndata: ");
         assertThat(lines[0]).as(why).isEqualTo("event: " + event);
         assertThat(Json.read(lines[1].getBytes(UTF_8), ClusterState.class).status().services())

@@ -1,0 +1,28 @@
+package org.quorate.conga.luci;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.conga.node.NodeStatus;
+
+class TimelineTest {
+    @Test
+    void recordsAnUpdateOnceWhileTheBestInformedNodeChanges(@TempDir Path folder) throws IOException {
+        var timeline = new Timeline(folder.resolve("events.json"));
+        timeline.observe(status("n1", 7), List.of(status("n1", 7), status("n2", 7)), 1);
+        timeline.observe(status("n1", 8), List.of(status("n1", 8), status("n2", 7)), 2);
+        timeline.observe(status("n2", 7), List.of(status("n1", 8), status("n2", 7)), 3);
+        timeline.observe(status("n2", 8), List.of(status("n1", 8), status("n2", 8)), 4);
+
+        assertThat(timeline.events()).map(Timeline.Event::state).containsExactly("8", "quorate", "7");
+    }
+
+    private static NodeStatus status(String node, int version) {
+        return new NodeStatus("alpha", node, version, new NodeStatus.Quorum(1, true, 2, 2, 2, 0), List.of(), true,
+                false, List.of(), List.of());
+    }
+}
