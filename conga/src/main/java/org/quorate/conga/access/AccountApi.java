@@ -110,6 +110,10 @@ final class AccountApi {
 
     private void changeTokens(Exchange call, UnaryOperator<Stream<ApiToken>> change) throws IOException {
         String user = guard.login(call).user();
+        var method = guard.account(call).method();
+        if (accounts.find(user).filter(stored -> stored.method() != method).isPresent()) {
+            throw ApiException.conflict("a local account has your name; ask a console administrator to remove it");
+        }
         // A member of a group has no stored account until its first token.
         accounts.change(user, old -> old.or(() -> Optional.of(new Account(user, "", Map.of(), List.of())))
                 .map(account -> account.withTokens(change.apply(account.tokens().stream()).toList())));

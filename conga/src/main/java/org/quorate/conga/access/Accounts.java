@@ -16,6 +16,7 @@ import org.quorate.conga.security.Tokens;
 
 /** The stored accounts, and the one-time password that creates an administrator. */
 public final class Accounts {
+    public static final int SETUP_TOKEN_LENGTH = 20;
     private static final int MOST = 1000;
 
     private final Path folder;
@@ -24,6 +25,11 @@ public final class Accounts {
     public Accounts(Path folder) throws IOException {
         this.folder = folder;
         all = Json.load(folder.resolve("users.json"), Account[].class).map(List::<Account>of).orElse(List.of());
+    }
+
+    /** Whether a folder has users, or a one-time password to create the first. */
+    public static boolean existIn(Path folder) {
+        return Files.exists(folder.resolve("users.json")) || Files.exists(folder.resolve("setup.json"));
     }
 
     List<Account> all() {
@@ -55,9 +61,14 @@ public final class Accounts {
 
     /** Makes a one-time password. Only its digest is stored. */
     public String newSetupToken() throws IOException {
-        String token = Tokens.random(20);
-        Json.store(folder.resolve("setup.json"), Tokens.digest(token));
+        String token = Tokens.random(SETUP_TOKEN_LENGTH);
+        expectSetupToken(token);
         return token;
+    }
+
+    /** Replaces the one-time password. */
+    public void expectSetupToken(String token) throws IOException {
+        Json.store(folder.resolve("setup.json"), Tokens.digest(token));
     }
 
     /** Creates or replaces an administrator if the token is right, and uses the token up. */

@@ -6,6 +6,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import org.quorate.conga.http.ApiException;
@@ -30,17 +31,20 @@ record Authenticator(Users users, LoginPolicy policy, Throttle throttle) {
 
     private Proof byPassword(Exchange call, Credentials given) throws IOException, InterruptedException {
         long began = System.nanoTime();
+        // Looked up only once and behind the throttle: the name service can be slow, and its answer can change.
+        var found = new AtomicReference<Optional<Account>>();
         boolean accepted = throttle.attempt(List.of(call.address(), Tokens.digest(given.user())), () -> {
+            var user = users.find(given.user());
+            found.set(user);
             // An unknown name may be a password typed into the wrong field.
-            call.describe(users.find(given.user()).map(Account::name).orElse("unknown user"));
-            return users.accepts(given.user(), given.password(), policy.methods());
+            call.describe(user.map(Account::name).orElse("unknown user"));
+            return user.isPresent() && users.accepts(user.get(), given.password());
         });
-        var user = users.find(given.user());
-        if (!accepted || user.isEmpty()) {
+        if (!accepted) {
             Thread.sleep(policy.refusal().minusNanos(System.nanoTime() - began));
             throw new ApiException(401, "wrong-password", "wrong user or password");
         }
-        return new Proof(given.user(), user.get().method());
+        return new Proof(given.user(), found.get().orElseThrow().method());
     }
 
     /** The handshake has checked the issuer. */

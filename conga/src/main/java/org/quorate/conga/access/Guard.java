@@ -33,7 +33,7 @@ public final class Guard {
         this.accounts = accounts;
         this.clock = clock;
         sessions = new Sessions(clock, policy);
-        users = new Users(accounts, system, clock);
+        users = new Users(accounts, system, clock, policy);
         new SessionApi(router, this, accounts, sessions, new Authenticator(users, policy, new Throttle(clock)));
         new AccountApi(router, this, accounts, sessions, clock);
     }
@@ -108,9 +108,10 @@ public final class Guard {
 
     private Optional<Account> findAccount(Exchange call) {
         if (!call.header("Authorization").startsWith("Bearer ")) {
-            return findLogin(call).flatMap(login -> users.find(login.user()));
+            return findLogin(call).flatMap(login -> users.find(login.user(), login.proof().method()));
         }
-        return accounts.all().stream().filter(account -> findToken(call, account).isPresent()).findFirst();
+        return accounts.all().stream().filter(account -> findToken(call, account).isPresent()).findFirst()
+                .flatMap(account -> users.find(account.name(), account.method()));
     }
 
     private Optional<ApiToken> findToken(Exchange call, Account account) {

@@ -22,11 +22,13 @@ final class Users {
     private final Accounts accounts;
     private final SystemAccounts system;
     private final InstantSource clock;
+    private final LoginPolicy policy;
     private final Map<String, Groups> cache = new ConcurrentHashMap<>();
 
     private record Groups(List<String> names, Instant read) {}
 
-    Users(Accounts accounts, SystemAccounts system, InstantSource clock) {
+    Users(Accounts accounts, SystemAccounts system, InstantSource clock, LoginPolicy policy) {
+        this.policy = policy;
         this.accounts = accounts;
         this.system = system;
         this.clock = clock;
@@ -36,8 +38,17 @@ final class Users {
         if (!name.matches(Account.USER_NAME)) {
             return Optional.empty();
         }
-        return accounts.find(name).or(() -> Optional.of(new Account(name, "", Map.of(), List.of()))
-                .filter(member -> !groupsOf(member).isEmpty()));
+        var stored = accounts.find(name);
+        if (stored.isPresent() && (stored.get().hash().isEmpty() || !policy.prefersSystem())) {
+            return stored;
+        }
+        return Optional.of(new Account(name, "", Map.of(), List.of())).filter(member -> !groupsOf(member).isEmpty())
+                .or(() -> stored);
+    }
+
+    /** The user behind a session or token. It must not pass to another account that has taken over the name. */
+    Optional<Account> find(String name, LoginPolicy.Method provenBy) {
+        return find(name).filter(one -> provenBy == LoginPolicy.Method.CERTIFICATE || provenBy == one.method());
     }
 
     /** By scope, from the user's own roles and those of its groups. */
@@ -52,10 +63,9 @@ final class Users {
         return holders(user).anyMatch(one -> one.may(permission, cluster));
     }
 
-    boolean accepts(String name, String password, Set<LoginPolicy.Method> methods) throws IOException {
-        var user = find(name).filter(one -> methods.contains(one.method()));
-        return user.isPresent() && (user.get().hash().isEmpty() ? system.accepts(name, password)
-                : Account.matches(password, user.get().hash()));
+    boolean accepts(Account user, String password) throws IOException {
+        return policy.methods().contains(user.method()) && (user.hash().isEmpty()
+                ? system.accepts(user.name(), password) : Account.matches(password, user.hash()));
     }
 
     private Stream<Account> holders(Account user) {

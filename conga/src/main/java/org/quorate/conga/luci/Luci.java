@@ -51,7 +51,8 @@ public final class Luci implements Closeable {
     private final ServerCertificate certificate;
 
     /** {@code certificate} says whether this connection has one to log in with. */
-    private record About(String mode, boolean setup, String fingerprint, boolean certificate) {}
+    private record About(String mode, boolean setup, String fingerprint, boolean certificate,
+            List<LoginPolicy.Method> methods) {}
 
     /** Starts to listen. */
     Luci(Path folder, InetSocketAddress address, List<String> moreNames, InstantSource clock, LoginPolicy policy,
@@ -69,7 +70,7 @@ public final class Luci implements Closeable {
         new MembershipApi(router, clusters, identity);
         boolean byCertificate = policy.methods().contains(LoginPolicy.Method.CERTIFICATE);
         router.add("GET", "/api/v1/about", Permission.PUBLIC, call -> new About("console", accounts.isEmpty(),
-                certificate.fingerprint(), byCertificate && call.certificate().isPresent()))
+                certificate.fingerprint(), byCertificate && call.certificate().isPresent(), policy.methods()))
                 .summary("The ways to log in").returns(About.class);
         router.add("GET", "/api/v1/openapi.json", Permission.SELF,
                 _ -> OpenApi.of("luci", router, Permission.PUBLIC, SECURITY_SCHEMES)).summary("This document");
@@ -82,8 +83,7 @@ public final class Luci implements Closeable {
         timer.scheduleWithFixedDelay(audit::sealFinishedDay, 1, 1, TimeUnit.MINUTES);
         timer.scheduleWithFixedDelay(this::saveEvents, 10, 10, TimeUnit.SECONDS);
         timer.scheduleWithFixedDelay(new HeapSizing(0, 4.0 / 3)::check, 500, 500, TimeUnit.MILLISECONDS);
-        LOG.info("listening on port {}, fingerprint {}{}", port(), certificate.fingerprint(),
-                accounts.isEmpty() ? "; run 'luci_admin init' for the first log-in" : "");
+        LOG.info("listening on port {}, fingerprint {}", port(), certificate.fingerprint());
     }
 
     public static void main(String[] arguments) {

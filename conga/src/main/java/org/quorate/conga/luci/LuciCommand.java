@@ -9,7 +9,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
+import org.quorate.conga.access.Accounts;
 import org.quorate.conga.access.LoginPolicy;
 import org.quorate.conga.cli.Program;
 import org.quorate.conga.cli.ServerOptions;
@@ -37,9 +38,9 @@ final class LuciCommand {
             description = "Another host name under which browsers reach it. May be repeated.")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "-a", paramLabel = "method", split = ",", defaultValue = "system,local,certificate",
-            description = "Allow only these ways to log in (${DEFAULT-VALUE}).")
-    private Set<LoginPolicy.Method> methods;
+    @Option(names = "-a", paramLabel = "method", split = ",", defaultValue = "local,system,certificate",
+            description = "The ways to log in, in order of precedence (${DEFAULT-VALUE}).")
+    private List<LoginPolicy.Method> methods;
 
     @Option(names = "-i", paramLabel = "minutes", converter = Minutes.class,
             description = "End a session after this time without input (15).")
@@ -66,16 +67,17 @@ final class LuciCommand {
 
     private Closeable start(Paths paths, InetSocketAddress address) throws IOException {
         var user = ServiceUser.find("luci", paths);
+        var token = FirstStart.announce(paths);
         if (user.isEmpty()) {
             if (ServiceUser.isRoot()) {
                 LoggerFactory.getLogger(Luci.class).warn("running as root; create the system user luci to avoid that");
             }
-            return open(paths, address, (name, password) -> Pam.accepts("luci", name, password));
+            return open(paths, address, token, (name, password) -> Pam.accepts("luci", name, password));
         }
         var checker = new PasswordChecker(paths.pidFile("luci"), "/usr/sbin/luci_admin", "check-password");
         try {
             switchTo(user.get(), paths);
-            var luci = open(paths, address, checker);
+            var luci = open(paths, address, token, checker);
             return () -> {
                 try (checker) {
                     luci.close();
@@ -100,9 +102,13 @@ final class LuciCommand {
         user.become();
     }
 
-    private Luci open(Paths paths, InetSocketAddress address, SystemAccounts system) throws IOException {
+    private Luci open(Paths paths, InetSocketAddress address, Optional<String> setupToken, SystemAccounts system)
+            throws IOException {
         var luci = new Luci(Luci.folder(paths), address, names, InstantSource.system(),
                 new LoginPolicy(methods, idle, total, LoginPolicy.DEFAULT.refusal()), system);
+        if (setupToken.isPresent()) {
+            new Accounts(Luci.folder(paths)).expectSetupToken(setupToken.get());
+        }
         Signals.on("HUP", luci::reloadCertificate);
         return luci;
     }

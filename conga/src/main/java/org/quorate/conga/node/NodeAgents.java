@@ -61,7 +61,13 @@ public final class NodeAgents {
     }
 
     public List<Finding> validate(ConfigText config) {
-        return Finding.of(FileFindings.of(config.parse(), paths));
+        var file = config.parse();
+        var advice = file.root().stream().flatMap(root -> root.children("fencedevices"))
+                .flatMap(all -> all.children("fencedevice"))
+                .filter(device -> device.attribute("passwd").or(() -> device.attribute("password")).isPresent())
+                .limit(1).map(device -> new Finding(device.at().line(), device.at().column(), "notice",
+                        "cluster.conf holds a password", "use password_script, or give the file mode 0600"));
+        return Stream.concat(Finding.of(FileFindings.of(file, paths)).stream(), advice).toList();
     }
 
     /** Runs the agent's status action. Nothing is switched. */

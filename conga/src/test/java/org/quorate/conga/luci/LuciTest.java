@@ -393,7 +393,7 @@ class LuciTest {
     @Test
     void appliesAnEditWithoutShowingOrLosingAnything() throws Exception {
         var view = setVotes();
-        assertThat(view.toString()).doesNotContain("s3cret");
+        assertThat(view.toString()).doesNotContain("s3cret").contains("use password_script");
         assertThat(ann.call("PUT", DRAFT, Map.of("revision", "older", "text", "")).status()).isEqualTo(409);
         apply(view).ok();
         assertThat(node.clusterConf()).hasContent(CONF.replace("\"7\"", "\"8\"").replace("\"1\"", "\"1\" votes=\"2\""));
