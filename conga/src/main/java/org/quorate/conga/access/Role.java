@@ -14,7 +14,7 @@ public enum Role {
     FENCE_OPERATOR(Permission.SERVICE, Permission.NODE, Permission.LOGS, Permission.FENCE),
     CONFIGURATOR(Permission.EDIT, Permission.APPLY),
     CLUSTER_ADMIN(Permission.EDIT, Permission.APPLY, Permission.SERVICE, Permission.NODE, Permission.LOGS,
-            Permission.FENCE, Permission.MEMBERSHIP, Permission.FORGET, Permission.CREATE),
+            Permission.FENCE, Permission.MEMBERSHIP, Permission.FORGET, Permission.PURGE, Permission.CREATE),
     CONSOLE_ADMIN(Permission.values());
 
     private final Set<Permission> permissions;

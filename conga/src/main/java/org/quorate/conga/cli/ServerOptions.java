@@ -42,8 +42,9 @@ public final class ServerOptions {
     public void serve(String name, Starter starter) {
         var flags = debug ? new String[] {"-D"} : foreground ? new String[] {"-f"} : new String[0];
         Daemon.main(name, flags, "", context -> {
-            Logs.use(new LogSettings(true, true, "daemon", LogPriority.INFO, LogPriority.INFO,
+            Logs.use(new LogSettings(true, true, "daemon", LogPriority.INFO, LogPriority.DEBUG,
                     "/var/log/cluster/" + name + ".log", false));
+            new LogLevel(debug).apply();
             var address = new InetSocketAddress(host, port);
             if (address.isUnresolved()) {
                 throw DaemonOptions.usage(name, "unknown address " + host);

@@ -162,6 +162,8 @@ public final class WebServer implements Closeable {
         request.addIdleTimeoutListener(_ -> false);
         try (var _ = stalled.serving(request.getConnectionMetaData().getRemoteSocketAddress())) {
             answer(exchange);
+            LOG.debug("{} {} from {}: status {}, request {}", exchange.method(), exchange.path(), exchange.address(),
+                    response.getStatus(), exchange.id());
             callback.succeeded();
         } catch (IOException | InterruptedException gone) {
             callback.failed(new Request.Handler.AbortException(gone));

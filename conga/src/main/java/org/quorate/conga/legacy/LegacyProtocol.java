@@ -33,6 +33,8 @@ public final class LegacyProtocol implements RawConnection.Dialogue, Closeable {
     private static final int NO_SUCH_BATCH = 12;
 
     private static final int MOST_UNTRUSTED_REQUESTS = 4;
+    /** The old luci derives the generation of cluster.conf from the release number and its code name. */
+    private static final String RELEASE = "Compatible with release 6.10 (Santiago): Quorate ";
     private static final int MOST_CALLS = 100;
     private static final Duration MESSAGE_LIMIT = Duration.ofSeconds(30);
 
@@ -112,7 +114,7 @@ public final class LegacyProtocol implements RawConnection.Dialogue, Closeable {
             var greeting = node.greeting();
             attributes.addAll(List.of("hostname", greeting.host(), "clustername", greeting.cluster(), "clusteralias",
                     node.configuration().root().flatMap(root -> root.attribute("alias")).orElse(greeting.cluster()),
-                    "os", "Quorate " + greeting.version(), "xen_host", false));
+                    "os", RELEASE + greeting.version(), "xen_host", false));
         }
         attributes.addAll(List.of(more));
         return "<?xml version=\"1.0\"?>\n" + Xml.element("ricci", content, attributes.toArray()) + "\n";

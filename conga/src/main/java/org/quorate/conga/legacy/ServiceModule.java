@@ -1,16 +1,13 @@
 package org.quorate.conga.legacy;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.quorate.conga.host.InitScript;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.node.Operation;
-import org.quorate.conga.security.FileTail;
 import org.quorate.system.Paths;
 
 /** The module {@code service}: the cluster's own init scripts, by name or as the sets of RHEL 6. */
@@ -57,23 +54,10 @@ record ServiceModule(Paths paths, Call call) {
     private String describe(String variable, List<String> scripts) throws IOException {
         var entries = new StringBuilder();
         for (String script : scripts) {
-            boolean agent = AGENT.contains(script);
-            boolean running = agent || FileTail.lines(paths.pidFile(script.equals("cman") ? "cmand" : script), 32)
-                    .stream().anyMatch(pid -> pid.matches("\\d+") && Files.exists(Path.of("/proc", pid)));
-            boolean enabled = agent ? startsAtBoot("ricci.service", "ricci") : startsAtBoot("quorate.target", script);
-            entries.append(Xml.element("service", "", "name", script, "enabled", enabled, "running", running));
+            var state = InitScript.of(paths, AGENT.contains(script) ? "ricci" : script);
+            entries.append(Xml.element("service", "", "name", script, "enabled", state.atBoot(),
+                    "running", state.running()));
         }
         return Xml.nested(variable, "list_xml", entries.toString());
-    }
-
-    private boolean startsAtBoot(String unit, String script) throws IOException {
-        if (Files.exists(paths.at("etc/systemd/system/multi-user.target.wants/" + unit))) {
-            return true;
-        }
-        try (var links = Files.newDirectoryStream(paths.at("etc/rc3.d"), "S??" + script)) {
-            return links.iterator().hasNext();
-        } catch (NoSuchFileException absent) {
-            return false;
-        }
     }
 }

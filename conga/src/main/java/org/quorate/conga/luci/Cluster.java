@@ -93,6 +93,12 @@ final class Cluster implements Closeable {
                 .orElseThrow(() -> ApiException.conflict(node + " is not connected; connect it under Nodes"));
     }
 
+    /** The nodes whose ricci answers. */
+    List<String> reachable() {
+        return links.entrySet().stream().filter(one -> one.getValue().report().trouble().isEmpty())
+                .map(Map.Entry::getKey).toList();
+    }
+
     String name() {
         return name;
     }

@@ -16,6 +16,7 @@ import org.quorate.conga.http.ApiException;
 import org.quorate.conga.node.Impact;
 import org.quorate.conga.node.NodeAgents;
 import org.quorate.conga.node.NodeConfiguration;
+import org.slf4j.LoggerFactory;
 
 /** A cluster's configuration, read and changed through its agents. */
 final class ClusterTarget implements ConfigTarget {
@@ -69,11 +70,13 @@ final class ClusterTarget implements ConfigTarget {
 
     @Override
     public List<String> apply(NodeConfiguration.Update update) throws IOException {
+        var current = current();
         if (cluster.state().status().member()) {
-            return List.of(cluster.any().send("PUT", "config/active", update, String[].class));
+            var warnings = cluster.any().send("PUT", "config/active", update, String[].class);
+            cluster.reachable().forEach(node -> Thread.startVirtualThread(() -> backUp(node, current)));
+            return List.of(warnings);
         }
         // A node that cannot be asked may be running the cluster, or may hold a newer file.
-        var current = current();
         for (String node : current.nodeNames()) {
             if (cluster.on(node).status().member() || cluster.on(node).config("disk").version() > current.version()) {
                 throw ApiException.conflict(node + " is running or has a newer cluster.conf; start the cluster first");
@@ -83,5 +86,16 @@ final class ClusterTarget implements ConfigTarget {
             cluster.on(node).send("PUT", "config/disk", new ConfigText(update.text()));
         }
         return List.of();
+    }
+
+    /** For those who are used to cluster.conf.bak.1. ccsd has the history, so nobody waits for this. */
+    private void backUp(String node, ConfigText previous) {
+        try {
+            if (cluster.on(node).status().member()) {
+                cluster.on(node).send("POST", "backups", previous);
+            }
+        } catch (IOException | ApiException failed) {
+            LoggerFactory.getLogger(Luci.class).warn("no backup of cluster.conf on {}: {}", node, failed.getMessage());
+        }
     }
 }

@@ -17,6 +17,7 @@ import org.quorate.conga.access.Guard;
 import org.quorate.conga.access.LoginPolicy;
 import org.quorate.conga.audit.AuditExport;
 import org.quorate.conga.audit.AuditLog;
+import org.quorate.conga.cli.LogLevel;
 import org.quorate.conga.editor.Pages;
 import org.quorate.conga.host.SystemAccounts;
 import org.quorate.conga.http.ApiException;
@@ -68,6 +69,7 @@ public final class Luci implements Closeable {
         clusters = new Clusters(folder, identity);
         new ClusterApi(router, clusters, guard);
         new MembershipApi(router, clusters, identity);
+        new MachineApi(router, clusters);
         boolean byCertificate = policy.methods().contains(LoginPolicy.Method.CERTIFICATE);
         router.add("GET", "/api/v1/about", Permission.PUBLIC, call -> new About("console", accounts.isEmpty(),
                 certificate.fingerprint(), byCertificate && call.certificate().isPresent(), policy.methods()))
@@ -79,6 +81,10 @@ public final class Luci implements Closeable {
         router.action("GET", "/api/v1/audit/{format}", Permission.AUDIT, new AuditExport(audit))
                 .summary("The audit log as csv or jsonl").query("from", "to")
                 .returnsText("text/csv", "application/jsonl");
+        router.add("GET", "/api/v1/log-level", Permission.ADMIN, _ -> LogLevel.current())
+                .summary("Whether luci.log has debug messages").returns(LogLevel.class);
+        router.action("PUT", "/api/v1/log-level", Permission.ADMIN, call -> call.body(LogLevel.class).apply())
+                .summary("Switch debug messages on or off, until luci restarts").takes(LogLevel.class);
         server.start();
         timer.scheduleWithFixedDelay(audit::sealFinishedDay, 1, 1, TimeUnit.MINUTES);
         timer.scheduleWithFixedDelay(this::saveEvents, 10, 10, TimeUnit.SECONDS);

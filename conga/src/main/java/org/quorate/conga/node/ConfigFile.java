@@ -33,12 +33,29 @@ public final class ConfigFile {
 
     /** Keeps the three previous contents as {@code .bak.1} to {@code .bak.3}, as system-config-cluster did. */
     public static void writeWithBackups(Path file, ConfigText config) throws IOException {
-        for (int number = BACKUPS; number > 0; number--) {
-            var newer = number == 1 ? file : Path.of(file + ".bak." + (number - 1));
-            if (Files.isRegularFile(newer) && Files.isWritable(file.toAbsolutePath().getParent())) {
-                AtomicFile.write(Path.of(file + ".bak." + number), Files.readAllBytes(newer), 0600);
-            }
+        if (Files.isRegularFile(file) && Files.isWritable(file.toAbsolutePath().getParent())) {
+            addBackup(file, Files.readAllBytes(file));
         }
         write(file, config);
+    }
+
+    static void addBackup(Path file, byte[] previous) throws IOException {
+        for (int number = BACKUPS; number > 1; number--) {
+            if (Files.isRegularFile(backup(file, number - 1))) {
+                AtomicFile.write(backup(file, number), Files.readAllBytes(backup(file, number - 1)), 0600);
+            }
+        }
+        AtomicFile.write(backup(file, 1), previous, 0600);
+    }
+
+    static void deleteWithBackups(Path file) throws IOException {
+        for (int number = BACKUPS; number > 0; number--) {
+            Files.deleteIfExists(backup(file, number));
+        }
+        Files.deleteIfExists(file);
+    }
+
+    private static Path backup(Path file, int number) {
+        return Path.of(file + ".bak." + number);
     }
 }

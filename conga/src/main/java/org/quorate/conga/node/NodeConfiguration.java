@@ -23,6 +23,7 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.SecretMask;
+import org.quorate.conga.host.InitScript;
 import org.quorate.conga.http.ApiException;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
@@ -92,13 +93,24 @@ public final class NodeConfiguration {
         ConfigFile.writeWithBackups(paths.clusterConf(), config);
     }
 
-    /** Removes the file and the key of a stopped node. */
+    /** Keeps a configuration that ccsd has replaced among the file's backups. */
+    public synchronized void backUp(ConfigText previous) throws IOException {
+        ConfigFile.addBackup(paths.clusterConf(), previous.wellFormed().bytes());
+    }
+
+    /** Removes the key of a stopped node, and all versions of the file: they hold the fence devices' passwords. */
     public synchronized void purge() throws IOException {
-        if (served()) {
+        if (served() || InitScript.of(paths, "cman").running()) {
             throw ApiException.conflict("the cluster runs on this node; leave it first");
         }
-        Files.deleteIfExists(paths.clusterConf());
+        try (var files = Files.walk(Files.createDirectories(paths.historyFolder()))) {
+            for (var file : files.toList().reversed()) {
+                Files.delete(file);
+            }
+        }
+        Files.deleteIfExists(paths.runFolder().resolve("cluster.conf-joined"));
         Files.deleteIfExists(paths.authKey());
+        ConfigFile.deleteWithBackups(paths.clusterConf());
     }
 
     public Key key() throws IOException {

@@ -10,6 +10,7 @@ import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Router;
+import org.quorate.conga.node.Inventory;
 import org.quorate.conga.node.ManagedNode;
 import org.quorate.conga.node.NodeAgents;
 import org.quorate.conga.node.NodeConfiguration;
@@ -43,6 +44,7 @@ final class AgentApi implements Router.Endpoint {
         router.add("GET", V1 + "explain", Access.READ, call -> node.status().explain(call.parameter("service")));
         router.action("GET", "/metrics", Access.READ, call -> call.send(200,
                 "text/plain; version=0.0.4; charset=utf-8", Metrics.of(node.status().read()).getBytes(UTF_8)));
+        router.add("GET", V1 + "inventory", Access.READ, _ -> Inventory.of(node.paths()));
         router.add("GET", V1 + "log", Access.FULL, _ -> node.log());
         router.add("POST", V1 + "tasks", Access.FULL, this::startTask);
         router.add("GET", V1 + "tasks/{id}", Access.READ, call -> node.tasks().poll(call.parameter("id")));
@@ -59,6 +61,8 @@ final class AgentApi implements Router.Endpoint {
         router.add("GET", V1 + "config/{which}", Access.READ, this::readConfig);
         router.add("GET", V1 + "history", Access.READ, _ -> config.history());
         router.action("PUT", V1 + "config/disk", Access.FULL, call -> config.write(call.document(ConfigText.class)));
+        router.action("DELETE", V1 + "config/disk", Access.FULL, _ -> config.purge());
+        router.action("POST", V1 + "backups", Access.FULL, call -> config.backUp(call.document(ConfigText.class)));
         router.add("PUT", V1 + "config/active", Access.FULL, call -> {
             var update = call.document(NodeConfiguration.Update.class);
             call.describe("version " + new ConfigText(update.text()).version() + " for " + update.by());

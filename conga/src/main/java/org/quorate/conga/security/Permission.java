@@ -15,6 +15,8 @@ public enum Permission {
     LOGS,
     MEMBERSHIP,
     FORGET,
+    /** Delete cluster.conf and the cluster key from machines. */
+    PURGE,
     /** Create and import clusters. */
     CREATE,
     AUDIT,
@@ -23,6 +25,6 @@ public enum Permission {
 
     /** Whether a write with this permission needs a recently entered password. */
     public boolean needsFreshLogin() {
-        return this == FENCE || this == FORGET || this == ADMIN;
+        return this == FENCE || this == FORGET || this == PURGE || this == ADMIN;
     }
 }

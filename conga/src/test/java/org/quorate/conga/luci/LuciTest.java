@@ -73,9 +73,10 @@ class LuciTest {
             FENCE_OPERATOR CLUSTER_ADMIN: POST ~/fence-actions, POST ~/fence-test
             CLUSTER_ADMIN: POST ~/agents/probe, POST ~/agents/enrol, PUT ~/nodes/{node}/agent, DELETE ~
             CLUSTER_ADMIN: DELETE ~/nodes/{node}/agent, POST /agents/probe, POST /agents/enrol
-            CLUSTER_ADMIN: POST /clusters, POST /import
+            CLUSTER_ADMIN: POST /clusters, POST /import, POST ~/purge, POST ~/nodes/{node}/purge
+            all: GET ~/nodes/{node}/inventory, GET ~/nodes/{node}/file
             CONSOLE_ADMIN: GET /users, PUT /users/{user}, DELETE /users/{user}, GET /audit, GET /audit/{format}
-            CONSOLE_ADMIN: GET /certificate, PUT /certificate
+            CONSOLE_ADMIN: GET /certificate, PUT /certificate, GET /log-level, PUT /log-level
             """;
     private static final String DRAFT = "/clusters/alpha/draft";
     private static final AtomicLong SECONDS = new AtomicLong(1_800_000_000);
@@ -195,6 +196,26 @@ class LuciTest {
         assertThat(ann.call("POST", "/clusters", Map.of("name", "beta", "agents", Map.of("n1", agent))).status())
                 .isEqualTo(409);
         assertThat(node.clusterConf()).hasContent(CONF);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/purge, another cluster", "/nodes/n1/purge, no other node", "/nodes/n2/purge, still in cluster.conf",
+        "/nodes/n3/purge, not connected"})
+    void refusesToPurgeAMachineThatIsInUse(String path, String why) throws Exception {
+        String other = CONF.replace("alpha", "beta").replace("n1", "n2");
+        Files.writeString(node.clusterConf(), other);
+        assertThat(ann.call("POST", "/clusters/alpha" + path, "").json().toString()).contains(why);
+        assertThat(tokenOf(ann, Role.CONSOLE_ADMIN).call("POST", "/clusters/alpha" + path, "").code())
+                .isEqualTo("fresh-login");
+        assertThat(node.clusterConf()).hasContent(other);
+    }
+
+    @Test
+    void describesAMachine() throws Exception {
+        Files.createFile(Files.createDirectories(node.at("etc/libvirt/qemu")).resolve("mail.xml"));
+        Files.createFile(Files.createDirectories(node.at("etc/rc3.d")).resolve("S21cman"));
+        assertThat(ann.get("/clusters/alpha/nodes/n1/inventory").ok().toString().replace('"', '\''))
+                .contains("['mail']", "{'name':'cman','running':false,'atBoot':true}");
     }
 
     @Test

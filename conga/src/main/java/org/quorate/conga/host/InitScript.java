@@ -1,0 +1,31 @@
+package org.quorate.conga.host;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import org.quorate.conga.security.FileTail;
+import org.quorate.system.Paths;
+
+/** The state of one of the suite's init scripts, or of the units that replace it. */
+public record InitScript(String name, boolean running, boolean atBoot) {
+    public static InitScript of(Paths paths, String name) throws IOException {
+        if (name.equals("ricci")) {
+            return new InitScript(name, true, startsAtBoot(paths, "ricci.service", name));
+        }
+        boolean running = FileTail.lines(paths.pidFile(name.equals("cman") ? "cmand" : name), 32).stream()
+                .anyMatch(pid -> pid.matches("\\d+") && Files.exists(Path.of("/proc", pid)));
+        return new InitScript(name, running, startsAtBoot(paths, "quorate.target", name));
+    }
+
+    private static boolean startsAtBoot(Paths paths, String unit, String script) throws IOException {
+        if (Files.exists(paths.at("etc/systemd/system/multi-user.target.wants/" + unit))) {
+            return true;
+        }
+        try (var links = Files.newDirectoryStream(paths.at("etc/rc3.d"), "S??" + script)) {
+            return links.iterator().hasNext();
+        } catch (NoSuchFileException absent) {
+            return false;
+        }
+    }
+}
