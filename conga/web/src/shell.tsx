@@ -15,6 +15,7 @@ import { Overview, problems } from './pages/overview';
 import { Review } from './pages/review';
 import { Services } from './pages/services';
 import { Source } from './pages/source';
+import { Topology } from './pages/topology';
 import { about, api, banner, inCluster, isFile, may, session } from './state/api';
 import { catalogue, draft, draftRoot, loadDraft, pendingEdits } from './state/draft';
 import { followCluster, heardAt, isStale, live } from './state/live';
@@ -56,6 +57,7 @@ function navigation(): Page[][] {
   const groups = [
     [
       page('', t('Overview'), 'overview', Overview),
+      page('topology', t('Topology'), 'topology', Topology),
       page('activity', t('Activity'), 'activity', Activity),
       page('logs', t('Logs'), 'search', Logs),
     ],
@@ -65,7 +67,7 @@ function navigation(): Page[][] {
       page('resources', t('Resources'), 'resource', Resources, 'tree'),
       page('fencing', t('Fencing'), 'fence', Fencing, 'tree'),
       page('domains', t('Domains'), 'domain', Domains, 'tree'),
-      page('quorum', t('Quorum'), 'topology', Quorum, 'tree'),
+      page('quorum', t('Quorum'), 'quorum', Quorum, 'tree'),
       page('settings', t('Settings'), 'settings', Settings, 'tree'),
     ],
     [

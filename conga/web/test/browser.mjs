@@ -31,6 +31,7 @@ export const dialog = page.getByRole('dialog').last();
 export const box = (name) => page.getByRole('group', { name, exact: true });
 export const see = (text, within = page) => within.getByText(text).first().waitFor();
 export const heading = (name) => page.getByRole('heading', { name, level: 1 }).waitFor();
+export const row = (name) => page.getByRole('row', { name }).first().waitFor();
 export const settled = () => page.locator('main[aria-busy=true]').waitFor({ state: 'detached' });
 export const press = (name, within = page) => within.getByRole('button', { name, exact: true }).first().click();
 

@@ -12,6 +12,7 @@ import {
   page,
   press,
   request,
+  row,
   scenario,
   see,
 } from './browser.mjs';
@@ -25,7 +26,8 @@ const seat = (number) =>
     .nth(number - 1);
 
 async function createsTheUsers() {
-  const token = (await sh(1, 'luci_admin init')).trim().split(' ').at(-1);
+  const token = (await sh(1, 'cat /var/log/cluster/luci-setup.log')).trim().split(' ').at(-1);
+  assert.equal(await sh(1, `grep -rl ${token} /var/log/cluster /var/lib/luci | xargs stat -c '%U %a'`), 'root 600\n');
   await page.goto('https://192.168.100.21:8084/');
   await fill({ 'One-time password': token, User: 'ann', Password: PASSWORD });
   await inspect('setup');
@@ -83,6 +85,7 @@ async function showsTheEffectOfAnUpdateAndRollsItBack() {
   await inspect('review');
   await apply(3, 'new address');
   assert.match(await sh(2, 'cat /etc/cluster/cluster.conf'), /PASSW0RD.*192.168.100.19/s);
+  await sh(2, 'timeout 60 sh -c "until grep -q 100.18 /etc/cluster/cluster.conf.bak.1; do sleep 0.1; done"');
   await open('History');
   await see('<b>first</b> service');
   await inspect('history');
@@ -94,11 +97,18 @@ async function showsTheEffectOfAnUpdateAndRollsItBack() {
 async function movesTheService() {
   await open('Overview');
   await see('started', page.locator('.board'));
-  for (const number of (await request('owners')) === '[am3]' ? [2, 3] : [3]) {
-    await seat(number).getByRole('button').click();
-    await answer({}, 'Move');
-    await see('started', seat(number));
-  }
+  const next = (await request('owners')) === '[am2]' ? 1 : 2;
+  await open('Topology');
+  await page.locator('.chip').dragTo(page.locator('.host').nth(next - 1));
+  await answer({}, 'Move');
+  await see('started', page.locator('.host').nth(next - 1));
+  await inspect('topology');
+  await page.locator('.chip').press('m');
+  await press('Cancel');
+  await open('Overview');
+  await seat(3).getByRole('button').click();
+  await answer({}, 'Move');
+  await see('started', seat(3));
   assert.equal(await request('owners'), '[am3]');
   await inspect('overview');
 }
@@ -159,22 +169,103 @@ async function fitsAPhoneInChinese() {
   await inspect('phone-node');
 }
 
-async function stopsTheCluster() {
+async function operatesSeveralNodes() {
   await page.setViewportSize({ width: 1360, height: 800 });
   await press('English');
   await press('Log out');
   await fill({ User: 'ann', Password: PASSWORD });
   await press('Log in');
+  await sh(3, 'echo "<!-- edited -->" >> /etc/cluster/cluster.conf');
+  await open('Nodes');
+  await row(/amcluster3.*Version 4, differs/);
+  await fill({ 'Select amcluster2': true, 'Select amcluster3': true });
+  await press('Leave…');
+  await see('Quorum is lost', dialog);
+  await press('Cancel');
+  await press('Maintenance…');
+  await answer({}, 'Maintenance');
+  await row(/amcluster2 member Maintenance/);
+  await row(/amcluster3 member Maintenance/);
+  await inspect('nodes');
+}
+
+async function fencesRemovesAndPurgesANode() {
+  await open('Nodes', 'amcluster3');
+  await press('Leave…');
+  await answer({}, 'Leave');
+  await see('offline');
+  await press('Fence…');
+  await answer({ 'Type amcluster3 to confirm': 'amcluster3' }, 'Fence');
+  await open('Activity');
+  await see('succeeded', page.getByRole('row').filter({ hasText: 'fence amcluster3' }));
+  await request('on', 3);
+  await sh(3, '/etc/init.d/ricci start');
+  await open('Nodes', 'amcluster3');
+  await row('cman stopped yes');
+  await press('Remove…');
+  await answer({}, 'Remove');
+  await open('Review');
+  await apply(7, 'two are enough');
+  await open('Nodes');
+  await press('Purge…');
+  await answer({ 'Type amcluster3 to confirm': 'amcluster3' }, 'Purge');
+  await assertBare(3);
+}
+
+async function assertBare(number) {
+  assert.equal(
+    await sh(
+      number,
+      'grep -rl PASSW0RD /etc/cluster /var/lib/cluster/history 2>/dev/null; find /etc/cluster -name authkey; ricci_admin list; systemctl is-enabled quorate.target; :',
+    ),
+    'disabled\n',
+  );
+}
+
+async function listsAChangeWithoutPolling() {
+  await page.route('**/api/v1/clusters', (route) => route.abort());
+  await page.getByRole('link', { name: 'Quorate' }).click();
+  await row(/factory/);
+  await sh(1, 'clusvcadm -l');
+  await row(/factory Starts are locked/);
+  await inspect('clusters');
+}
+
+async function forgetsAndImportsTheCluster() {
+  await press('Forget…');
+  await answer({ 'Type factory to confirm': 'factory' }, 'Forget');
+  await see('No cluster yet');
+  await press('Import a cluster');
+  for (const number of [1, 2]) {
+    await press('Add node…');
+    await fill({ Name: 'amcluster' + number }, dialog);
+    await enrol(number);
+  }
+  await inspect('import');
+  await press('Import');
+  await see('Services running: 1 of 1');
+}
+
+async function stopsAndDeletesTheCluster() {
   await open('Nodes');
   await press('Stop all…');
   await answer({ 'Type factory to confirm': 'factory' }, 'Stop all');
   await see('The cluster is stopped');
   assert.equal(await request('owners'), '[]');
+  await page.locator('.messages .busy').waitFor({ state: 'detached' });
+  await press('Delete cluster…');
+  await answer({ 'Type factory to confirm': 'factory' }, 'Delete cluster');
+  await see('No cluster yet');
+  await assertBare(2);
   await page.getByRole('link', { name: 'ann' }).click();
   await inspect('account');
   await open('Audit');
   await see('POST /clusters/factory/stop');
   await see('verified');
+  assert.doesNotMatch(await sh(1, 'cat /var/log/cluster/luci.log'), /DEBUG/);
+  await press('Log level…');
+  await answer({ 'Write every request to luci.log, until luci restarts': true }, 'Save');
+  await sh(1, 'timeout 60 sh -c "until grep -q DEBUG.PUT /var/log/cluster/luci.log; do sleep 0.1; done"');
 }
 
 await scenario(
@@ -187,5 +278,9 @@ await scenario(
   replacesTheMachine,
   refusesAViewer,
   fitsAPhoneInChinese,
-  stopsTheCluster,
+  operatesSeveralNodes,
+  fencesRemovesAndPurgesANode,
+  listsAChangeWithoutPolling,
+  forgetsAndImportsTheCluster,
+  stopsAndDeletesTheCluster,
 );

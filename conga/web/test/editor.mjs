@@ -1,6 +1,20 @@
 // system-config-cluster: the demo's AMHA configuration, built from nothing by clicks.
 import assert from 'node:assert/strict';
-import { add, box, fill, heading, inspect, open, page, press, request, scenario, see } from './browser.mjs';
+import {
+  add,
+  answer,
+  box,
+  fill,
+  heading,
+  inspect,
+  open,
+  page,
+  press,
+  request,
+  row,
+  scenario,
+  see,
+} from './browser.mjs';
 
 async function namesTheCluster() {
   await page.goto(await request('address'));
@@ -10,7 +24,6 @@ async function namesTheCluster() {
   await open('Quorum');
   await press('Add multicast');
   await fill({ addr: '225.0.0.1' }, box('multicast'));
-  await inspect('quorum');
 }
 
 async function addsFencingAndNodes() {
@@ -33,11 +46,14 @@ async function renamesTheDeviceWithItsUses() {
   await fill({ name: 'AMM' });
   await heading('AMM');
   await see('Used by amcluster1, amcluster2.');
+  await open('Fencing');
+  await row('amcluster2 AMM 2');
 }
 
 async function addsTheService() {
   await open('Domains');
   await add('Add failover domain…', { Name: 'AMHA', 'Services run only on these nodes': true });
+  await see('Order: amcluster1 / amcluster2. A service stays');
   await inspect('domain');
   await open('Resources');
   await add('Add resource…', { address: '192.168.100.18' });
@@ -67,7 +83,41 @@ async function saves() {
   await open('Review');
   await press('Save');
   await see('Version 2 is saved.');
+}
+
+async function convertsAGulmFileAndItsTransport() {
+  const nodes = ['a', 'b', 'c'].map((name) => `<clusternode name="${name}"/>`).join('\n');
+  const text = `<?xml version="1.0" encoding="ISO-8859-1"?>
+<cluster name="old" config_version="1"><!-- Zürich -->
+<gulm><lockserver name="a"/></gulm>
+<clusternodes>${nodes}</clusternodes>
+</cluster>`;
+  await open('Settings');
+  await press('Import a file…');
+  await page
+    .getByLabel('File', { exact: true })
+    .setInputFiles({ name: 'old.conf', mimeType: 'text/xml', buffer: Buffer.from(text, 'latin1') });
+  await press('Import');
+  await see('Replace GULM');
+  await inspect('legacy');
+  await answer({}, 'Convert');
+  await open('Quorum');
+  await fill({ a: true });
+  await see('would keep quorum');
+  await fill({ b: true });
+  await see('would lose quorum');
+  await inspect('calculator');
+  await press('Convert transport…');
+  await answer({ Transport: 'udpu' }, 'Convert');
+  await see('<cman transport="udpu"/>');
+  await see('<clusternode name="c" nodeid="3" votes="1"/>');
+  await see('Zürich');
+  assert.doesNotMatch(await page.getByRole('main').innerText(), /gulm/);
+}
+
+async function quitsWithoutSaving() {
   await press('Quit');
+  await answer({}, 'Quit');
   await heading('The editor is closed');
 }
 
@@ -78,4 +128,6 @@ await scenario(
   addsTheService,
   findsAndFixesAMistakeInTheXml,
   saves,
+  convertsAGulmFileAndItsTransport,
+  quitsWithoutSaving,
 );

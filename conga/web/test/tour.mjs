@@ -1,11 +1,10 @@
 // Three bare machines with systemd: the actions that take long, and the pages that the other scenarios leave out.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { add, answer, box, fill, heading, inspect, open, page, press, scenario, see } from './browser.mjs';
+import { add, answer, box, fill, heading, inspect, open, page, press, row, scenario, see } from './browser.mjs';
 import { addFencing, apply, enrol, PASSWORD, sh } from './console.mjs';
 
 const ORIGIN = 'https://127.0.0.1:8084';
-const row = (name) => page.getByRole('row', { name }).first().waitFor();
 
 async function allIsWell(nodes) {
   await open('Overview');
@@ -149,13 +148,17 @@ async function addsAQuorumDisk() {
   await open('Nodes');
   await press('Start all…');
   await answer({}, 'Start all');
+  // The finding must go while its page stays open.
+  await open('Quorum');
+  await see(/qdiskd/, page.locator('.finding'));
+  await page.locator('.finding', { hasText: /qdiskd/ }).waitFor({ state: 'detached' });
   await open('Overview');
   await see('Votes of the quorum disk: 1.');
   await allIsWell(3);
 }
 
 async function showsTheLists() {
-  for (const name of ['Nodes', 'Services', 'Resources', 'Fencing', 'Domains', 'Quorum']) {
+  for (const name of ['Topology', 'Nodes', 'Services', 'Resources', 'Fencing', 'Domains', 'Quorum']) {
     await open(name);
     await inspect('list-' + name.toLowerCase());
   }

@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import { t } from '../i18n';
 import { findAll, fullName, nameOf, removeElement, usersOf } from '../model/tree';
+import { isFile } from '../state/api';
 import { applyEdits, draft } from '../state/draft';
 import { serviceStatus } from '../state/live';
 import { go, link, pageName, route } from '../state/router';
@@ -107,6 +108,9 @@ export function RemoveButton({ element, kind = 'danger' }: { element: Tree; kind
       typed={serviceStatus(fullName(element))?.owner ? nameOf(element) : undefined}
     >
       <p>{t('It is removed from your draft, with everything below it.')}</p>
+      {element.name === 'clusternode' && !isFile() && (
+        <p>{t('Let it leave before you apply the draft. Afterwards you can purge its machine under Nodes.')}</p>
+      )}
       {usersOf(element) && <Note tone="warn">{t('It is also removed from: {0}', usersOf(element))}</Note>}
     </Dialog>
   );

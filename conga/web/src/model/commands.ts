@@ -25,6 +25,8 @@ export function commandOf(action: string, subject: string, target?: string) {
     'maintenance-off': `ccs_tool maintenance ${name} off`,
     join: `ccs -h ${name} --start --noenable`,
     leave: `ccs -h ${name} --stop --nodisable`,
+    'boot-on': `ssh ${name} systemctl enable quorate.target`,
+    'boot-off': `ssh ${name} systemctl disable quorate.target`,
     reboot: `ssh ${name} reboot`,
     fence: `fence_node ${name}`,
     'confirm-off': `fence_ack_manual ${name}`,

@@ -21,6 +21,9 @@ export const keyAttribute = (element: Tree) =>
   ['ref', 'name', 'address', 'InstanceName', 'SID', 'program'].find((key) => key in element.attributes) ?? 'name';
 export const nameOf = (element: Tree) => element.attributes[keyAttribute(element)] ?? '';
 export const fullName = (element: Tree) => `${element.name}:${nameOf(element)}`;
+/** The outlet, blade or VM that a use of a fence device names. */
+export const portOf = ({ attributes }: Tree) =>
+  attributes.plug ?? attributes.port ?? attributes.blade ?? attributes.domain ?? '';
 export const shortName = (service: string) => service.replace(/^service:/, '');
 
 export const nodesOf = (root?: Tree) => findAll(root, 'clusternodes/clusternode');
@@ -70,7 +73,7 @@ export function referencesTo(element: Tree) {
 export const usersOf = (element: Tree) =>
   [...new Set(referencesTo(element).map((one) => nameOf(ownerOf(one.from))))].join(', ');
 
-const set = (element: Tree, attributes: Attributes): Edit => ({ op: 'set', path: element.path, attributes });
+export const set = (element: Tree, attributes: Attributes): Edit => ({ op: 'set', path: element.path, attributes });
 
 /** Sets an attribute. References follow a new name. */
 export function setAttribute(element: Tree, key: string, value: string) {
@@ -108,12 +111,17 @@ export function removeElement(element: Tree): Edit[] {
   ];
 }
 
+/** Sets attributes of the element at a path of names, and adds it if it is missing. */
+export function setOrAdd(from: Tree, names: string, attributes: Attributes) {
+  const [present] = findAll(from, names);
+  return present ? [set(present, attributes)] : addElement(from, names, attributes).edits;
+}
+
 /** Switches two-node mode on for two nodes without a quorum disk, and off otherwise. */
 export function twoNodeMode(root: Tree, nodeCount: number) {
   const [cman] = findAll(root, 'cman');
   if (nodeCount === 2 && !findAll(root, 'quorumd').length) {
-    const mode = { expected_votes: '1', two_node: '1' };
-    return cman ? [set(cman, mode)] : addElement(root, 'cman', mode).edits;
+    return setOrAdd(root, 'cman', { expected_votes: '1', two_node: '1' });
   }
   return cman?.attributes.two_node === '1' ? [set(cman, { two_node: '', expected_votes: '' })] : [];
 }

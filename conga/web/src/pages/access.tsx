@@ -122,6 +122,19 @@ export const Users = () => (
   </Loaded>
 );
 
+async function askForLogLevel() {
+  const { debug } = await api<{ debug: boolean }>('GET', '/log-level');
+  ask(
+    <Dialog
+      title={t('Log level')}
+      verb={t('Save')}
+      onSubmit={(values) => api('PUT', '/log-level', { debug: !!values.debug })}
+    >
+      <Check name="debug" label={t('Write every request to luci.log, until luci restarts')} on={debug} />
+    </Dialog>,
+  );
+}
+
 export function Audit() {
   const [filter, setFilter] = useState('');
   return (
@@ -134,6 +147,7 @@ export function Audit() {
             lead={t('The latest changes and refused attempts.')}
           >
             <Filter onInput={setFilter} />
+            <Button onClick={askForLogLevel}>{t('Log level')}…</Button>
             <a class="button" href="/api/v1/audit/csv" download>
               {t('Export {0}', 'CSV')}
             </a>

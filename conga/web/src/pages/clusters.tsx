@@ -1,22 +1,36 @@
 // All clusters of the console, and the wizards that create or import one.
-import { useState } from 'preact/hooks';
-import { t } from '../i18n';
-import { problemsOf, serviceState } from '../model/health';
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { transports } from '../forms/convert';
+import { compareNames, t } from '../i18n';
+import { type Problem, problemsOf, serviceState } from '../model/health';
 import { api, inCluster, session } from '../state/api';
-import { now } from '../state/live';
+import { allClusters, followAll } from '../state/live';
 import { go, pageName } from '../state/router';
 import { type AgentAddress, type Attributes, type ClusterState } from '../types';
 import { ask, Check, Choice, Dialog, Input, SubmitForm } from '../ui/dialog';
-import { Button, Head, Loaded, type Parent, Section, State, Table } from '../ui/parts';
+import { Button, Filter, Head, type Parent, Section, State, Table, Time, Waiting } from '../ui/parts';
 
-const REFRESH_MS = 5000;
+const WORST_FIRST = ['error', 'warn', 'busy', undefined];
 
 const addressOf = (cluster: ClusterState) => '/c/' + encodeURIComponent(cluster.name);
 
 export function Clusters() {
+  const [filter, setFilter] = useState('');
+  useLayoutEffect(followAll, []);
+  const rows = allClusters.value
+    ?.map((cluster) => ({ cluster, worst: problemsOf(cluster).slice(0, 2) }))
+    .filter(({ cluster, worst }) =>
+      [cluster.name, ...worst.map((one) => one.title)].join(' ').toLowerCase().includes(filter),
+    )
+    .sort(
+      (a, b) =>
+        WORST_FIRST.indexOf(a.worst[0]?.tone) - WORST_FIRST.indexOf(b.worst[0]?.tone) ||
+        compareNames(a.cluster.name, b.cluster.name),
+    );
   return (
     <>
       <Head title={t('Clusters')}>
+        {!!allClusters.value?.length && <Filter onInput={setFilter} />}
         <Button needs="CREATE" onClick={() => go('/import')}>
           {t('Import a cluster')}
         </Button>
@@ -24,39 +38,66 @@ export function Clusters() {
           {t('Create a cluster')}
         </Button>
       </Head>
-      <Loaded from={() => api<ClusterState[]>('GET', '/clusters')} version={Math.floor(now.value / REFRESH_MS)}>
-        {(all, reload) => (
-          <Table
-            heads={[t('Name'), t('State'), t('Nodes'), t('Services'), t('Action')]}
-            items={all}
-            row={(cluster) => summary(cluster, reload)}
-            empty={t('No cluster yet. Start ricci on the nodes, then create or import one.')}
-          />
-        )}
-      </Loaded>
+      {rows ? (
+        <Table
+          heads={[
+            t('Name'),
+            t('State'),
+            t('Votes'),
+            t('Nodes'),
+            t('Services'),
+            t('Version'),
+            t('Last change'),
+            t('Action'),
+          ]}
+          items={rows}
+          row={summary}
+          empty={
+            filter
+              ? t('Nothing matches the filter.')
+              : t('No cluster yet. Start ricci on the nodes, then create or import one.')
+          }
+        />
+      ) : (
+        <Waiting />
+      )}
     </>
   );
 }
 
-function summary(cluster: ClusterState, reload: () => void) {
+function summary({ cluster, worst }: { cluster: ClusterState; worst: Problem[] }) {
   const { name, status } = cluster;
-  const [worst] = problemsOf(cluster);
+  const share = (some: number, all: number) => (status.node ? `${some} / ${all}` : '');
   const forget = (
     <Dialog
       title={`${t('Forget')}: ${name}`}
       verb={t('Forget')}
       danger
       typed={name}
-      onSubmit={() => api('DELETE', '/clusters/' + encodeURIComponent(name)).then(reload)}
+      onSubmit={() => api('DELETE', '/clusters/' + encodeURIComponent(name))}
     >
       <p>{t('The console drops its drafts and events. The cluster keeps running.')}</p>
     </Dialog>
   );
   return [
     <a href={addressOf(cluster)}>{name}</a>,
-    <State word={worst?.title ?? 'quorate'} tone={worst?.tone ?? 'ok'} />,
-    `${status.nodes.filter((node) => node.state === 'member').length} / ${status.nodes.length}`,
-    `${status.services.filter((service) => serviceState(status, service) === 'started').length} / ${status.services.length}`,
+    worst.length ? (
+      worst.map((one) => (
+        <p>
+          <State word={one.title} tone={one.tone} />
+        </p>
+      ))
+    ) : (
+      <State word="quorate" />
+    ),
+    status.node && t('{0}, {1} needed', status.quorum.votes, status.quorum.needed),
+    share(status.nodes.filter((node) => node.state === 'member').length, status.nodes.length),
+    share(
+      status.services.filter((service) => serviceState(status, service) === 'started').length,
+      status.services.length,
+    ),
+    status.configVersion || '',
+    <Time ms={cluster.events[0]?.atMs} />,
     <Button
       needs={session.value!.permissions[name]?.includes('FORGET') ? undefined : 'FORGET'}
       onClick={() => ask(forget)}
@@ -147,6 +188,11 @@ export function ClusterWizard() {
           <Table
             heads={[t('Name'), t('Address of ricci'), t('Action')]}
             items={Object.entries(agents)}
+            empty={
+              creates
+                ? t('Add each machine of the new cluster.')
+                : t('Add at least one node, under its name in cluster.conf.')
+            }
             row={([node, agent]) => [
               node,
               `${agent.host}:${agent.port}`,
@@ -159,14 +205,7 @@ export function ClusterWizard() {
             {creates ? (
               <>
                 <Input name="name" label={t('Cluster name')} help={t('At most 15 characters.')} />
-                <Choice
-                  name="transport"
-                  label={t('Transport')}
-                  options={[
-                    ['', t('Multicast')],
-                    ['udpu', t('Unicast')],
-                  ]}
-                />
+                <Choice name="transport" label={t('Transport')} options={transports()} />
                 <Check name="atBoot" label={t('Start the cluster when a node boots')} on />
                 <p>{t('Set up fencing next. Without it, no service fails over by itself.')}</p>
               </>

@@ -7,32 +7,64 @@ import { fullName, named, nameOf, usersOf } from '../model/tree';
 import { link, pageName, route } from '../state/router';
 import { type Tree } from '../types';
 import { ask } from '../ui/dialog';
-import { Button, Filter, Head, Note, type Parent, Section, Table } from '../ui/parts';
+import { Button, Filter, Head, Note, type Parent, Section, Table, useSelection } from '../ui/parts';
 
-interface Kind {
+interface Kind extends Parent {
   title: string;
   lead: string;
   elements: Tree[];
   addLabel: string;
   addDialog: ComponentChildren;
   actions?: ComponentChildren;
+  /** The actions on the ticked elements. Without it, there is nothing to tick. */
+  bulk?: (ticked: Tree[]) => ComponentChildren;
+  /** More words by which the filter finds an element. */
+  keywords?: (element: Tree) => string;
   heads: string[];
   row: (element: Tree) => ComponentChildren[];
   detail?: (element: Tree) => ComponentChildren;
 }
 
-export function Collection({ title, lead, elements, addLabel, addDialog, actions, heads, row, detail }: Kind) {
+export function Collection({
+  title,
+  lead,
+  elements,
+  addLabel,
+  addDialog,
+  actions,
+  heads,
+  row,
+  detail,
+  bulk,
+  keywords,
+  children,
+}: Kind) {
+  const [selection, select] = useSelection();
   const [filter, setFilter] = useState('');
   const wanted = route.value[3];
   const chosen = elements.find((one) => fullName(one) === wanted) ?? named(elements, wanted);
   if (chosen) return <div key={chosen.path.join()}>{detail ? detail(chosen) : <Detail element={chosen} />}</div>;
   const shown = elements
-    .filter((one) => fullName(one).toLowerCase().includes(filter))
+    .filter((one) => `${fullName(one)} ${keywords?.(one) ?? ''}`.toLowerCase().includes(filter))
     .sort((a, b) => compareNames(nameOf(a), nameOf(b)));
+  const ticked = shown.filter((one) => selection.includes(fullName(one)));
+  const label = (one: Tree) => (
+    <span class="pick">
+      {bulk && (
+        <input
+          type="checkbox"
+          aria-label={t('Select {0}', nameOf(one))}
+          checked={ticked.includes(one)}
+          onChange={(event) => select(fullName(one), event.currentTarget.checked)}
+        />
+      )}
+      <a href={link(pageName.value, fullName(one))}>{nameOf(one) || one.name}</a>
+    </span>
+  );
   return (
     <>
       <Head title={title} lead={lead}>
-        {elements.length > 10 && <Filter onInput={setFilter} />}
+        {(elements.length > 10 || filter) && <Filter value={filter} onInput={setFilter} />}
         {actions}
         <Button kind="primary" needs="EDIT" onClick={() => ask(addDialog)}>
           {addLabel}…
@@ -42,8 +74,18 @@ export function Collection({ title, lead, elements, addLabel, addDialog, actions
       <Table
         heads={[t('Name'), ...heads]}
         items={shown}
-        row={(one) => [<a href={link(pageName.value, fullName(one))}>{nameOf(one) || one.name}</a>, ...row(one)]}
+        row={(one) => [label(one), ...row(one)]}
+        empty={filter ? t('Nothing matches the filter.') : undefined}
       />
+      {ticked.length > 0 && (
+        <div class="actions bulk" role="group" aria-label={t('Selected')}>
+          <b>
+            {t('Selected')}: {ticked.length}
+          </b>
+          {bulk?.(ticked)}
+        </div>
+      )}
+      {children && <div class="stack gap-top">{children}</div>}
     </>
   );
 }

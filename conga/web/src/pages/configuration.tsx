@@ -1,14 +1,28 @@
 // The pages that only edit: shared resources, fence devices, failover domains, quorum and the other settings.
 import { AddButton, AddDevice, AddDomain, AddResource } from '../forms/add';
+import { ImportButton, LegacyNote, TransportButton } from '../forms/convert';
 import { ElementBox, ElementForm } from '../forms/element';
 import { t } from '../i18n';
-import { devicesOf, domainsOf, findAll, nameOf, rankIn, resourcesOf, usersOf } from '../model/tree';
+import {
+  devicesOf,
+  domainsOf,
+  findAll,
+  fullName,
+  nameOf,
+  nodesOf,
+  portOf,
+  rankIn,
+  resourcesOf,
+  usersOf,
+} from '../model/tree';
 import { api, inCluster, may } from '../state/api';
 import { catalogue, draftRoot, loadDraft } from '../state/draft';
 import { live } from '../state/live';
-import { type Attributes } from '../types';
+import { link } from '../state/router';
+import { type Attributes, type Tree } from '../types';
 import { ask, Dialog } from '../ui/dialog';
 import { Button, Head, Loaded, Section, State, Table } from '../ui/parts';
+import { QuorumCalculator } from './calculator';
 import { Collection, Detail } from './collection';
 import { Votes } from './overview';
 
@@ -24,6 +38,22 @@ export const Resources = () => (
   />
 );
 
+/** What a domain's rules mean, in the order in which nodes are tried. */
+export function describeDomain(domain: Tree) {
+  const members = domain.children.map(nameOf);
+  const ranks = [...new Set(members.map((node) => rankIn(domain, node)))].sort((a, b) => a - b);
+  const order = ranks.map((rank) => members.filter((node) => rankIn(domain, node) === rank).join(' / '));
+  if (!Number(domain.attributes.restricted)) order.push(t('any other node'));
+  const returns = order.length > 1 && !Number(domain.attributes.nofailback);
+  return (
+    t('Order: {0}.', order.join(' → ')) +
+    ' ' +
+    (returns
+      ? t('A service moves back when an earlier node returns.')
+      : t('A service stays where it is when a node returns.'))
+  );
+}
+
 export const Domains = () => (
   <Collection
     title={t('Domains')}
@@ -31,6 +61,11 @@ export const Domains = () => (
     elements={domainsOf(draftRoot())}
     addLabel={t('Add failover domain')}
     addDialog={<AddDomain />}
+    detail={(element) => (
+      <Detail element={element}>
+        <p>{describeDomain(element)}</p>
+      </Detail>
+    )}
     heads={[t('Nodes'), t('Rules'), t('Used by')]}
     row={(domain) => [
       domain.children
@@ -53,8 +88,44 @@ export const Fencing = () => (
     heads={[t('Agent'), t('Address'), t('Used by')]}
     row={(one) => [one.attributes.agent, one.attributes.ip ?? one.attributes.ipaddr, usersOf(one)]}
     detail={(element) => <Detail element={element} actions={<FenceTest device={nameOf(element)} />} />}
-  />
+  >
+    <Coverage />
+  </Collection>
 );
+
+/** Each node's methods, in the order in which they are tried. */
+function Coverage() {
+  const nodes = nodesOf(draftRoot());
+  const levels = [...Array(Math.max(1, ...nodes.map((node) => findAll(node, 'fence/method').length))).keys()];
+  const uses = (parent?: Tree) =>
+    findAll(parent, 'device').map((use) => (
+      <p>
+        {nameOf(use)}{' '}
+        <span class="muted">
+          {portOf(use)} {use.attributes.action ?? use.attributes.option}
+        </span>
+      </p>
+    ));
+  return (
+    <Section title={t('Coverage')}>
+      <Table
+        heads={[t('Node'), ...levels.map((level) => t('Method {0}', level + 1)), t('Unfencing')]}
+        items={nodes}
+        row={(node) => [
+          <a href={link('nodes', fullName(node))}>{nameOf(node)}</a>,
+          ...levels.map((level) =>
+            level || findAll(node, 'fence/method/device').length ? (
+              uses(findAll(node, 'fence/method')[level])
+            ) : (
+              <State word="none" tone="warn" />
+            ),
+          ),
+          uses(findAll(node, 'unfence')[0]),
+        ]}
+      />
+    </Section>
+  );
+}
 
 function FenceTest({ device }: { device: string }) {
   const ofDraft = may('APPLY');
@@ -99,7 +170,8 @@ export const Quorum = () => (
     <Head title={t('Quorum')} lead={t('Only nodes that together have enough votes run services.')} />
     <div class="stack">
       {live.value?.status.node && <Votes status={live.value.status} />}
-      <Section title={t('Votes and network')}>
+      <QuorumCalculator />
+      <Section title={t('Votes and network')} action={<TransportButton />}>
         <TopLevel name="cman" />
       </Section>
       <Section title={t('Quorum disk')}>
@@ -116,11 +188,12 @@ const except =
 
 export const Settings = () => (
   <>
-    <Head
-      title={t('Settings')}
-      lead={t('Changes go into your draft. Nothing happens until you review and apply it.')}
-    />
+    <Head title={t('Settings')} lead={t('Changes go into your draft. Nothing happens until you review and apply it.')}>
+      <TransportButton />
+      <ImportButton />
+    </Head>
     <div class="stack">
+      <LegacyNote />
       <ElementForm element={draftRoot()} shows={except('clusternodes', 'fencedevices', 'cman', 'quorumd', 'rm')} />
       <TopLevel name="rm" shows={except('service', 'vm', 'resources', 'failoverdomains')} />
     </div>

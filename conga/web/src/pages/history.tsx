@@ -1,9 +1,11 @@
 // The versions that ccsd keeps, their differences, and the way back to one.
+import { useState } from 'preact/hooks';
 import { t } from '../i18n';
 import { api, inCluster } from '../state/api';
 import { draftRequest } from '../state/draft';
 import { live } from '../state/live';
 import { go, link, route } from '../state/router';
+import { Choice } from '../ui/dialog';
 import { Button, Difference, Head, Loaded, Section, State, Table, Time } from '../ui/parts';
 
 interface Version {
@@ -22,7 +24,7 @@ export const Versions = () => (
   <>
     <Head title={t('History')} lead={t('Going back makes a draft with the old content, which you review and apply.')} />
     <Loaded from={() => api<Version[]>('GET', inCluster('/versions'))} version={live.value?.status.configVersion}>
-      {(all) => <VersionList all={all} />}
+      {(all) => <VersionList key={`${route.value[3]} ${all[0]?.version}`} all={all} />}
     </Loaded>
   </>
 );
@@ -32,7 +34,8 @@ function VersionList({ all }: { all: Version[] }) {
     0,
     all.findIndex((one) => String(one.version) === route.value[3]),
   );
-  const path = `/versions/${all[at]?.version}?from=${all[at + 1]?.version ?? ''}`;
+  const [from, setFrom] = useState(String(all[at + 1]?.version ?? ''));
+  const path = `/versions/${all[at]?.version}?from=${from}`;
   return (
     <div class="stack">
       <Table
@@ -55,7 +58,21 @@ function VersionList({ all }: { all: Version[] }) {
         ]}
       />
       {all[at] && (
-        <Section title={t('Changes in version {0}', all[at].version)}>
+        <Section
+          title={t('Changes in version {0}', all[at].version)}
+          action={
+            <Choice
+              name=""
+              label={t('Compared with')}
+              initial={from}
+              onChange={setFrom}
+              options={[
+                ['', t('an empty file')],
+                ...all.filter((one) => one !== all[at]).map((one) => String(one.version)),
+              ]}
+            />
+          }
+        >
           <Loaded key={path} from={() => api<{ difference: string[] }>('GET', inCluster(path))}>
             {({ difference }) => <Difference lines={difference} />}
           </Loaded>

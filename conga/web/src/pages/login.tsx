@@ -14,6 +14,10 @@ export function Login() {
     // After a group was made administrator, one of its members logs in.
     if (!('user' in values && String(values.user).startsWith('@'))) await loadSession();
   }
+  const certificateFirst = about.value.methods?.[0] === 'CERTIFICATE';
+  const byCertificate = about.value.certificate && !setup && (
+    <SubmitForm verb={t('Log in with your certificate')} onSubmit={() => enter({ certificate: true })} />
+  );
   if (isFile())
     return (
       <Head
@@ -24,15 +28,13 @@ export function Login() {
   return (
     <>
       <Head title={setup ? t('Create an administrator') : t('Log in')} />
-      {about.value.certificate && !setup && (
-        <SubmitForm verb={t('Log in with your certificate')} onSubmit={() => enter({ certificate: true })} />
-      )}
+      {certificateFirst && byCertificate}
       <SubmitForm key={setup} verb={setup ? t('Create and log in') : t('Log in')} onSubmit={enter}>
         {setup && (
           <Input
             name="token"
             label={t('One-time password')}
-            help={t('Run luci_admin init on this machine to get one.')}
+            help={t('See /var/log/cluster/luci-setup.log, or run luci_admin init for a new one.')}
           />
         )}
         <Input
@@ -50,6 +52,7 @@ export function Login() {
           help={setup ? t('At least 10 characters. Leave it empty for a system account.') : undefined}
         />
       </SubmitForm>
+      {!certificateFirst && <div class="gap-top">{byCertificate}</div>}
     </>
   );
 }

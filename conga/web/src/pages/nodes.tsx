@@ -1,16 +1,17 @@
 // The list of nodes, and one node.
 import { AddMethod, AddNode } from '../forms/add';
 import { formatTime, t } from '../i18n';
-import { findAll, named, nameOf, nodesOf, shortName } from '../model/tree';
+import { domainsOf, findAll, named, nameOf, nodesOf, shortName } from '../model/tree';
 import { api, inCluster } from '../state/api';
 import { activeRoot, draftRoot } from '../state/draft';
 import { live, nodeStatus } from '../state/live';
 import { clusterName, link } from '../state/router';
 import { type Tree } from '../types';
 import { ask, Dialog } from '../ui/dialog';
-import { Button, Facts, State } from '../ui/parts';
+import { Button, Facts, State, Time } from '../ui/parts';
 import { Collection, Detail } from './collection';
-import { NodeActions, OperationButton } from './operations';
+import { DeleteClusterButton, FileVersion, Machine, RemovedMachines } from './machine';
+import { BulkNodeActions, effectOfLosing, NodeActions, OperationButton } from './operations';
 import { problems } from './overview';
 
 const methodsOf = (node: Tree) =>
@@ -29,12 +30,10 @@ export function Nodes() {
   const reachable = nodesOf(activeRoot())
     .map(nameOf)
     .filter((name) => live.value?.agents[name] === '');
-  const removed = Object.keys(live.value?.agents ?? {}).filter((name) => !named(nodesOf(activeRoot()), name));
+
   const actions = reachable.length > 0 && (
     <>
-      {removed.map((name) => (
-        <Disconnect name={name} />
-      ))}
+      {!live.value!.status.node && <DeleteClusterButton />}
       <OperationButton
         group="node"
         action="join"
@@ -53,17 +52,26 @@ export function Nodes() {
       lead={t('The machines of the cluster.')}
       elements={nodesOf(draftRoot())}
       actions={actions}
+      bulk={live.value && ((ticked) => <BulkNodeActions names={ticked.map(nameOf)} />)}
+      keywords={(node) => t(stateOf(nameOf(node)) ?? '')}
       addLabel={t('Add node')}
       addDialog={<AddNode />}
       detail={(element) => <NodeDetail element={element} />}
-      heads={[...(live.value ? [t('State'), t('Services')] : []), t('Node id'), t('Votes'), t('Fencing')]}
+      heads={[
+        ...(live.value ? [t('State'), t('Services'), t('Joined'), 'cluster.conf'] : []),
+        t('Node id'),
+        t('Votes'),
+        t('Fencing'),
+      ]}
       row={(node) => [
-        ...(live.value ? [<State word={stateOf(nameOf(node))!} />, runningOn(nameOf(node)).length] : []),
+        ...(live.value ? liveCells(nameOf(node)) : []),
         node.attributes.nodeid,
         node.attributes.votes ?? 1,
         methodsOf(node) || <State word="none" tone="warn" />,
       ]}
-    />
+    >
+      <RemovedMachines />
+    </Collection>
   );
 }
 
@@ -79,13 +87,16 @@ const StopCluster = () => (
   </Dialog>
 );
 
-/** The console's connection to a machine that is no longer a node. */
-function Disconnect({ name }: { name: string }) {
-  return (
-    <Button needs="MEMBERSHIP" onClick={() => api('DELETE', inCluster(`/nodes/${encodeURIComponent(name)}/agent`))}>
-      {t('Forget')}: {name}
-    </Button>
-  );
+function liveCells(name: string) {
+  const node = nodeStatus(name);
+  return [
+    <>
+      <State word={stateOf(name)!} /> {node?.maintenance && <State word={t('Maintenance')} tone="warn" />}
+    </>,
+    runningOn(name).length,
+    node?.state === 'member' && <Time ms={node.joinedAtMs} />,
+    live.value!.agents[name] === '' && <FileVersion key={name} name={name} />,
+  ];
 }
 
 function NodeDetail({ element }: { element: Tree }) {
@@ -119,6 +130,14 @@ function NodeDetail({ element }: { element: Tree }) {
                 t('none')
               ),
             ],
+            [
+              t('Domains'),
+              domainsOf(draftRoot())
+                .filter((domain) => named(domain.children, name))
+                .map(nameOf)
+                .join(', '),
+            ],
+            [t('If it fails'), node.state === 'member' ? effectOfLosing(node) : ''],
             [t('Addresses'), node.addresses.join(', ')],
             [t('Joined'), formatTime(node.joinedAtMs)],
             [t('Last fenced'), formatTime(node.fencedAtMs)],
@@ -127,6 +146,7 @@ function NodeDetail({ element }: { element: Tree }) {
           ]}
         />
       )}
+      {live.value?.agents[name] === '' && <Machine name={name} />}
     </Detail>
   );
 }

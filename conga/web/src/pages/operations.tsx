@@ -1,11 +1,12 @@
 // Immediate actions on services and nodes. Each says what it will do before it is done.
-import { useState } from 'preact/hooks';
+import { effect } from '@preact/signals';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../i18n';
 import { commandOf } from '../model/commands';
 import { shortName } from '../model/tree';
-import { api, inCluster } from '../state/api';
-import { live, nodeStatus } from '../state/live';
-import { type Attributes, type ClusterNode, type Service } from '../types';
+import { api, inCluster, may } from '../state/api';
+import { live, nodeStatus, serviceStatus } from '../state/live';
+import { type Attributes, type ClusterNode, type Service, type Task } from '../types';
 import { ask, Choice, Dialog } from '../ui/dialog';
 import { Button } from '../ui/parts';
 import { ConnectNode } from './clusters';
@@ -21,10 +22,33 @@ interface Operation {
   targets?: string[];
 }
 
+/** Waits for the result of a task to appear in the live state. */
+async function succeeded(id: string) {
+  let stop = () => {};
+  const task = await new Promise<Task | undefined>((done) => {
+    let seen = false;
+    stop = effect(() => {
+      const found = live.value?.tasks.find((one) => one.task.id === id)?.task;
+      if (found ? found.state !== 'running' : seen || !live.value) done(found);
+      seen ||= !!found;
+    });
+  });
+  stop();
+  if (task?.state !== 'succeeded') throw new Error(t('A step did not succeed. The remaining ones were not started.'));
+}
+
 function Confirm({ group, action, subjects, verb, outcome, targets }: Operation) {
   const [chosen, choose] = useState(targets?.[0]);
-  const start = ({ target }: Attributes) =>
-    Promise.all(subjects.map((subject) => api('POST', inCluster(`/${group}-actions`), { action, subject, target })));
+  const cancelled = useRef(false);
+  useLayoutEffect(() => () => void (cancelled.current = true), []);
+  async function start({ target }: Attributes) {
+    for (const subject of subjects) {
+      if (cancelled.current) return;
+      const { id } = await api<Task>('POST', inCluster(`/${group}-actions`), { action, subject, target });
+      // Nodes must join together to reach quorum. Anything else goes in turn, and ends at the first failure.
+      if (action !== 'join' && subject !== subjects.at(-1)) await succeeded(id);
+    }
+  }
   return (
     <Dialog
       title={[verb, subjects.map(shortName).join(', ')].filter(Boolean).join(': ')}
@@ -43,7 +67,8 @@ function Confirm({ group, action, subjects, verb, outcome, targets }: Operation)
         />
       )}
       <p class="muted">
-        {t('In a shell:')} <code>{subjects.map((one) => commandOf(action, one, chosen)).join(' & ')}</code>
+        {t('In a shell:')}{' '}
+        <code>{subjects.map((one) => commandOf(action, one, chosen)).join(action === 'join' ? ' & ' : ' && ')}</code>
       </p>
     </Dialog>
   );
@@ -61,6 +86,9 @@ export const OperationButton = (operation: Operation) => (
 
 export const takesServices = (node: ClusterNode) => node.state === 'member' && node.rgmanager && !node.maintenance;
 
+export const isMovable = (service: Service, state: string) =>
+  /^(started|stopped|disabled)$/.test(state) && !service.frozen && may('SERVICE');
+
 function placing(service: Service, targets: string[]): Operation {
   const common = { group: 'service' as const, subjects: [service.name], targets };
   return service.owner
@@ -73,7 +101,7 @@ function placing(service: Service, targets: string[]): Operation {
     : { ...common, action: 'enable', verb: t('Enable'), outcome: t('It starts, and is recovered if it fails.') };
 }
 
-export const askToPlace = (service: Service, node: string) => ask(<Confirm {...placing(service, [node])} />);
+export const askToPlace = (service: Service, ...nodes: string[]) => ask(<Confirm {...placing(service, nodes)} />);
 
 export function ServiceActions({ service }: { service: Service }) {
   const others = live
@@ -99,10 +127,46 @@ export function ServiceActions({ service }: { service: Service }) {
   );
 }
 
-export function effectOfLosing(node: ClusterNode) {
+/** Each action applies to those of the services that are in a state for it. */
+export function BulkServiceActions({ names }: { names: string[] }) {
+  function offer(states: RegExp, action: string, verb: string, outcome: string) {
+    const subjects = names.filter(
+      (name) => states.test(serviceStatus(name)?.state ?? '') && !serviceStatus(name)!.frozen,
+    );
+    return subjects.length > 0 && <OperationButton group="service" {...{ subjects, action, verb, outcome }} />;
+  }
+  return (
+    <>
+      {offer(/stopped|disabled/, 'enable', t('Enable'), t('They start one after the other.'))}
+      {offer(/started/, 'restart', t('Restart'), t('Each is down while it stops and starts on the same node.'))}
+      {offer(/^(?!disabled)./, 'disable', t('Disable'), t('They are down until you enable them.'))}
+    </>
+  );
+}
+
+export function BulkNodeActions({ names }: { names: string[] }) {
+  const subjects = names.filter((name) => live.value!.agents[name] === '');
+  const loss = effectOfLosing(
+    ...live.value!.status.nodes.filter((node) => subjects.includes(node.name) && node.state === 'member'),
+  );
+  const offer = (group: Operation['group'], action: string, verb: string, outcome: string) => (
+    <OperationButton {...{ subjects, group, action, verb, outcome }} />
+  );
+  return subjects.length ? (
+    <>
+      {offer('node', 'join', t('Join'), t('The cluster software starts on these nodes.'))}
+      {offer('cluster', 'maintenance-on', t('Maintenance'), t('Their services move away. They keep their votes.'))}
+      {offer('node', 'leave', t('Leave'), loss)}
+      {offer('node', 'reboot', t('Reboot'), loss)}
+    </>
+  ) : null;
+}
+
+export function effectOfLosing(...nodes: ClusterNode[]) {
   const { quorum, services } = live.value!.status;
-  const count = services.filter((service) => service.owner === node.name).length;
-  if (quorum.votes - node.votes < quorum.needed) return t('Quorum is lost: all services stop.');
+  const count = services.filter((service) => nodes.some((node) => service.owner === node.name)).length;
+  if (nodes.reduce((left, node) => left - node.votes, quorum.votes) < quorum.needed)
+    return t('Quorum is lost: all services stop.');
   return count ? t('Services that must move: {0}.', count) : t('Nothing moves.');
 }
 

@@ -10,7 +10,7 @@ import { link } from '../state/router';
 import { type ClusterNode, type Service, type Status } from '../types';
 import { Facts, Icon, Loaded, Note, Section, State, usePaging, Waiting } from '../ui/parts';
 import { EventTable, loadLogs } from './activity';
-import { askToPlace, effectOfLosing, takesServices } from './operations';
+import { askToPlace, effectOfLosing, isMovable, takesServices } from './operations';
 
 const MOST_PROBLEMS = 8;
 
@@ -262,8 +262,7 @@ function seat(service: Service, state: string, node: ClusterNode, allowed: boole
       </div>
     );
   if (!takesServices(node)) return null;
-  if (!/^(started|stopped|disabled)$/.test(state) || service.frozen || !may('SERVICE'))
-    return <div class="seat may">{t('stands by')}</div>;
+  if (!isMovable(service, state)) return <div class="seat may">{t('stands by')}</div>;
   const verb = service.owner ? t('Move here…') : t('Start here…');
   return (
     <button

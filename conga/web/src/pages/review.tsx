@@ -63,7 +63,7 @@ export function Review() {
             <Loaded
               key={revision}
               from={() => api<Impact>('POST', inCluster('/draft/preview'))}
-              version={live.value?.status.quorum.epoch}
+              version={JSON.stringify([live.value?.status.quorum, live.value?.status.nodes])}
             >
               {(impact) => (
                 <div class="rows">

@@ -1,8 +1,9 @@
 // The list of services, and one service with the reasons for its placement.
 import { AddService } from '../forms/add';
+import { ElementBox } from '../forms/element';
 import { formatTime, t } from '../i18n';
 import { serviceState } from '../model/health';
-import { counterpart, descendants, fullName, nameOf, servicesOf } from '../model/tree';
+import { counterpart, descendants, domainOf, fullName, nameOf, servicesOf, usersOf } from '../model/tree';
 import { api, inCluster } from '../state/api';
 import { activeRoot, draftRoot } from '../state/draft';
 import { live, serviceStatus } from '../state/live';
@@ -10,7 +11,8 @@ import { link } from '../state/router';
 import { type Service, type Tree } from '../types';
 import { Loaded, Note, Section, State, Table, Time } from '../ui/parts';
 import { Collection, Detail } from './collection';
-import { OperationButton, ServiceActions } from './operations';
+import { describeDomain } from './configuration';
+import { BulkServiceActions, OperationButton, ServiceActions } from './operations';
 
 interface Explanation {
   waitsFor: string;
@@ -50,13 +52,30 @@ export function Services() {
       lead={t('Each service runs on one node at a time.')}
       elements={servicesOf(draftRoot())}
       actions={actions}
+      bulk={live.value && ((ticked) => <BulkServiceActions names={ticked.map(fullName)} />)}
+      keywords={(one) => [t(stateOf(one) ?? ''), serviceStatus(fullName(one))?.owner, one.attributes.domain].join(' ')}
       addLabel={t('Add service')}
       addDialog={<AddService />}
       detail={(element) => <ServiceDetail element={element} />}
-      heads={[...(live.value ? [t('State'), t('Node')] : []), t('Failover domain'), t('Resources')]}
+      heads={[
+        ...(live.value ? [t('State'), t('Node'), t('Restarts'), t('Last change')] : []),
+        t('Failover domain'),
+        t('Recovery'),
+        t('Autostart'),
+        t('Resources'),
+      ]}
       row={(one) => [
-        ...(live.value ? [<State word={stateOf(one)!} />, serviceStatus(fullName(one))?.owner] : []),
+        ...(live.value
+          ? [
+              <State word={stateOf(one)!} />,
+              serviceStatus(fullName(one))?.owner,
+              serviceStatus(fullName(one))?.restarts,
+              <Time ms={serviceStatus(fullName(one))?.sinceMs ?? 0} />,
+            ]
+          : []),
         one.attributes.domain ?? t('any node'),
+        t(one.attributes.recovery ?? 'restart'),
+        /^(0|no)$/.test(one.attributes.autostart) ? t('no') : t('yes'),
         descendants(one)
           .filter((part) => part.name !== 'action')
           .map(nameOf)
@@ -69,6 +88,7 @@ export function Services() {
 function ServiceDetail({ element }: { element: Tree }) {
   const service = serviceStatus(fullName(element));
   const state = stateOf(element);
+  const domain = domainOf(element);
   return (
     <Detail
       element={element}
@@ -84,6 +104,15 @@ function ServiceDetail({ element }: { element: Tree }) {
         </Section>
       )}
       {service && <Reasons service={service} />}
+      {domain && (
+        <Section title={t('Failover domain')}>
+          <p>{describeDomain(domain)}</p>
+          <details>
+            <summary>{t('Edit the domain of {0}', usersOf(domain))}</summary>
+            <ElementBox element={domain} />
+          </details>
+        </Section>
+      )}
     </Detail>
   );
 }

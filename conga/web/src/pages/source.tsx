@@ -1,6 +1,7 @@
 // cluster.conf as text. The editor is loaded when this page is opened.
 import { effect } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { ImportButton } from '../forms/convert';
 import { t } from '../i18n';
 import { may, showFailure } from '../state/api';
 import { catalogue, draft, draftRequest, pendingEdits } from '../state/draft';
@@ -15,7 +16,9 @@ export const Source = () => (
     <Head
       title="cluster.conf"
       lead={t('Passwords appear as placeholders. Leave them to keep the passwords. Ctrl+Space completes names.')}
-    />
+    >
+      <ImportButton />
+    </Head>
     <Loaded from={() => import('../xml-editor')}>{(module) => <Editor module={module} />}</Loaded>
     <div aria-live="polite">
       <Findings items={draft.value!.findings} />

@@ -4,7 +4,7 @@ import { t } from '../i18n';
 import { type Attributes, type Session } from '../types';
 import { clusterName } from './router';
 
-export const about = signal({ mode: '', setup: false, fingerprint: '', certificate: false });
+export const about = signal({ mode: '', setup: false, fingerprint: '', certificate: false, methods: [] as string[] });
 export const session = signal<Session | undefined>(undefined);
 /** Set while a request waits for the user to enter the password again. */
 export const passwordWanted = signal<((entered: boolean) => void) | undefined>(undefined);

@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { t } from '../i18n';
 import { connectTree } from '../model/tree';
 import { type Catalogue, type Draft, type Edit } from '../types';
-import { api, inCluster } from './api';
+import { api, banner, inCluster } from './api';
 
 export const draft = signal<Draft | undefined>(undefined);
 export const catalogue = signal<Catalogue | undefined>(undefined);
@@ -27,6 +27,8 @@ export function draftRequest(method: string, path: string, body?: () => object, 
       [...next.root, ...next.base].forEach((tree) => connectTree(tree, []));
       if (!keepsPaths && next.revision !== revision) shape++;
       draft.value = next;
+      // "Saved" would seem to cover the new changes.
+      if (next.difference.length && banner.peek()?.tone === 'ok') banner.value = undefined;
     })
     .finally(() => pendingEdits.value--);
   queue = request.catch(() => {});

@@ -1,4 +1,4 @@
-// The state of the open cluster, from its event stream, or by polling while there is no stream.
+// The state of clusters, from an event stream, or by polling while there is no stream.
 import { computed, signal } from '@preact/signals';
 import { type ClusterState } from '../types';
 import { api, inCluster } from './api';
@@ -6,9 +6,10 @@ import { api, inCluster } from './api';
 const STALE_MS = 10_000;
 
 export const live = signal<ClusterState | undefined>(undefined);
+export const allClusters = signal<ClusterState[] | undefined>(undefined);
 export const now = signal(Date.now());
 export const heardAt = signal(Date.now());
-export const isStale = computed(() => !!live.value && now.value - heardAt.value > STALE_MS);
+export const isStale = computed(() => !!(live.value ?? allClusters.value) && now.value - heardAt.value > STALE_MS);
 
 setInterval(() => (now.value = Date.now()), 1000);
 
@@ -20,28 +21,49 @@ function patched(before: ClusterState, patch: ClusterState) {
 }
 
 /** Follows the open cluster until the result is called. */
-export function followCluster() {
+export const followCluster = () =>
+  follow(
+    inCluster('/stream'),
+    async () => [await api<ClusterState>('GET', inCluster('/state'))],
+    (states) => (live.value = states?.[0]),
+  );
+
+export const followAll = () =>
+  follow(
+    '/stream',
+    () => api('GET', '/clusters'),
+    (states) => (allClusters.value = states),
+  );
+
+function follow(path: string, poll: () => Promise<ClusterState[]>, show: (states?: ClusterState[]) => void) {
   let source: EventSource;
   let stopped = false;
-  const accept = (state?: ClusterState) => {
+  const accept = (states?: ClusterState[]) => {
     if (stopped) return;
     heardAt.value = Date.now();
-    live.value = state;
+    show(states);
   };
   const connect = () => {
-    source = new EventSource('/api/v1' + inCluster('/stream'));
+    source = new EventSource('/api/v1' + path);
     // Patches follow the stream's own state; a poll may have shown another meanwhile.
-    let streamed: ClusterState;
-    source.addEventListener('snapshot', (event) => accept((streamed = JSON.parse(event.data))));
-    source.addEventListener('patch', (event) => accept((streamed = patched(streamed, JSON.parse(event.data)))));
-    source.addEventListener('alive', () => accept(streamed));
+    const streamed = new Map<string, ClusterState>();
+    const on = (name: string, update: (data: ClusterState) => unknown) =>
+      source.addEventListener(name, (event) => {
+        update(JSON.parse(event.data));
+        accept([...streamed.values()]);
+      });
+    source.addEventListener('open', () => streamed.clear());
+    on('snapshot', (state) => streamed.set(state.name, state));
+    on('patch', (patch) => streamed.set(patch.name, patched(streamed.get(patch.name)!, patch)));
+    on('gone', ({ name }) => streamed.delete(name));
+    on('alive', () => {});
   };
   const timer = setInterval(() => {
     if (source.readyState === EventSource.OPEN && !isStale.peek()) return;
     source.close();
     connect();
     // A failure shows as stale data.
-    api<ClusterState>('GET', inCluster('/state')).then(accept, () => {});
+    poll().then(accept, () => {});
   }, 4000);
   connect();
   return () => {

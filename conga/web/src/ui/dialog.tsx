@@ -91,6 +91,7 @@ export function Input({
   secret,
   complete = 'off',
 }: Labelled & { optional?: boolean; secret?: boolean; complete?: string }) {
+  const [capsLock, setCapsLock] = useState(false);
   const id = useId();
   return (
     <div>
@@ -103,8 +104,14 @@ export function Input({
         {...(secret ? { type: 'password' as const } : { type: 'text' as const })}
         autocomplete={complete}
         spellcheck={false}
+        onKeyUp={(event: KeyboardEvent) => setCapsLock(event.getModifierState?.('CapsLock'))}
         aria-describedby={help && id + 'h'}
       />
+      {secret && capsLock && (
+        <p class="help" role="alert">
+          {t('Caps Lock is on.')}
+        </p>
+      )}
       {help && (
         <p class="help" id={id + 'h'}>
           {help}
@@ -145,9 +152,22 @@ export function Choice({
   );
 }
 
-export const Check = ({ name, label, on, required }: Labelled & { on?: boolean; required?: boolean }) => (
+export const Check = ({
+  name,
+  label,
+  on,
+  required,
+  onChange,
+}: Labelled & { on?: boolean; required?: boolean; onChange?: (on: boolean) => void }) => (
   <label class="check">
-    <input type="checkbox" name={name} value="1" defaultChecked={on} required={required} />
+    <input
+      type="checkbox"
+      name={name}
+      value="1"
+      defaultChecked={on}
+      required={required}
+      onChange={(event) => onChange?.(event.currentTarget.checked)}
+    />
     <span>{label}</span>
   </label>
 );

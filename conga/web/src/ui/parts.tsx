@@ -90,14 +90,20 @@ export function Button({
 }
 
 /** Shows the first items of a long list, with a button for more. */
-export function usePaging<T>(items: T[]): [T[], ComponentChildren] {
-  const [limit, setLimit] = useState(100);
+export function usePaging<T>(items: T[], first = 100): [T[], ComponentChildren] {
+  const [limit, setLimit] = useState(first);
   const more = (
     <Button kind="gap-top" onClick={() => setLimit(limit * 3)}>
       {t('Show more ({0} left)', items.length - limit)}
     </Button>
   );
   return [items.slice(0, limit), items.length > limit && more];
+}
+
+/** A set of names, and the function that puts one in or takes it out. */
+export function useSelection(): [string[], (name: string, on: boolean) => void] {
+  const [names, setNames] = useState<string[]>([]);
+  return [names, (name, on) => setNames((old) => (on ? [...old, name] : old.filter((one) => one !== name)))];
 }
 
 export function Table<T>({
@@ -155,10 +161,11 @@ export const Waiting = () => (
   </p>
 );
 
-export const Filter = ({ onInput }: { onInput: (text: string) => void }) => (
+export const Filter = ({ value, onInput }: { value?: string; onInput: (text: string) => void }) => (
   <input
     type="search"
     class="filter"
+    defaultValue={value}
     aria-label={t('Filter')}
     placeholder={t('Filter')}
     onInput={(event) => onInput(event.currentTarget.value.toLowerCase())}

@@ -1,0 +1,168 @@
+// The machine behind a node: its daemons, hardware and file, and purging it.
+import { formatTime, t } from '../i18n';
+import { named, nodesOf } from '../model/tree';
+import { api, inCluster } from '../state/api';
+import { activeRoot } from '../state/draft';
+import { live, nodeStatus } from '../state/live';
+import { clusterName, go } from '../state/router';
+import { ask, Dialog } from '../ui/dialog';
+import { Button, Facts, Loaded, Note, Section, State, Table } from '../ui/parts';
+import { OperationButton } from './operations';
+
+interface Inventory {
+  version: string;
+  bootedAtMs: number;
+  load: string;
+  daemons: { name: string; running: boolean; atBoot: boolean }[];
+  addresses: string[];
+  disks: { name: string; sizeBytes: number }[];
+  virtualMachines: string[];
+}
+
+const atNode = (name: string, path: string) => inCluster(`/nodes/${encodeURIComponent(name)}/${path}`);
+/** Changes whenever the machine may have. */
+const revisionOf = (name: string) =>
+  JSON.stringify([
+    nodeStatus(name),
+    live.value?.status.configVersion,
+    live.value?.tasks.filter((one) => one.node === name),
+  ]);
+const formatSize = (bytes: number) =>
+  bytes < 2 ** 30 ? `${Math.ceil(bytes / 2 ** 20)} MiB` : `${Math.round(bytes / 2 ** 30)} GiB`;
+
+export const FileVersion = ({ name }: { name: string }) => (
+  <Loaded
+    from={() => api<{ version: number; active: boolean }>('GET', atNode(name, 'file')).catch(() => undefined)}
+    version={revisionOf(name)}
+  >
+    {(file) =>
+      !file ? (
+        <State word="unknown" />
+      ) : file.active ? (
+        <State word={`${t('Version')} ${file.version}`} tone="ok" />
+      ) : (
+        <State word={t('Version {0}, differs', file.version)} tone="warn" />
+      )
+    }
+  </Loaded>
+);
+
+export const Machine = ({ name }: { name: string }) => (
+  <Loaded from={() => api<Inventory>('GET', atNode(name, 'inventory'))} version={revisionOf(name)}>
+    {(machine) => (
+      <div class="halves even">
+        <Section
+          title={t('Daemons')}
+          action={
+            machine.daemons.some((one) => one.atBoot) ? (
+              <OperationButton
+                group="node"
+                action="boot-off"
+                subjects={[name]}
+                verb={t('Do not start at boot')}
+                outcome={t('After a reboot, it stays out of the cluster until you let it join.')}
+              />
+            ) : (
+              <OperationButton
+                group="node"
+                action="boot-on"
+                subjects={[name]}
+                verb={t('Start at boot')}
+                outcome={t('After a reboot, it joins by itself.')}
+              />
+            )
+          }
+        >
+          <Table
+            heads={[t('Name'), t('State'), t('Start at boot')]}
+            items={machine.daemons}
+            row={(one) => [
+              one.name,
+              <State word={one.running ? 'started' : 'stopped'} />,
+              one.atBoot ? t('yes') : t('no'),
+            ]}
+          />
+        </Section>
+        <Section title={t('Machine')}>
+          <Facts
+            rows={[
+              ['Quorate', machine.version],
+              [t('Booted'), formatTime(machine.bootedAtMs)],
+              [t('Load'), machine.load],
+              [t('Network'), machine.addresses.map((one) => <p>{one}</p>)],
+              [t('Disks'), machine.disks.map((one) => `${one.name} (${formatSize(one.sizeBytes)})`).join(', ')],
+              [t('Virtual machines'), machine.virtualMachines.join(', ')],
+            ]}
+          />
+        </Section>
+      </div>
+    )}
+  </Loaded>
+);
+
+function PurgeButton({
+  verb,
+  subject,
+  nodes,
+  onSubmit,
+}: {
+  verb: string;
+  subject: string;
+  nodes: string[];
+  onSubmit: () => unknown;
+}) {
+  const question = (
+    <Dialog title={`${verb}: ${subject}`} verb={verb} danger typed={subject} onSubmit={onSubmit}>
+      <p>
+        {t(
+          'cluster.conf, its earlier versions and the cluster key are deleted from {0}. This cannot be undone.',
+          nodes.join(', '),
+        )}
+      </p>
+      <p>{t('The cluster no longer starts there at boot, and this console loses its access.')}</p>
+    </Dialog>
+  );
+  return (
+    <Button kind="danger" needs="PURGE" onClick={() => ask(question)}>
+      {verb}…
+    </Button>
+  );
+}
+
+export const DeleteClusterButton = () => (
+  <PurgeButton
+    verb={t('Delete cluster')}
+    subject={clusterName.value}
+    nodes={Object.keys(live.value!.agents)}
+    onSubmit={() => api('POST', inCluster('/purge')).then(() => go('/'))}
+  />
+);
+
+/** The machines that the console is connected to, but that are no longer nodes. */
+export function RemovedMachines() {
+  const removed = Object.keys(live.value?.agents ?? {}).filter((name) => !named(nodesOf(activeRoot()), name));
+  return (
+    <>
+      {removed.map((name) => (
+        <Note
+          tone="warn"
+          action={
+            <div class="actions">
+              <Button needs="MEMBERSHIP" onClick={() => api('DELETE', atNode(name, 'agent'))}>
+                {t('Forget')}
+              </Button>
+              <PurgeButton
+                verb={t('Purge')}
+                subject={name}
+                nodes={[name]}
+                onSubmit={() => api('POST', atNode(name, 'purge'))}
+              />
+            </div>
+          }
+        >
+          {t('{0} is no longer a node, but its machine still has the cluster key.', name)}
+        </Note>
+      ))}
+    </>
+  );
+}

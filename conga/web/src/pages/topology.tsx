@@ -1,0 +1,210 @@
+// The cluster as a wiring diagram. It is a table, so that screen readers get the same content.
+import { signal } from '@preact/signals';
+import { type ComponentChildren } from 'preact';
+import { transports } from '../forms/convert';
+import { compareNames, t } from '../i18n';
+import { transportOf } from '../model/conversions';
+import { serviceState, toneOf } from '../model/health';
+import {
+  devicesOf,
+  domainOf,
+  findAll,
+  fullName,
+  named,
+  nameOf,
+  nodesOf,
+  portOf,
+  rankIn,
+  servicesOf,
+  shortName,
+} from '../model/tree';
+import { quorumDiskOf } from '../model/votes';
+import { activeRoot } from '../state/draft';
+import { live, serviceStatus } from '../state/live';
+import { link } from '../state/router';
+import { type ClusterNode, type Service, type Tree } from '../types';
+import { Head, Section, State, usePaging, Waiting } from '../ui/parts';
+import { askToPlace, isMovable, takesServices } from './operations';
+import { problems } from './overview';
+
+const MOST_CHIPS = 12;
+/** The name of the service that is being dragged. */
+const dragged = signal('');
+
+/** Why a service cannot move to a node; empty if it can. */
+function obstacle(service: Service, node: ClusterNode) {
+  const element = servicesOf(activeRoot()).find((one) => fullName(one) === service.name);
+  if (service.owner === node.name) return t('runs here already');
+  if (rankIn(element && domainOf(element), node.name) === Infinity) return t('not allowed by its failover domain');
+  return takesServices(node) ? '' : t('takes no services');
+}
+
+export function Topology() {
+  const { status } = live.value!;
+  const root = activeRoot();
+  if (!status.node) return <Head title={t('Topology')} lead={problems.value[0].title} />;
+  if (!root) return <Waiting />;
+  const { transport, address } = transportOf(root);
+  const disk = quorumDiskOf(root);
+  const unplaced = status.services.filter((service) => !service.owner);
+  return (
+    <>
+      <Head title={t('Topology')} lead={t('To move a service, drag it to a node, or focus it and press M.')} />
+      <div class="stack">
+        <div
+          class="topology scroll"
+          tabIndex={0}
+          role="region"
+          aria-label={t('Topology')}
+          style={{ '--nodes': status.nodes.length }}
+        >
+          <table>
+            <colgroup>
+              <col />
+            </colgroup>
+            <tbody>
+              {devicesOf(root).map((device) => (
+                <Wire
+                  title={nameOf(device)}
+                  detail={device.attributes.agent}
+                  href={link('fencing', fullName(device))}
+                  tap={(node) => outlet(device, named(nodesOf(root), node.name))}
+                />
+              ))}
+              <tr>
+                <th scope="row">
+                  {t('Nodes')}
+                  <small>{t('Votes: {0} present, {1} needed.', status.quorum.votes, status.quorum.needed)}</small>
+                </th>
+                {status.nodes.map((node) => (
+                  <th scope="col">
+                    <Host node={node} />
+                  </th>
+                ))}
+              </tr>
+              <Wire
+                title={t('Network')}
+                detail={`${transports().find(([key]) => key === transport)?.[1] ?? transport} ${transport ? '' : address}`}
+                href={link('quorum')}
+                tap={(node) => (
+                  <State
+                    word={(node.state === 'member' && node.addresses[0]) || node.state}
+                    tone={toneOf(node.state)}
+                  />
+                )}
+              />
+              {disk && (
+                <Wire
+                  title={t('Quorum disk')}
+                  detail={disk.attributes.label ?? disk.attributes.device}
+                  href={link('quorum')}
+                  tap={(node) =>
+                    node.name === status.node && (
+                      <State
+                        word={`${t('Votes')}: ${Math.max(0, status.quorum.deviceVotes)}`}
+                        tone={status.quorum.deviceVotes > 0 ? 'ok' : 'warn'}
+                      />
+                    )
+                  }
+                />
+              )}
+            </tbody>
+          </table>
+        </div>
+        {unplaced.length > 0 && (
+          <Section title={t('Not running')}>
+            <Chips services={unplaced} />
+          </Section>
+        )}
+      </div>
+    </>
+  );
+}
+
+function outlet(device: Tree, node?: Tree) {
+  const uses = findAll(node, 'fence/method/device').filter((use) => nameOf(use) === nameOf(device));
+  const ports = [...new Set(uses.map(portOf))].join(', ');
+  return uses.length > 0 && (ports ? `${t('Port')} ${ports}` : t('Fencing'));
+}
+
+/** A line across all nodes, with a label where it connects to one. */
+function Wire({
+  title,
+  detail,
+  href,
+  tap,
+}: {
+  title: string;
+  detail: string;
+  href: string;
+  tap: (node: ClusterNode) => ComponentChildren;
+}) {
+  return (
+    <tr class="wire">
+      <th scope="row">
+        <a href={href}>{title}</a>
+        <small>{detail}</small>
+      </th>
+      {live.value!.status.nodes.map((node) => (
+        <td class={node.state === 'member' ? undefined : 'cut'}>{tap(node) && <span class="tap">{tap(node)}</span>}</td>
+      ))}
+    </tr>
+  );
+}
+
+function Host({ node }: { node: ClusterNode }) {
+  const moving = serviceStatus(dragged.value);
+  const accepts = moving && !obstacle(moving, node);
+  function drop(event: DragEvent) {
+    event.preventDefault();
+    dragged.value = '';
+    if (accepts) askToPlace(moving, node.name);
+  }
+  return (
+    <div
+      class={'host ' + (accepts ? 'accepts' : toneOf(node.state))}
+      onDragOver={(event) => accepts && event.preventDefault()}
+      onDrop={drop}
+    >
+      <a href={link('nodes', node.name)}>{node.name}</a>
+      <State word={node.state} /> {node.maintenance && <State word={t('Maintenance')} tone="warn" />}
+      <Chips services={live.value!.status.services.filter((service) => service.owner === node.name)} />
+      <small>{moving ? obstacle(moving, node) || t('Move here…') : `${t('Votes')}: ${node.votes}`}</small>
+    </div>
+  );
+}
+
+function Chips({ services }: { services: Service[] }) {
+  const calm = (service: Service) => Number(service.state === 'started');
+  const [shown, more] = usePaging(
+    services.toSorted((a, b) => calm(a) - calm(b) || compareNames(a.name, b.name)),
+    MOST_CHIPS,
+  );
+  return (
+    <div class="actions">
+      {shown.map((service) => (
+        <Chip key={service.name} service={service} />
+      ))}
+      {more}
+    </div>
+  );
+}
+
+function Chip({ service }: { service: Service }) {
+  const { status } = live.value!;
+  const state = serviceState(status, service);
+  const movable = isMovable(service, state);
+  const targets = () => status.nodes.filter((node) => !obstacle(service, node)).map((node) => node.name);
+  return (
+    <a
+      class={'chip ' + toneOf(state)}
+      href={link('services', service.name)}
+      draggable={movable}
+      onDragStart={() => movable && (dragged.value = service.name)}
+      onDragEnd={() => (dragged.value = '')}
+      onKeyUp={(event) => movable && event.key.toLowerCase() === 'm' && askToPlace(service, '', ...targets())}
+    >
+      {shortName(service.name)} <State word={state} />
+    </a>
+  );
+}
