@@ -48,9 +48,13 @@ public final class ConfigFile {
         AtomicFile.write(backup(file, 1), previous, 0600);
     }
 
+    /** Also deletes the copies that ccsd(8) sets aside, but none that an administrator has made. */
     static void deleteWithBackups(Path file) throws IOException {
-        for (int number = BACKUPS; number > 0; number--) {
-            Files.deleteIfExists(backup(file, number));
+        try (var copies = Files.newDirectoryStream(Files.createDirectories(file.getParent()),
+                file.getFileName() + "{.bak.[1-" + BACKUPS + "],.local-[0-9]*,-update,-interrupted}")) {
+            for (var copy : copies) {
+                Files.delete(copy);
+            }
         }
         Files.deleteIfExists(file);
     }
