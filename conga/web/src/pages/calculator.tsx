@@ -23,7 +23,7 @@ export function QuorumCalculator() {
         <div class="rows">
           <Facts
             rows={[
-              [t('Votes in your draft'), t('{0}, {1} needed', votesLeft(voting, [], true), voting.needed)],
+              [t('Votes in your draft'), t('{0} ({1} needed)', votesLeft(voting, [], true), voting.needed)],
               [t('Nodes that may fail'), spare(true)],
               [t('The same without the disk'), voting.diskVotes ? spare(false) : ''],
             ]}

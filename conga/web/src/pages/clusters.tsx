@@ -90,7 +90,7 @@ function summary({ cluster, worst }: { cluster: ClusterState; worst: Problem[] }
     ) : (
       <State word="quorate" />
     ),
-    status.node && t('{0}, {1} needed', status.quorum.votes, status.quorum.needed),
+    status.node && t('{0} ({1} needed)', status.quorum.votes, status.quorum.needed),
     share(status.nodes.filter((node) => node.state === 'member').length, status.nodes.length),
     share(
       status.services.filter((service) => serviceState(status, service) === 'started').length,
