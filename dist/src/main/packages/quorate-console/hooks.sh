@@ -37,6 +37,6 @@ disable_at_boot() {
 purge() {
     disable_at_boot
     rm -rf --one-file-system /var/lib/luci /var/lib/ricci || :
-    remove_logs luci ricci
+    remove_logs luci luci-setup ricci
     case $(getent passwd luci) in *':Quorate web console:'*) userdel luci || : ;; esac
 }

@@ -60,6 +60,7 @@ for file in /var/log/cluster/*.log; do
     [ -f "$file" ] || continue
     rotated=$(ls -t "$file"?* 2>/dev/null | head -n 1)
     case $file in
+        */luci-setup.log) echo "left out: it holds the one-time password" ;;
         *-crash.log) sed '/^[^#]/,$d' "$file" ;;
         *:* | */agent-*) tail -c 64K "$file" ;;
         *) gzip -cdf ${rotated:+"$rotated"} "$file" | tail -c 2M ;;
