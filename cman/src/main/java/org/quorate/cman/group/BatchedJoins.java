@@ -18,7 +18,7 @@ import org.jgroups.protocols.pbcast.GmsImpl;
  */
 final class BatchedJoins extends GMS {
     private static final int SMALL_CLUSTER = 8;
-    private static final Duration PAUSE_PER_NODE = Duration.ofMillis(80);
+    private static final Duration PAUSE_PER_NODE = Duration.ofMillis(170);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
     private final Duration pause;

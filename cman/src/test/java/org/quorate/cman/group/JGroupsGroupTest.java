@@ -89,13 +89,13 @@ class JGroupsGroupTest {
 
     @Test
     void aLeaveEndsThePauseAfterAJoin() throws Exception {
-        var one = join("one", Optional.of(OURS), () -> { }, 48);
+        var one = join("one", Optional.of(OURS), () -> { }, 32);
         var two = join("two", Optional.of(OURS));
         await().atMost(LIMIT).until(() -> sees(one, two));
         long began = System.nanoTime();
         two.group().close();
         await().atMost(LIMIT).until(() -> !sees(one, two));
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).as("the pause is 3.2 s")
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).as("the pause is 4 s")
                 .isLessThan(Duration.ofSeconds(2));
     }
 
