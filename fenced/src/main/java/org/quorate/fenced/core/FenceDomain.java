@@ -108,7 +108,7 @@ public final class FenceDomain {
             case FellSilent(var name) ->
                     view.node(name).ifPresent(node -> silentMembers.fell(view, node, now, todo));
             case PowerTold(var attempt, var power) -> {
-                if (!silentMembers.told(view, attempt, power, todo)) {
+                if (!silentMembers.told(view, attempt, power, now, todo)) {
                     victims.powerTold(view, attempt, power, now, todo);
                 }
             }

@@ -3,10 +3,8 @@ package org.quorate.fenced.core;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
@@ -25,6 +23,8 @@ import org.quorate.time.Moment;
 final class SilentMembers {
     /** A node that is merely slow falls silent again and again, and its device has other things to do. */
     private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(10);
+    /** How long "off" counts before the member is removed. Any later, it may have started and failed again. */
+    private static final Duration FRESH = Duration.ofSeconds(3);
 
     private final LongSupplier attempts;
     /** Since when each has been silent, as last told; a member that speaks again stays here until the next epoch. */
@@ -33,18 +33,19 @@ final class SilentMembers {
     private final SortedMap<NodeId, Moment> asked = new TreeMap<>();
     /** Questions without an answer, by their attempts. */
     private final SortedMap<Long, NodeId> open = new TreeMap<>();
-    /** Members that are off: whatever ran there runs no more. */
-    private final Set<NodeId> off = new TreeSet<>();
+    /** When each was found off; only members, and those that the current epoch has removed. */
+    private final SortedMap<NodeId, Moment> off = new TreeMap<>();
 
     SilentMembers(LongSupplier attempts) {
         this.attempts = attempts;
     }
 
-    /** Nodes that joined with this epoch are others than those that were off. */
+    /** An answer holds for the start of a node that was asked about, and for no later one. */
     void install(Epoch epoch) {
         since.clear();
         open.clear();
-        off.removeAll(epoch.joined());
+        off.keySet().removeIf(node -> epoch.joined().contains(node)
+                || !epoch.has(node) && epoch.left().stream().noneMatch(gone -> gone.id().equals(node)));
     }
 
     /** One fell silent; all are asked about whose turn it is with that. */
@@ -80,20 +81,20 @@ final class SilentMembers {
     }
 
     /** A fence device has answered; false when that was no question of ours. */
-    boolean told(DomainView view, long attempt, Power power, List<FenceEffect> todo) {
+    boolean told(DomainView view, long attempt, Power power, Moment now, List<FenceEffect> todo) {
         var node = open.remove(attempt);
         if (node == null) {
             return false;
         }
         if (power == Power.OFF) {
-            off.add(node);
+            off.put(node, now);
             view.epoch().member(node).ifPresent(member -> todo.add(new ReportOff(member.name())));
         }
         return true;
     }
 
     /** Whether a victim was found off before it counted as failed; said once. */
-    boolean wasOff(NodeId victim) {
-        return off.remove(victim);
+    boolean wasOff(NodeId victim, Moment now) {
+        return Optional.ofNullable(off.remove(victim)).filter(found -> now.isBefore(found.plus(FRESH))).isPresent();
     }
 }

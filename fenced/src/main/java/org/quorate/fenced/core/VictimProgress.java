@@ -51,8 +51,10 @@ final class VictimProgress {
     Optional<Moment> workedOnSince = Optional.empty();
     /** The node that the log last named as fencing it instead, so that this is logged once. */
     Optional<NodeId> deferredTo = Optional.empty();
-    /** Whether its fence device has reported it off. */
-    boolean off;
+    /** The epoch in which its fence device was last asked; 0 before that. */
+    long askedIn;
+    /** The epoch up to which its failures are covered by the answer "off"; 0 without one. */
+    long offThrough;
     /** What its fence device says of it; asked only where that can spare it, or spare us the wait. */
     final PowerQuery power;
 
@@ -170,6 +172,11 @@ final class VictimProgress {
         through = throughEpoch;
         stage = throughEpoch >= victim.failedAt() ? Stage.CUT : Stage.WAITING;
         workedOnSince = Optional.empty();
+    }
+
+    /** Whether its device has reported it off since its latest failure. */
+    boolean isOff() {
+        return offThrough > 0 && offThrough >= victim.failedAt();
     }
 
     boolean isCovered() {

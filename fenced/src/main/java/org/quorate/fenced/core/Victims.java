@@ -92,7 +92,7 @@ final class Victims {
         var power = stranger ? PowerQuery.ofStranger(heardNodes.cutUnheard(), now)
                 : turn.asking() ? PowerQuery.ofRival(now) : PowerQuery.none();
         var progress = new VictimProgress(victim, why, delayed, turn, power, now);
-        progress.off = silentMembers.wasOff(victim.id());
+        progress.offThrough = silentMembers.wasOff(victim.id(), now) ? view.epoch().number() : 0;
         progressByVictim.put(victim.id(), progress);
         if (!progress.delay(policy).isZero() && view.isMaster() && !stranger) {
             todo.add(new Waiting(victim.name(), progress.delay(policy), progress.delayReason()));
@@ -134,13 +134,14 @@ final class Victims {
             if (progress.stage != Stage.WAITING) {
                 continue;
             }
-            if (view.mayFence() && progress.off) {
-                foundOff(view, claims, progress, todo);
+            if (view.mayFence() && progress.isOff()) {
+                foundOff(claims, progress, todo);
                 continue;
             }
             if (view.mayFence() && progress.power.isDue(now)) {
                 long attempt = attempts.getAsLong();
                 progress.power.ask(attempt);
+                progress.askedIn = view.epoch().number();
                 todo.add(new AskPower(attempt, progress.node(), progress.victim.name()));
             }
             if (progress.standsIn && view.mayClaim()) {
@@ -264,7 +265,9 @@ final class Victims {
             return;
         }
         if (power == Power.OFF) {
-            progress.off = true;
+            progress.offThrough = progress.askedIn;
+        }
+        if (progress.isOff()) {
             return;
         }
         if (news && progress.power.isStranger()) {
@@ -275,8 +278,8 @@ final class Victims {
         wakeFor(view, progress, now, todo);
     }
 
-    private static void foundOff(DomainView view, Claims claims, VictimProgress progress, List<FenceEffect> todo) {
-        progress.cutOff(view.epoch().number());
+    private static void foundOff(Claims claims, VictimProgress progress, List<FenceEffect> todo) {
+        progress.cutOff(progress.offThrough);
         todo.add(new ReportFenced(progress.node(), progress.victim.name(), progress.through, "agent", Reason.FOUND_OFF,
                 ""));
         // The agent of a running fence_node has switched it off, and waits to see it off.
