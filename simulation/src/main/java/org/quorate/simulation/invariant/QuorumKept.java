@@ -31,7 +31,11 @@ public final class QuorumKept implements Invariant {
         // A node without quorum that joins a quorate partition adopts its quorum.
         boolean joins = !before.quorate() && epoch.members().stream().filter(one -> !before.has(one.id()))
                 .anyMatch(one -> present.getOrDefault(one.id(), Epoch.NONE).quorate());
-        return failed && !joins && epoch.quorate() && Math.max(had, epoch.votes()) < before.quorum()
+        // This node may have skipped the epoch in which all, itself included, lowered quorum.
+        int needed = epoch.members().stream().map(one -> lastBefore(one.id(), epoch))
+                .filter(last -> last.number() > before.number() && last.has(node))
+                .mapToInt(Epoch::quorum).reduce(before.quorum(), Math::min);
+        return failed && !joins && epoch.quorate() && Math.max(had, epoch.votes()) < needed
                 ? Optional.of("quorum sinks from " + before.quorum() + " to " + epoch.quorum() + " as " + epoch.names()
                         + " with " + epoch.votes() + " votes lose " + epoch.victims())
                 : Optional.empty();
@@ -39,8 +43,11 @@ public final class QuorumKept implements Invariant {
 
     /** A survivor may have skipped the epoch that lowered its votes, so that change is part of this epoch for it. */
     private int ownVotesBefore(NodeId node, Epoch epoch) {
+        return lastBefore(node, epoch).member(node).map(Member::votes).orElse(0);
+    }
+
+    private Epoch lastBefore(NodeId node, Epoch epoch) {
         var own = present.getOrDefault(node, Epoch.NONE);
-        var last = own.number() < epoch.number() ? own : previous.getOrDefault(node, Epoch.NONE);
-        return last.member(node).map(Member::votes).orElse(0);
+        return own.number() < epoch.number() ? own : previous.getOrDefault(node, Epoch.NONE);
     }
 }
