@@ -18,6 +18,9 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.Evaluation;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.state.UnstableNodes;
 import org.quorate.rgmanager.core.worker.Assignments;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Workers;
@@ -55,6 +58,21 @@ final class DeferredPlacements {
     void passOverBusy(Collection<Integer> newcomers) {
         workers.busy().forEach(service -> passOver(service, newcomers));
         lookedAt(context.services());
+    }
+
+    /** Delays the failback to a new member that keeps failing. */
+    void joined(int node) {
+        context.unstable().joined(node, context.now());
+        if (context.unstable().isOnProbation(node, context.now())) {
+            context.say(Weight.WARNING, context.nameOf(node) + " keeps failing soon after it joins; delaying failback"
+                    + " to it for " + UnstableNodes.PROBATION.toSeconds() + " s");
+            context.wake(UnstableNodes.PROBATION, new ServicesEvent.FailbackDue(node));
+        }
+    }
+
+    void failbackDue(int node) {
+        context.services().stream().filter(service -> context.record(service).owner() == context.self())
+                .forEach(service -> passOver(service, List.of(node)));
     }
 
     /** A member may have services again: all look at everything, as when one came. */

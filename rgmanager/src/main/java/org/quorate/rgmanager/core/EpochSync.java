@@ -229,6 +229,7 @@ public final class EpochSync {
         newcomers.removeIf(m -> complete.managers().get(m).equals(known.get(m)));
         context.say(Weight.DETAIL, "epoch " + context.members().epoch() + ": managers on nodes "
                 + complete.managers().keySet() + (newcomers.isEmpty() ? "" : ", new ones " + newcomers));
+        newcomers.forEach(deferred::joined);
         if (context.records().locked()) {
             context.say(Weight.EVENT, "starts are locked: services stay as they are");
             return;

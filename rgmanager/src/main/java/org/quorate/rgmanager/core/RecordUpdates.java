@@ -177,6 +177,7 @@ final class RecordUpdates {
         }
         if (awaited) {
             notices.fenced(node);
+            context.unstable().fenced(node, context.now());
         }
         workers.each(Worker::lookAtLock);
         if (context.agreed()) {

@@ -33,7 +33,7 @@ public final class Services {
     private final EventMaster events;
     private final RequestRouter router;
     private final RecordUpdates records;
-    private final DeferredPlacements second;
+    private final DeferredPlacements deferred;
     private final Reconfiguration reconfiguration;
     private final ManagerLifecycle part;
     private final Maintenance maintenance;
@@ -66,11 +66,11 @@ public final class Services {
         events = new EventMaster(context, peerCalls);
         router = new RequestRouter(context, workers, peerCalls, events);
         reconfiguration = new Reconfiguration(context, workers, this::remember);
-        second = new DeferredPlacements(context, workers, events);
-        records = new RecordUpdates(context, workers, reconfiguration, second, events);
+        deferred = new DeferredPlacements(context, workers, events);
+        records = new RecordUpdates(context, workers, reconfiguration, deferred, events);
         part = new ManagerLifecycle(context, workers);
-        maintenance = new Maintenance(context, workers, second, events);
-        agreement = new EpochSync(context, peerCalls, workers, records, part, second, events, maintenance);
+        maintenance = new Maintenance(context, workers, deferred, events);
+        agreement = new EpochSync(context, peerCalls, workers, records, part, deferred, events, maintenance);
         emergency = new Emergency(context, peerCalls, workers, records, reconfiguration, agreement, part);
         leftBehind = new StartupRecovery(context, workers, records, agreement, emergency, part);
     }
@@ -104,6 +104,7 @@ public final class Services {
             case ServicesEvent.CheckDue(var service) -> workers.of(service).checkDue();
             case ServicesEvent.LockLate(var service, long number) -> workers.of(service).lockLate(number);
             case ServicesEvent.StartDue(var service) -> workers.of(service).startDue();
+            case ServicesEvent.FailbackDue(var node) -> deferred.failbackDue(node);
             case ServicesEvent.AnswerLate(long question) -> peerCalls.late(question);
             case ServicesEvent.PauseOver(var service, long number) -> workers.of(service).pauseOver(number);
             case ServicesEvent.ScriptSaid(long number, var line) -> events.scriptSaid(number, line);
@@ -117,7 +118,7 @@ public final class Services {
         }
         router.look();
         reconfiguration.look();
-        second.look();
+        deferred.look();
         maintenance.look();
         events.look();
         part.endIfLeft();
@@ -130,7 +131,7 @@ public final class Services {
 
     private void jobEnded(ServiceName service, Job job, Answer answer) {
         router.jobEnded(service, job, answer);
-        second.ended(service, job.request(), answer.result());
+        deferred.ended(service, job.request(), answer.result());
         reconfiguration.ended(service, job, answer.result());
         leftBehind.ended(service, answer.result());
     }
@@ -181,7 +182,7 @@ public final class Services {
     private void remember() {
         context.history().keep(context.services());
         records.remember();
-        second.configured();
+        deferred.configured();
     }
 
     private void configure(ServiceConfiguration next) {

@@ -30,6 +30,7 @@ public final class CoreContext implements MasterView {
     private final ManagerMembers members;
     /** By part the services that have had it; for explanations, and nothing else. */
     private final SortedMap<Part, SortedSet<ServiceName>> formerUsers = new TreeMap<>();
+    private final UnstableNodes unstable = new UnstableNodes();
     private final PartLocks parts = new PartLocks(this);
     private final ReplicatedRecords records;
     private final DecisionHistory history = new DecisionHistory();
@@ -114,6 +115,10 @@ public final class CoreContext implements MasterView {
     /** The locks of what services are made of. */
     public PartLocks parts() {
         return parts;
+    }
+
+    public UnstableNodes unstable() {
+        return unstable;
     }
 
     public ManagerMembers members() {

@@ -101,6 +101,9 @@ public sealed interface ServicesEvent {
     /** A start was put off since its VM may have been sent to a member that cannot be asked. */
     record StartDue(ServiceName service) implements ServicesEvent {}
 
+    /** The delay of the failback to an unstable node has passed. */
+    record FailbackDue(int node) implements ServicesEvent {}
+
     /** A question to another manager ought to be answered by now, unless what it asks for takes long. */
     record AnswerLate(long question) implements ServicesEvent {}
 

@@ -194,6 +194,7 @@ public final class Assignments {
                     .compareTo(context.score(service, best.get().target(), context.online())) >= 0;
             boolean room = choice.mayRunBeside(service, newcomer) && hasRoom(service, newcomer);
             if (newcomer != record.owner() && better && room
+                    && !context.unstable().isOnProbation(newcomer, context.now())
                     && evaluation.considerMove(service, newcomer) instanceof Verdict.Queue(var request, int to)) {
                 best = Optional.of(new Assignment(service, request, record.owner(), to,
                         context.nameOf(newcomer) + " joined and is preferred"));
