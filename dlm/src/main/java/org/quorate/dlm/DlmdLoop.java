@@ -79,7 +79,8 @@ final class DlmdLoop implements Closeable {
                     || request instanceof DlmRequest.ReleaseLockspace)) {
                 adjustSocketPermissions();
             }
-            if (++events % EVENTS_PER_HEAP_CHECK == 0) {
+            // A full collection is far shorter once the locks of a departed client are gone.
+            if (++events % EVENTS_PER_HEAP_CHECK == 0 && !core.isReleasing()) {
                 heap.check();
             }
         } catch (RuntimeException | Error bug) {

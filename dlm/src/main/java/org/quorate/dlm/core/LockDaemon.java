@@ -141,6 +141,11 @@ public final class LockDaemon {
         }
     }
 
+    /** Whether the locks of a departed client are still being released. */
+    public boolean isReleasing() {
+        return abandoned.isReleasing();
+    }
+
     private boolean hasBulkWork() {
         return abandoned.isReleasing() || recovery.isOpen() && masters.hasSurplus();
     }
