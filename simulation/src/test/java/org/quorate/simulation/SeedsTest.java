@@ -65,6 +65,7 @@ class SeedsTest {
         6000355 | a relocation that waits for a resource does not block an update
         6000601 | a restarted manager remembers how to stop a failed service that was removed
         9000625 | a restarted manager stops a half-stopped service that shares a resource with a failed one
+        13000074 | a restarted manager remembers a service that was removed while its start waited
         """)
     void survivesRareCoincidencesWithUpdates(long seed, String rule) {
         assertThat(failure(Scenario.updated(seed))).as(rule).isEmpty();

@@ -153,10 +153,14 @@ final class Reconfiguration {
         return record.is(FAILED) && record.lastOwner() == context.self();
     }
 
-    /** A restarted manager holds the locks that it found until the members agree, and may crash again before. */
+    /**
+     * Whether a crash would leave a lock whose service the next configuration does not describe: one found at
+     * start-up, which is held until the members agree, or that of a waiting start.
+     */
     private boolean isLockedLeftover(ServiceRecord record) {
-        return !context.agreed() && record.owner() != context.self()
-                && workers.find(record.name()).filter(worker -> worker.lock().isHeld()).isPresent();
+        return record.owner() != context.self() && workers.find(record.name()).map(Worker::lock)
+                .filter(lock -> next.has(record.name()) ? lock.isHeld() && !context.agreed() : lock.isWanted())
+                .isPresent();
     }
 
     private void await(ServiceName service, ServiceRequest request, String why) {

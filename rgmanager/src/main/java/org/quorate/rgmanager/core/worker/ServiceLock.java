@@ -26,6 +26,11 @@ public final class ServiceLock {
         return held;
     }
 
+    /** Whether it is held or requested. */
+    public boolean isWanted() {
+        return held || asked;
+    }
+
     /** Number of the asking that is answered now or will be. */
     long number() {
         return number;
