@@ -7,8 +7,9 @@ import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
 
 /**
- * The votes of a quorate epoch in which they differed from cluster.conf. Restarted nodes count by cluster.conf again,
- * and without this record could become quorate beside members that still count these votes.
+ * The votes of a quorate epoch in which they differed from cluster.conf, or whose quorum was still lowered by such
+ * votes. Restarted nodes count by cluster.conf again, and without this record could become quorate beside members that
+ * still count the old way.
  *
  * @param version of cluster.conf in that epoch; another version voids the record
  * @param quorum  of that epoch

@@ -63,8 +63,12 @@ public record Agreement(
         if (!quorate()) {
             return QuorumWait.remembered(nodes);
         }
-        if (version != settings.version() || settings.nodes().stream()
-                .allMatch(node -> votes.of().getOrDefault(node.id(), node.votes()) == node.votes())) {
+        boolean differ = settings.nodes().stream()
+                .anyMatch(node -> votes.of().getOrDefault(node.id(), node.votes()) != node.votes());
+        // The node whose votes were lowered may be gone, while the quorum that this lowered remains.
+        boolean stillLowered = QuorumWait.remembered(nodes).version() == version
+                && 2 * votes.quorum().needed() <= Votes.configuredVotes(settings);
+        if (version != settings.version() || !differ && !stillLowered) {
             return CommandedVotes.NONE;
         }
         var byId = new TreeMap<Integer, Integer>();

@@ -60,7 +60,7 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
         return without;
     }
 
-    private static int configuredVotes(Settings settings) {
+    static int configuredVotes(Settings settings) {
         return settings.nodes().stream().mapToInt(Settings.ConfiguredNode::votes).sum() + settings.disk().votes();
     }
 
