@@ -86,9 +86,14 @@ class SeedsTest {
         assertThat(failure(Scenario.random(10_000_257))).isEmpty();
     }
 
-    @Test
-    void restartedNodesRespectVotesGivenByCommand() {
-        assertThat(failure(Scenario.commanded(10_001_076))).isEmpty();
+    @ParameterizedTest(name = "{1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        10001076 | restarted nodes respect commanded votes
+        14001247 | a joiner respects a lowered quorum until the members have raised it
+        14000555 | an earlier fencing does not settle a failure seen in a partition with lower epochs
+        """)
+    void survivesRareCoincidencesWithCommands(long seed, String rule) {
+        assertThat(failure(Scenario.commanded(seed))).as(rule).isEmpty();
     }
 
     @Test

@@ -69,7 +69,10 @@ public record Agreement(
         boolean stillLowered = QuorumWait.remembered(nodes).version() == version
                 && 2 * votes.quorum().needed() <= Votes.configuredVotes(settings);
         if (version != settings.version() || !differ && !stillLowered) {
-            return CommandedVotes.NONE;
+            // Until the next epoch, a joiner cannot know that the members have installed this one.
+            boolean joining = nodes.stream().anyMatch(NodeReport::quorate)
+                    && !nodes.stream().allMatch(NodeReport::quorate);
+            return joining ? QuorumWait.remembered(nodes) : CommandedVotes.NONE;
         }
         var byId = new TreeMap<Integer, Integer>();
         votes.of().forEach((id, count) -> byId.put(id.number(), count));
@@ -104,6 +107,7 @@ public record Agreement(
     private static FailureRecords knowledge(PartitionMerge sides, long number) {
         var knowledge = new FailureRecords();
         sides.survivors().forEach(n -> knowledge.merge(n.standings()));
+        renewEarlyFailures(sides.survivors(), knowledge, number);
         fail(sides.survivors(), knowledge, number);
         for (var node : sides.mustDie()) {
             knowledge.change(node.id(), node.name(), s -> s.failed(node.id(), number, node.incarnation()));
@@ -121,6 +125,25 @@ public record Agreement(
             }
         }
         return knowledge;
+    }
+
+    /**
+     * A node that has never been quorate may count lower epochs than the cluster, so an earlier fencing would seem to
+     * settle a failure that it saw. Such a failure counts from this epoch, unless the settlement knew of that start.
+     */
+    private static void renewEarlyFailures(List<NodeReport> nodes, FailureRecords knowledge, long number) {
+        if (nodes.stream().anyMatch(node -> node.rules() == 0)) {
+            return;
+        }
+        var present = names(nodes);
+        nodes.stream().filter(node -> !node.formed())
+                .flatMap(node -> node.standings().stream())
+                .filter(seen -> seen.victim() && !present.contains(seen.name()) && !knowledge.isVictim(seen.name()))
+                .filter(seen -> nodes.stream().flatMap(node -> node.standings().stream()).noneMatch(known ->
+                        known.name().equals(seen.name()) && !known.victim()
+                                && Math.max(known.lost(), known.left()) >= seen.lost()))
+                .forEach(seen -> knowledge.change(seen.id(), seen.name(),
+                        known -> known.failed(seen.id(), number, seen.lost())));
     }
 
     /** Whoever was in a member's last epoch, is not in this one, and did not say goodbye. */

@@ -24,10 +24,11 @@ public enum QuorumWait {
         if (!whole && nodes.stream().anyMatch(NodeReport::waitForAll) && nodes.stream().noneMatch(NodeReport::formed)) {
             return ALL_NODES;
         }
-        boolean gainsQuorum = votes.quorum().reached() && !VoteChange.anyOrder(votes.changes(), nodes)
-                && nodes.stream().allMatch(node -> node.rules() > 0 && !node.quorate() && !node.twoNode());
+        boolean mayHaveRival = votes.quorum().reached() && !VoteChange.anyOrder(votes.changes(), nodes)
+                && nodes.stream().allMatch(node -> node.rules() > 0 && !node.twoNode())
+                && (votes.lost() || nodes.stream().noneMatch(NodeReport::quorate));
         var absent = remembered(nodes).without(nodes.stream().map(NodeReport::id).toList());
-        return gainsQuorum && absent.version() == Agreement.version(nodes)
+        return mayHaveRival && absent.version() == Agreement.version(nodes)
                 && absent.reachQuorum(votes.device() > 0 ? 0 : settings.disk().votes()) ? COMMANDED_VOTES : NONE;
     }
 
