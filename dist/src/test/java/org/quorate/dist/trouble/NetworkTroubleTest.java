@@ -127,7 +127,7 @@ class NetworkTroubleTest {
     @Test
     void ignoresStrayConnectionsToTheRingPort() throws Exception {
         joinAll("");
-        var stranger = "exec 3<>/dev/tcp/10.77.0.2/5505; printf 'GET / HTTP/1.0\\r\\n\\r\\n' >&3; exec 3>&-";
+        var stranger = "exec 3<>/dev/tcp/10.77.0.2/5505; env printf 'GET / HTTP/1.0\\r\\n\\r\\n' >&3; exec 3>&-";
         for (int i = 0; i < 5; i++) {
             hosts.getFirst().run("bash", "-c", stranger).well();
         }
