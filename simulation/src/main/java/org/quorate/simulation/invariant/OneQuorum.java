@@ -67,9 +67,10 @@ public final class OneQuorum implements Invariant {
             installed.remove(installed.firstKey());
         }
         for (var other : equals.entrySet()) {
-            // Who did not complete an exchange may count to its number again, but not with those who did.
-            boolean both = epoch.has(other.getKey()) && other.getValue().has(node);
-            if (both && shares(epoch, other.getValue()) && !isSame(epoch, other.getValue())) {
+            // Who did not complete an exchange may count to its number again, but not with the starts that did.
+            boolean both = sameStart(node, epoch, other.getValue())
+                    && sameStart(other.getKey(), epoch, other.getValue());
+            if (both && !isSame(epoch, other.getValue())) {
                 return Optional.of("nodes " + node + " and " + other.getKey() + " differ in what epoch "
                         + epoch.number() + " is: " + tell(epoch) + ", " + tell(other.getValue()));
             }
@@ -96,8 +97,8 @@ public final class OneQuorum implements Invariant {
         return epoch.votes() - epoch.members().stream().mapToInt(Member::votes).sum();
     }
 
-    private static boolean shares(Epoch one, Epoch other) {
-        return starts(one).stream().anyMatch(starts(other)::contains);
+    private static boolean sameStart(NodeId node, Epoch one, Epoch other) {
+        return starts(one).stream().filter(start -> start.id().equals(node)).anyMatch(starts(other)::contains);
     }
 
     private static boolean isSame(Epoch one, Epoch other) {

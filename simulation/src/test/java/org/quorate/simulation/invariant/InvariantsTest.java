@@ -93,6 +93,17 @@ class InvariantsTest {
     }
 
     @Test
+    void aRestartedNodeMayReuseANumberThatOnlyItsEarlierStartInstalled() {
+        var earlier = epoch(5, 2, 1, 2);
+        var restarted = new Member(TWO, new NodeName("node2"), 2, 1, 1, new TreeMap<>(), List.of(), 0);
+        var later = new Epoch(5, List.of(earlier.members().getFirst(), restarted), true, 2, 2, List.of(), List.of(),
+                List.of());
+
+        assertThat(judge(new OneQuorum(false), installed(2, earlier), installed(1, later))).isEmpty();
+        assertThat(judge(new OneQuorum(false), installed(1, earlier), installed(1, later))).isPresent();
+    }
+
+    @Test
     void twoPartitionsMustNotBeQuorateUnlessThereAreOnlyTwoNodes() {
         assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1, 2)), installed(3, epoch(6, 2, 3, 4))))
                 .isPresent();
