@@ -154,6 +154,8 @@ final class LeaveProcedure {
             return List.of();
         }
         gone = true;
-        return List.of(new LeaveNow("leaving the cluster"));
+        var effects = new ArrayList<>(me.forgetLoweredQuorum());
+        effects.add(new LeaveNow("leaving the cluster"));
+        return effects;
     }
 }

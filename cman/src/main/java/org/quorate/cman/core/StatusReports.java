@@ -82,7 +82,7 @@ final class StatusReports {
         String missing = switch (me.waits()) {
             case NONE -> votes(Math.max(1, epoch.quorum() - epoch.votes())) + " more";
             case ALL_NODES -> "all nodes to be here once (wait_for_all)";
-            case COMMANDED_VOTES -> "the nodes that had a majority by cman_tool votes (if they are off, run"
+            case COMMANDED_VOTES -> "the nodes that had a majority by a cman_tool command (if they are off, run"
                     + " 'cman_tool expected -e " + epoch.votes() + "')";
         };
         return missing + (absent.isEmpty() ? "" : "; absent: " + String.join(", ", absent));

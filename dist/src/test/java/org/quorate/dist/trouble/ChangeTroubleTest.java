@@ -125,7 +125,7 @@ class ChangeTroubleTest {
         for (var host : others) {
             join(host);
         }
-        assertThat(awaitStatus(three, "majority by cman_tool votes")).contains("Activity blocked");
+        assertThat(awaitStatus(three, "majority by a cman_tool command")).contains("Activity blocked");
 
         three.run("cman_tool", "expected", "-e", "2");
         three.run("cman_tool", "-t", "40", "-q", "wait").well();

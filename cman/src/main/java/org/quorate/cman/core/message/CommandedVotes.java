@@ -7,16 +7,16 @@ import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
 
 /**
- * The votes of a quorate epoch in which they differed from cluster.conf, or whose quorum was still lowered by such
- * votes. Restarted nodes count by cluster.conf again, and without this record could become quorate beside members that
- * still count the old way.
+ * The votes of a quorate epoch in which they differed from cluster.conf, or whose quorum a command had lowered.
+ * Restarted nodes count by cluster.conf again, and without this record could become quorate beside members that still
+ * count the old way.
  *
  * @param version of cluster.conf in that epoch; another version voids the record
  * @param quorum  of that epoch
  * @param votes   by node id, without the nodes that are known to have left since
  */
 public record CommandedVotes(int version, int quorum, SortedMap<Integer, Integer> votes) {
-    /** All members had their configured votes. */
+    /** Votes and quorum were those of cluster.conf. */
     public static final CommandedVotes NONE = new CommandedVotes(0, 0, new TreeMap<>());
 
     public CommandedVotes {

@@ -45,7 +45,7 @@ import org.quorate.wire.Positional;
  * @param counted        its votes as they counted in its last epoch
  * @param lastVotes      the same of each of the last members
  * @param out            nodes whose votes are not expected any more
- * @param commanded      the votes of epoch {@code lastQuorate}, if they differed from cluster.conf
+ * @param commanded      the votes of epoch {@code lastQuorate}, if a command changed them or the quorum
  */
 public record NodeReport(
         Peer peer,

@@ -63,20 +63,19 @@ public record Agreement(
         if (!quorate()) {
             return QuorumWait.remembered(nodes);
         }
-        boolean differ = settings.nodes().stream()
-                .anyMatch(node -> votes.of().getOrDefault(node.id(), node.votes()) != node.votes());
+        var byId = new TreeMap<Integer, Integer>();
+        votes.of().forEach((id, count) -> byId.put(id.number(), count));
+        var present = new CommandedVotes(version, votes.quorum().needed(), byId);
         // The node whose votes were lowered may be gone, while the quorum that this lowered remains.
-        boolean stillLowered = QuorumWait.remembered(nodes).version() == version
-                && 2 * votes.quorum().needed() <= Votes.configuredVotes(settings);
-        if (version != settings.version() || !differ && !stillLowered) {
+        boolean lowered = 2 * present.quorum() <= Votes.configuredVotes(settings)
+                && (votes.expected() < settings.expectedVotes() || QuorumWait.remembered(nodes).version() == version);
+        if (version != settings.version() || settings.gives(present) && !lowered) {
             // Until the next epoch, a joiner cannot know that the members have installed this one.
             boolean joining = nodes.stream().anyMatch(NodeReport::quorate)
                     && !nodes.stream().allMatch(NodeReport::quorate);
             return joining ? QuorumWait.remembered(nodes) : CommandedVotes.NONE;
         }
-        var byId = new TreeMap<Integer, Integer>();
-        votes.of().forEach((id, count) -> byId.put(id.number(), count));
-        return new CommandedVotes(version, votes.quorum().needed(), byId);
+        return present;
     }
 
     private static boolean whole(List<NodeReport> nodes, Settings settings) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.message.CommandedVotes;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.QuorumDiskConfig;
 
@@ -82,5 +83,11 @@ public record Settings(
             return QuorumDiskConfig.of(config)
                     .map(disk -> new Disk(disk.votes(), disk.timing().failover().multipliedBy(2))).orElse(NONE);
         }
+    }
+
+    /** Whether each listed node has the votes of cluster.conf. */
+    public boolean gives(CommandedVotes commanded) {
+        return nodes.stream()
+                .allMatch(node -> commanded.votes().getOrDefault(node.id().number(), node.votes()) == node.votes());
     }
 }

@@ -65,7 +65,7 @@ public final class LocalMember {
     private boolean whole;
     /** What keeps {@link #epoch} inquorate apart from its votes; never ALL_NODES together with {@link #whole}. */
     private QuorumWait waits = QuorumWait.NONE;
-    /** The votes of epoch {@link #lastQuorate}, if they differed from cluster.conf; stored on disk. */
+    /** The votes of epoch {@link #lastQuorate}, if a command changed them or the quorum; stored on disk. */
     private CommandedVotes commanded;
     /** The value of the last MarkState: whether local daemons hold state. */
     private boolean marked;
@@ -238,6 +238,18 @@ public final class LocalMember {
         return effects;
     }
 
+    /**
+     * Forgets a lowered quorum on a clean leave. Clusters are shut down with {@code leave remove} on one node after the
+     * other, and any majority must be able to start afterwards.
+     */
+    public List<MembershipEffect> forgetLoweredQuorum() {
+        if (commanded.votes().isEmpty() || !settings.gives(commanded)) {
+            return List.of();
+        }
+        commanded = CommandedVotes.NONE;
+        return List.of(new RememberEpoch(new StoredCounters(seen, lastQuorate)));
+    }
+
     private List<MembershipEffect> fencedSince(FailureRecords before) {
         var settled = before.victims().stream().filter(v -> !knowledge.isVictim(v.name())).toList();
         // Another victim had the same number: what it held must not be taken for free.
@@ -279,7 +291,7 @@ public final class LocalMember {
         line.append(switch (waits) {
             case NONE -> "";
             case ALL_NODES -> " and all nodes once (wait_for_all)";
-            case COMMANDED_VOTES -> " and the nodes that had a majority by cman_tool votes";
+            case COMMANDED_VOTES -> " and the nodes that had a majority by a cman_tool command";
         });
         for (var departure : epoch.left()) {
             line.append(", ").append(departure.name()).append(departure.clean() ? " left" : " failed");
