@@ -132,12 +132,12 @@ final class Fenced {
         if (!process.isAlive()) {
             return;
         }
-        for (var effect : core.on(event, node.now())) {
+        process.each(core.on(event, node.now()), effect -> {
             if (effect.weight() != FenceEffect.Weight.DEBUG) {
                 node.say("fenced", effect.line());
             }
             carryOut(effect);
-        }
+        });
     }
 
     private int devices(FenceEffect.RunMethod run) {

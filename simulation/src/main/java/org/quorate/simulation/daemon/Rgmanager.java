@@ -154,13 +154,10 @@ public final class Rgmanager {
         if (!process.isAlive()) {
             return;
         }
-        for (var effect : core.on(event, node.now())) {
-            if (!process.isAlive()) {
-                return;
-            }
+        process.each(core.on(event, node.now()), effect -> {
             node.say("rgmanager", effect.line());
             carryOut(effect);
-        }
+        });
     }
 
     /** A lock that is released too early is a fault, whether or not another node happens to wait for it. */
