@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.dist.kit.Host;
 import org.quorate.dist.kit.NamespaceHosts;
+import org.quorate.dist.kit.Needs;
 
 /** Three nodes, and changes of cluster.conf that would harm the cluster that runs. */
 class ChangeTroubleTest {
@@ -129,6 +130,60 @@ class ChangeTroubleTest {
 
         three.run("cman_tool", "expected", "-e", "2");
         three.run("cman_tool", "-t", "40", "-q", "wait").well();
+    }
+
+    @Test
+    void aNodeThatFailedUnderALoweredQuorumFormsNoSecondOne() throws Exception {
+        var two = hosts.get(1);
+        one.run("ccs_tool", "update", write(file(2, "", 3).replace("nodeid=\"1\"", "nodeid=\"1\" votes=\"2\"")
+                .replace("nodeid=\"3\"", "nodeid=\"3\" votes=\"2\""))).plain();
+        awaitStatus(three, "Total votes: 5");
+        three.run("cman_tool", "leave", "remove", "-w").well();
+        awaitStatus(two, "Quorum: 2");
+        isolate(one);
+        two.signal("cmand", "KILL");
+        await().atMost(LIMIT).until(() -> !two.lives("cmand") && !three.lives("cmand"));
+
+        join(two);
+        join(three);
+
+        assertThat(awaitStatus(three, "majority by a cman_tool command")).contains("Activity blocked");
+        assertThat(awaitStatus(one, "Nodes: 1")).doesNotContain("Activity blocked");
+    }
+
+    @Test
+    void aCutNeitherBringsBackAnOlderFileNorLetsLeaveRemoveLowerQuorum() throws Exception {
+        var two = hosts.get(1);
+        isolate(three);
+        awaitStatus(one, "Nodes: 2");
+        one.run("ccs_tool", "update", write(file(2, "", 3))).well();
+        for (var host : List.of(one, two)) {
+            host.signal("cmand", "KILL");
+            host.signal("ccsd", "KILL");
+            await().atMost(LIMIT).until(() -> !host.lives("cmand") && !host.lives("ccsd"));
+        }
+        assertThat(awaitStatus(three, "Nodes: 1")).contains("Config Version: 1");
+        three.run("nft", "delete table inet cut").well();
+        for (var host : List.of(one, two)) {
+            host.run("ccsd").well();
+            join(host);
+        }
+        together();
+        for (var host : hosts) {
+            awaitStatus(host, "Config Version: 2");
+        }
+
+        isolate(three);
+        two.run("cman_tool", "leave", "remove").well();
+        assertThat(awaitStatus(one, "Nodes: 1")).contains("Quorum: 2 Activity blocked");
+    }
+
+    private static void isolate(Host host) throws Exception {
+        Needs.programs("nft");
+        host.run("nft", "add table inet cut; add chain inet cut in { type filter hook input priority 0; };"
+                + " add rule inet cut in iifname eth0 drop;"
+                + " add chain inet cut out { type filter hook output priority 0; };"
+                + " add rule inet cut out oifname eth0 drop").well();
     }
 
     private static String awaitStatus(Host host, String text) {
