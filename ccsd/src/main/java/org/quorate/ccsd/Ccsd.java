@@ -16,6 +16,7 @@ import org.quorate.daemon.Daemon;
 import org.quorate.daemon.DaemonOptions;
 import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.Logs;
+import org.quorate.daemon.NodeWait;
 import org.quorate.daemon.StartFailure;
 import org.quorate.daemon.ThisNode;
 import org.quorate.wire.Hello;
@@ -42,7 +43,7 @@ public final class Ccsd {
         var history = new VersionHistory(context.paths());
         var origin = InitialDocument.find(store, history, context.paths());
         var local = origin.document();
-        var node = ThisNode.find(local.config(), LocalNode.Wish.NONE);
+        var node = NodeWait.await(context, local.config(), LocalNode.Wish.NONE);
         if (!origin.onDisk()) {
             write(local, store);
         }

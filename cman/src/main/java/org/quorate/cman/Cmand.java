@@ -27,6 +27,7 @@ import org.quorate.daemon.Daemon;
 import org.quorate.daemon.DaemonOptions;
 import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.Logs;
+import org.quorate.daemon.NodeWait;
 import org.quorate.daemon.StartFailure;
 import org.quorate.daemon.ThisNode;
 import org.quorate.system.Paths;
@@ -62,7 +63,7 @@ public final class Cmand {
         var config = configuration(context.paths());
         Logs.use(config.logging().of("cmand"));
         UnusedSettings.line(config.root(), "cmand").ifPresent(LOG::info);
-        var node = Network.node(context, config, overrides.wish());
+        var node = NodeWait.await(context, config, overrides.wish());
         var mark = new StateMark(context.paths());
         var refusal = mark.whyNot();
         if (refusal.isPresent()) {

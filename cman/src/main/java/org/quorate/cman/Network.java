@@ -9,64 +9,19 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
-import org.quorate.config.host.LocalHost;
-import org.quorate.config.host.LocalNode;
 import org.quorate.config.network.NodeMulticast;
-import org.quorate.daemon.Context;
 import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.StartFailure;
 import org.quorate.daemon.ThisNode;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The interface and address by which this node takes part. A network may come later than the node: an address that is
- * missing is waited for, and so is a link.
+ * The interface and address by which this node takes part. Its link may come later than the node.
  *
  * @param device that heartbeats go over
  * @param source address of it to send from
  */
 record Network(NetworkInterface device, InetAddress source) {
-    private static final Logger LOG = LoggerFactory.getLogger(Network.class);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
-
-    /** So long whoever starts cmand by hand or init script waits for an address; systemd is told to wait on. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
-
-    /**
-     * Finds which node this is; where its address is not there yet, once it is.
-     *
-     * @throws StartFailure when this host is none of the cluster's, or has no address of it in time
-     */
-    static ThisNode node(Context context, ClusterConfig config, LocalNode.Wish wish) throws StartFailure {
-        long end = System.nanoTime() + LONGEST_WAIT.toNanos();
-        boolean told = false;
-        while (true) {
-            try {
-                return ThisNode.find(config, wish);
-            } catch (StartFailure refused) {
-                boolean mayCome = refused.status() == ExitStatus.BAD_CONFIGURATION && hasNoNetwork();
-                if (!mayCome || !context.extendStart() && System.nanoTime() - end > 0) {
-                    throw refused;
-                }
-                if (!told) {
-                    told = true;
-                    LOG.warn("waiting for the network: this host has no address yet ({})", refused.getMessage());
-                }
-                pause();
-            }
-        }
-    }
-
-    /** Whether no interface but loopback has an address: then a name that fits none says nothing yet. */
-    private static boolean hasNoNetwork() {
-        try {
-            return LocalHost.ofSystem().addresses().stream().map(LocalHost.Address::address)
-                    .allMatch(own -> own.isLoopbackAddress() || own.isLinkLocalAddress());
-        } catch (IOException unknown) {
-            return false;
-        }
-    }
 
     /** The interface that cluster.conf names, or the one with the node's address. */
     static Network of(ThisNode node, InetAddress group) throws StartFailure, IOException {

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,7 @@ public final class Daemon {
     private static final int LONGEST_START_SECONDS = 60;
     private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
     private static final AtomicReference<ExitStatus> END = new AtomicReference<>(ExitStatus.OK);
+    private static final CountDownLatch ENDING = new CountDownLatch(1);
 
     private Daemon() {}
 
@@ -143,6 +145,7 @@ public final class Daemon {
 
     /** Who is told to end before it is ready ends once it is: what ran here before, and is to stop, is in its hands. */
     private static void end(Context context, CompletableFuture<Closeable> daemon, PidFile pidFile) {
+        ENDING.countDown();
         int status = END.get().number();
         try {
             daemon.completeOnTimeout(() -> { }, LONGEST_START_SECONDS, TimeUnit.SECONDS).join().close();
@@ -157,6 +160,22 @@ public final class Daemon {
         LOG.info("{} ended", context.name());
         // Not the 143 of a killed process: it ended as it was told to.
         exit(status);
+    }
+
+    /** Says why the start takes long, in the log and to whoever started the daemon. */
+    static void reportWait(String line) {
+        LOG.warn("{}", line);
+        report(line);
+    }
+
+    /** Waits for the order to end, and says whether it came. */
+    static boolean endsWithin(Duration time) {
+        try {
+            return ENDING.await(time.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+            return true;
+        }
     }
 
     static void stop(ExitStatus status, String why) {

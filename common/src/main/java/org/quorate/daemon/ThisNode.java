@@ -2,6 +2,8 @@ package org.quorate.daemon;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
@@ -30,10 +32,11 @@ public record ThisNode(NodeConfig node, InetAddress address) {
      * @param wish what was asked for explicitly
      * @throws StartFailure when this host is none of the cluster's
      */
-    public static ThisNode find(ClusterConfig config, LocalNode.Wish wish) throws StartFailure {
+    static ThisNode find(ClusterConfig config, LocalNode.Wish wish) throws StartFailure {
         try {
             return switch (LocalNode.find(config.nodes(), LocalHost.ofSystem(), wish)) {
                 case LocalNode.Answer.Found found -> {
+                    requireUsable(found.address());
                     LOG.info("{}", found.line());
                     yield new ThisNode(found.node(), found.address());
                 }
@@ -43,6 +46,16 @@ public record ThisNode(NodeConfig node, InetAddress address) {
         } catch (IOException unknown) {
             throw new StartFailure(ExitStatus.FAILED, "cannot read this host's name and addresses: "
                     + unknown.getMessage());
+        }
+    }
+
+    /** An IPv6 address cannot be bound until duplicate address detection has passed, which needs a link. */
+    private static void requireUsable(InetAddress address) throws StartFailure {
+        try (var probe = SocketChannel.open()) {
+            probe.bind(new InetSocketAddress(address, 0));
+        } catch (IOException tentative) {
+            throw new StartFailure(ExitStatus.FAILED, "cannot use the address " + address.getHostAddress() + ": "
+                    + tentative.getMessage() + "; check the link, and that no other host has this address");
         }
     }
 

@@ -32,6 +32,19 @@ class CmanScriptTest {
         assertThat(calls()).containsExactly(called.split(","));
     }
 
+    @ParameterizedTest(name = "PREVLEVEL={0}, systemd is {1}")
+    @CsvSource({"N, offline, 60, 1", "2, offline, 1, 1", "'', starting, 70, 0", "'', initializing, 70, 0",
+        "'', running, 1, 1"})
+    void retriesUnfencingOnlyDuringABoot(String level, String systemd, int tries, int status) throws Exception {
+        install(UNFENCE);
+        program("fence_node", "[ $(grep -c fence_node " + folder.resolve("calls") + ") = 70 ]");
+        program("systemctl", "echo " + systemd);
+        program("sleep", "");
+
+        assertThat(run(level)).isEqualTo(status);
+        assertThat(calls()).filteredOn("fence_node -U"::equals).hasSize(tries);
+    }
+
     @Test
     void skipsUnfencingIfNotConfigured() throws Exception {
         assertThat(start("<cluster/>", 1)).isZero();
@@ -39,21 +52,33 @@ class CmanScriptTest {
     }
 
     private int start(String configuration, int unfenced) throws IOException, InterruptedException {
+        install(configuration);
+        program("fence_node", "exit " + unfenced);
+        return run("");
+    }
+
+    private void install(String configuration) throws IOException {
         Needs.root();
         Files.writeString(Files.createDirectories(folder.resolve("etc/cluster")).resolve("cluster.conf"),
                 configuration);
         Files.copy(SCRIPTS.resolve("quorate-functions"),
                 Files.createDirectories(folder.resolve("etc/init.d")).resolve("quorate-functions"));
-        Path programs = Files.createDirectories(folder.resolve("usr/sbin"));
-        for (String name : List.of("cman_tool", "cmand", "dlmd", "fence_node")) {
-            Path program = programs.resolve(name);
-            Files.writeString(program, "#!/bin/sh\necho ${0##*/} $1 >> " + folder.resolve("calls") + "\n"
-                    + (name.equals("fence_node") ? "exit " + unfenced + "\n" : ""));
-            assertThat(program.toFile().setExecutable(true)).isTrue();
+        for (String name : List.of("cman_tool", "cmand", "dlmd")) {
+            program(name, "");
         }
+    }
+
+    private void program(String name, String body) throws IOException {
+        Path program = Files.createDirectories(folder.resolve("usr/sbin")).resolve(name);
+        Files.writeString(program, "#!/bin/sh\necho ${0##*/} $1 >> " + folder.resolve("calls") + "\n" + body + "\n");
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+    }
+
+    private int run(String previousLevel) throws IOException, InterruptedException {
         var script = new ProcessBuilder("/bin/sh", SCRIPTS.resolve("cman").toString(), "start")
                 .redirectErrorStream(true).redirectOutput(folder.resolve("said").toFile());
         script.environment().put("QUORATE_ROOT", folder.toString());
+        script.environment().put("PREVLEVEL", previousLevel);
         return script.start().waitFor();
     }
 

@@ -1,0 +1,77 @@
+package org.quorate.daemon;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.host.LocalNode;
+import org.quorate.system.AtomicFile;
+import org.quorate.time.Clock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The wait for this node's name and address. After a power cut, the name server, DHCP or the switch may come later than
+ * the node. Only a host that has run as a configured node waits; anywhere else the cause is more likely a mistake.
+ */
+public final class NodeWait {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeWait.class);
+    private static final Duration RETRY = Duration.ofMillis(500);
+    /** Without systemd the wait holds up the boot, so it must end. */
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+
+    private NodeWait() {}
+
+    /**
+     * Finds this node, and records its name for the next start.
+     *
+     * @throws StartFailure when this host is none of the cluster's, or its address does not come in time
+     */
+    public static ThisNode await(Context context, ClusterConfig config, LocalNode.Wish wish) throws StartFailure {
+        var file = context.paths().stateFolder().resolve("nodename");
+        String last = read(file);
+        boolean known = config.node(last).isPresent() && wish.nodeName().orElse(last).equals(last);
+        var node = known ? retry(context, config, wish) : ThisNode.find(config, wish);
+        if (!node.node().name().equals(last)) {
+            write(file, node.node().name());
+        }
+        return node;
+    }
+
+    private static ThisNode retry(Context context, ClusterConfig config, LocalNode.Wish wish) throws StartFailure {
+        var end = Clock.MONOTONIC.now().plus(LIMIT);
+        String reported = "";
+        while (true) {
+            try {
+                return ThisNode.find(config, wish);
+            } catch (StartFailure missing) {
+                if (!missing.getMessage().equals(reported)) {
+                    reported = missing.getMessage();
+                    Daemon.reportWait("waiting for the network: " + reported);
+                }
+                if (!context.extendStart() && end.isBefore(Clock.MONOTONIC.now()) || Daemon.endsWithin(RETRY)) {
+                    throw missing;
+                }
+            }
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file).strip();
+        } catch (IOException firstStart) {
+            return "";
+        }
+    }
+
+    private static void write(Path file, String name) {
+        try {
+            Files.createDirectories(file.getParent());
+            AtomicFile.write(file, (name + "\n").getBytes(StandardCharsets.UTF_8), 0600);
+        } catch (IOException failed) {
+            LOG.warn("{}: cannot write: {}; the next start will not wait for the network", file, failed.getMessage());
+        }
+    }
+}
