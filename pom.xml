@@ -211,6 +211,8 @@
               <arg>-Xlint:all</arg>
               <arg>-Xdoclint:all,-missing</arg>
               <arg>-Werror</arg>
+              <!-- Each invokedynamic concatenation generates classes when it first runs, which slows every start. -->
+              <arg>-XDstringConcat=inline</arg>
               <!-- javac ends before the optimizing JIT would pay off. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>

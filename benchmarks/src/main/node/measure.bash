@@ -2,20 +2,20 @@
 # Times are in milliseconds; of several runs the median is told, and the least and greatest beside it.
 export LC_ALL=C
 daemons='ccsd cmand fenced dlmd rgmanager'
-status_commands=(clustat 'clustat -x' 'cman_tool status' 'cman_tool nodes' 'fence_tool ls' 'ccs_tool lsnode'
-    'ccs_tool status')
+status_commands=(clustat 'clustat -x' 'cman_tool status' 'cman_tool nodes' 'fence_tool ls' 'dlm_tool ls' 'group_tool ls'
+    'clusvcadm -S' 'ccs_tool lsnode' 'ccs_tool status' 'ccs_tool query /cluster/@name' ccs_config_dump)
 # What an interpreter takes that does nothing, and a JVM that has next to nothing to do.
-java=$(cat /usr/lib/quorate/jdk)/bin/java
-yardsticks=('python3 -c pass' "$java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -version")
+PATH=$(cat /usr/lib/quorate/jdk)/bin:$PATH
+yardsticks=('python3 -c pass' "java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -version")
 results=$(mktemp -d)
 
 quietly() { "$@" </dev/null >/dev/null 2>&1; }
 millis() { echo $(($(date +%s%N) / 1000000)); }
 
 # note FILE NUMBER; then tell FILE gives median, least and greatest of what was noted.
-note() { echo "$2" >> "$results/$1"; }
+note() { echo "$2" >> "$results/${1//\//_}"; }
 tell() {
-    sort -n "$results/$1" | awk '{ n[NR] = $1 }
+    sort -n "$results/${1//\//_}" | awk '{ n[NR] = $1 }
         END { printf "%7.0f %7.0f %7.0f", (n[int((NR + 1) / 2)] + n[int(NR / 2) + 1]) / 2, n[1], n[NR] }'
 }
 
@@ -55,18 +55,19 @@ commands() {
     for ((round = 0; round <= ${ROUNDS:-20}; round++)); do
         for line in "${yardsticks[@]}" "${status_commands[@]}"; do
             # shellcheck disable=SC2086
+            [ $round -gt 0 ] || quietly $line || { echo "measure: $line fails" >&2; exit 1; }
+            # shellcheck disable=SC2086
             read -r wall user system < <({ time $line </dev/null >/dev/null 2>&1; } 2>&1)
             # The first round only warms the page cache.
             if [ $round -gt 0 ]; then
-                note "wall ${line##*/}" $((10#${wall/./}))
-                note "cpu ${line##*/}" $((10#${user/./} + 10#${system/./}))
+                note "wall $line" $((10#${wall/./}))
+                note "cpu $line" $((10#${user/./} + 10#${system/./}))
             fi
         done
     done
     echo "Commands, ms               wall: median   least greatest    cpu: median   least greatest    wall to python3"
     for line in "${yardsticks[@]}" "${status_commands[@]}"; do
-        line=${line##*/}
-        printf '  %-28s %s       %s        %8.2f\n' "${line/-*version/-version}" "$(tell "wall $line")" \
+        printf '  %-29s%s       %s        %8.2f\n' "${line/-*version/-version}" "$(tell "wall $line")" \
             "$(tell "cpu $line")" \
             "$(echo "$(tell "wall $line") $(tell "wall python3 -c pass")" | awk '{ print $1 / $4 }')"
     done

@@ -22,10 +22,11 @@ chmod 755 "$lib/launch"
 JAVA=$(JAVA_HOME="${JAVA_HOME:-}" sh "$dist/src/main/package/java.sh" "$lib/launch")
 
 # The classes of quorate-dist.jar for commands, without Netty on the class path: opening its jars costs 5 to 10 ms.
+# A class that is in no cache is searched jar by jar, so the likeliest come first.
 {
-    printf 'Class-Path:'
+    printf 'Class-Path: quorate-tools.jar quorate-common.jar\n '
     for jar in "$dist"/target/lib/*.jar; do
-        case ${jar##*/} in netty-*) ;; *) printf ' %s\n ' "${jar##*/}" ;; esac
+        case ${jar##*/} in netty-* | quorate-tools.jar | quorate-common.jar) ;; *) printf ' %s\n ' "${jar##*/}" ;; esac
     done
     echo
 } > "$dist/target/commands.mf"

@@ -39,10 +39,15 @@ cat $QUORATE_REHEARSAL/*.classes | sed -n 's/^.*\] \([^ ]*\) source: .*/\1/p' |
 
 # The commands' caches, while there are daemons to ask: they also remember how code was linked that runs here.
 cd /var/training
-quietly env QUORATE_REHEARSAL= QUORATE_JAVA_OPTS=-XX:AOTCacheOutput=tools.aot \
-    /usr/lib/quorate/rehearsal tools.list org.quorate.tools.TrainingCommands
-quietly env QUORATE_REHEARSAL= QUORATE_JAVA_OPTS=-XX:AOTCacheOutput=status.aot \
-    /usr/lib/quorate/rehearsal /dev/null org.quorate.tools.TrainingCommands status
+# train CACHE CLASS-LIST GROUPS
+train() {
+    rm -rf /run/cluster/ccs_test        # so that its first descriptor is 0
+    quietly env QUORATE_REHEARSAL= "QUORATE_JAVA_OPTS=-XX:AOTCacheOutput=$1" \
+        /usr/lib/quorate/rehearsal "$2" org.quorate.tools.TrainingCommands $3
+}
+train tools.aot tools.list 'status config'
+train status.aot /dev/null status
+train config.aot /dev/null config
 
 stop
 

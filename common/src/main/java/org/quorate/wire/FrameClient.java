@@ -4,10 +4,8 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
-import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ClosedChannelException;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -74,7 +72,7 @@ public final class FrameClient<Q, R, E> implements Closeable {
 
     static <Q, R, E> FrameClient<Q, R, E> local(Path socket, Protocol<Q, R, E> protocol, Hello self,
             Listener<E> listener, Duration limit) throws IOException {
-        var channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+        var channel = UnixSockets.open();
         var connection = Connection.over(channel);
         // A thread of the system's: it needs no other to tell it that something has come, and it ends with the
         // connection. The threads that virtual ones rely on never do, and a JVM in which one waits in the kernel takes

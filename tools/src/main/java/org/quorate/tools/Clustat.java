@@ -14,6 +14,7 @@ import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.Printf;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.service.ClustatFilter;
 import org.quorate.tools.service.ClustatJson;
@@ -191,7 +192,7 @@ public final class Clustat {
         if (quorumOnly) {
             return status.present().quorate() ? 0 : 1;
         }
-        out.printf("0x%08x%n", status.nodeId());
+        out.print(Printf.format("0x%08x%n", status.nodeId()));
         return 0;
     }
 

@@ -1,41 +1,57 @@
 package org.quorate.tools;
 
+import java.io.PrintStream;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.ClockText;
+import org.quorate.tools.cli.Program;
 import org.quorate.tools.fence.Polling;
 
 /**
- * Runs the common commands in one JVM to train the start-up cache, which links only the lambdas and string
- * concatenations that it has seen run. The names are those of the training cluster's cluster.conf.
+ * Runs the common commands in one JVM to train the start-up cache, which links only the lambdas that it has
+ * seen run. The names are those of the training cluster's cluster.conf.
  */
 public final class TrainingCommands {
     private static final int COLUMNS = 80;
 
     private TrainingCommands() {}
 
-    /** Runs them and ignores their exit status. The argument {@code status} leaves out those that parse XML. */
-    public static void main(String[] args) {
-        var paths = Paths.ofSystem();
-        var out = System.out;
-        var err = System.err;
+    /** Runs the named groups, {@code status} and {@code config}, and ignores their exit status. */
+    public static void main(String[] groups) {
+        if (List.of(groups).contains("status")) {
+            askDaemons(Paths.ofSystem(), System.out, System.err);
+        }
+        if (List.of(groups).contains("config")) {
+            readConfiguration(Paths.ofSystem(), System.out, System.err);
+        }
+        Program.exit(0);
+    }
+
+    private static void askDaemons(Paths paths, PrintStream out, PrintStream err) {
         each(line -> new CmanTool(paths, System.getenv(), out, err).run(line),
-                "status", "nodes", "nodes -a -f", "nodes -F id,name,type,addr", "services", "version");
+                "status", "nodes", "nodes -a -f", "nodes -F id,name,type,addr", "services", "version", "wait -q",
+                "expected -e 1", "votes -v 1");
         each(line -> new Clustat(paths, out, err, COLUMNS, InstantSource.system(), ClockText.local()).run(line),
                 "-f", "-l", "-x", "-Q", "-I", "--json", "-s rehearsal", "-m amcluster1", "--why rehearsal",
                 "--json --why rehearsal");
         each(line -> new Clusvcadm(paths, out, err).run(line), "-S", "-d rehearsal", "-e rehearsal",
                 "-r rehearsal -m amcluster1", "-Z rehearsal", "-U rehearsal");
-        each(line -> new FenceTool(paths, out, err, Polling.USUAL).run(line), "ls");
+        each(line -> new FenceTool(paths, out, err, Polling.USUAL).run(line), "ls", "ls -n", "dump");
         each(line -> new GroupTool(paths, out, err).run(line), "ls");
         each(line -> new DlmTool(paths, out, err).run(line), "ls", "lockdump rgmanager", "lockdebug rgmanager");
         each(line -> new CcsTool(paths, out, err).run(line), "status", "history");
-        if (!List.of(args).contains("status")) {
-            each(line -> new CcsTool(paths, out, err).run(line), "lsnode", "query /cluster/@name");
-            new CcsConfigDump(paths, out, err).run(List.of());
-        }
+    }
+
+    private static void readConfiguration(Paths paths, PrintStream out, PrintStream err) {
+        each(line -> new CcsTool(paths, out, err).run(line), "query /cluster/@name",
+                "query /cluster/clusternodes/clusternode[@name='amcluster1']/@nodeid",
+                "query /cluster/rm/service[1]/@name");
+        each(line -> new CcsTest(paths, out, err).run(line), "connect", "connect force", "get 0 /cluster/@name",
+                "get_list 0 //clusternode/@name", "set_state 0 /cluster", "get_state 0", "disconnect 0");
+        new CcsConfigDump(paths, out, err).run(List.of());
+        each(line -> new CcsTool(paths, out, err).run(line), "lsnode", "lsfence", "lsservice");
     }
 
     private static void each(Consumer<List<String>> command, String... lines) {

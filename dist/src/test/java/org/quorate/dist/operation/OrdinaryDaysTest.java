@@ -80,15 +80,18 @@ class OrdinaryDaysTest {
         return Collections.frequency(told(TOLD), "service:web is started on " + node);
     }
 
-    /** Checks the causes, because times depend on the load. Each of these classes costs 5 to 30 ms. */
+    /** Checks the causes, because times depend on the load. Each of these classes costs 3 to 30 ms. */
     private void statusCommandsAvoidSlowStartUp(Blade machine) {
         assumingThat(Files.exists(Build.TREE.resolve("usr/lib/quorate/aot/status.aot")), () -> {
             for (String command : List.of("clustat", "clustat -x", "clustat --json", "cman_tool status",
-                    "cman_tool nodes", "cman_tool services", "fence_tool ls", "dlm_tool ls", "ccs_tool status")) {
+                    "cman_tool nodes", "cman_tool services", "fence_tool ls", "dlm_tool ls", "ccs_tool status",
+                    "cman_tool version", "ccs_tool query /cluster/@name", "ccs_test connect", "ccs_config_dump")) {
                 var initialized = machines.sh(machine, "QUORATE_JAVA_OPTS=-Xlog:class+init " + command).lines()
                         .filter(line -> line.contains("Initializing '")).map(line -> line.split("'")[1]);
                 assertThat(initialized).as(command).contains("org/quorate/wire/Cbor").filteredOn(Set.of(
                         "java/math/BigDecimal",
+                        "java/time/format/DateTimeFormatter",
+                        "sun/security/provider/SunEntries",
                         "sun/util/locale/provider/LocaleProviderAdapter",
                         "jdk/internal/loader/URLClassPath$JarLoader",
                         "jdk/internal/classfile/impl/ClassFileImpl")::contains).isEmpty();

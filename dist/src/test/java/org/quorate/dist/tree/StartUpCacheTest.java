@@ -28,6 +28,7 @@ class StartUpCacheTest {
     void theToolsAreTakenFromTheCacheWhereTheTreeWasBuilt() throws Exception {
         assertThatClassesComeFromTheCache(TREE, "tools.aot", "org.quorate.tools.CcsTool", "ccs_tool", "help");
         assertThatClassesComeFromTheCache(TREE, "status.aot", "org.quorate.tools.Clustat", "clustat", "-v");
+        assertThatClassesComeFromTheCache(TREE, "config.aot", "org.quorate.tools.CcsTest", "ccs_test", "-V");
     }
 
     @Test

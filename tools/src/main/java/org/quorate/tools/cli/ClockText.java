@@ -10,7 +10,9 @@ import java.util.function.Supplier;
  * load locale data: that would add a third to a command's run time.
  */
 public final class ClockText {
-    private static final String[] DAYS = "Mon Tue Wed Thu Fri Sat Sun".split(" ");
+    private static final int SECONDS_PER_DAY = 86_400;
+    /** From the first day of 1970. {@code getDayOfWeek} would initialize the date formatters. */
+    private static final String[] DAYS = "Thu Fri Sat Sun Mon Tue Wed".split(" ");
     private static final String[] MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");
 
     private final Supplier<TimeZone> zone;
@@ -30,7 +32,8 @@ public final class ClockText {
     /** As ctime(3), without the newline: {@code Tue Mar  3 10:15:42 2009}. */
     public String ctime(long epochSeconds) {
         var time = at(epochSeconds);
-        return DAYS[time.getDayOfWeek().ordinal()] + " " + MONTHS[time.getMonthValue() - 1] + " "
+        long day = Math.floorDiv(localSeconds(epochSeconds), SECONDS_PER_DAY);
+        return DAYS[Math.floorMod(day, DAYS.length)] + " " + MONTHS[time.getMonthValue() - 1] + " "
                 + padded(" ", time.getDayOfMonth()) + " " + timeOfDay(time) + " " + time.getYear();
     }
 
@@ -42,8 +45,11 @@ public final class ClockText {
 
     // Synchronized so that two threads never initialize java.time's interdependent classes at once.
     private synchronized LocalDateTime at(long epochSeconds) {
-        int offsetSeconds = zone.get().getOffset(epochSeconds * 1000) / 1000;
-        return LocalDateTime.ofEpochSecond(epochSeconds + offsetSeconds, 0, ZoneOffset.UTC);
+        return LocalDateTime.ofEpochSecond(localSeconds(epochSeconds), 0, ZoneOffset.UTC);
+    }
+
+    private synchronized long localSeconds(long epochSeconds) {
+        return epochSeconds + zone.get().getOffset(epochSeconds * 1000) / 1000;
     }
 
     private static String timeOfDay(LocalDateTime time) {

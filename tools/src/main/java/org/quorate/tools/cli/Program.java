@@ -14,6 +14,7 @@ import org.quorate.daemon.Daemon;
  * @param help    what {@code -h} and {@code --help} print
  */
 public record Program(String name, String letters, String help, PrintStream out, PrintStream err) {
+    private static final int THREAD_END_MILLIS = 5;
     private static final List<CommandLine.LongOption> LONG_OPTIONS = List.of(
             new CommandLine.LongOption("help", 'h', false), new CommandLine.LongOption("version", 'V', false));
 
@@ -56,7 +57,23 @@ public record Program(String name, String letters, String help, PrintStream out,
     public static void exit(int status) {
         System.out.flush();
         System.err.flush();
+        awaitOtherThreads();
         Runtime.getRuntime().halt(status);
+    }
+
+    /** The JVM sleeps 10 ms at its end if a thread is in a system call, like the reader of a socket just closed. */
+    private static void awaitOtherThreads() {
+        var threads = new Thread[Thread.activeCount()];
+        int count = Thread.enumerate(threads);
+        try {
+            for (int i = 0; i < count; i++) {
+                if (threads[i] != Thread.currentThread()) {
+                    threads[i].join(THREAD_END_MILLIS);
+                }
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Says why it failed, in one line; the answer is 1. */

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Properties;
@@ -110,15 +112,21 @@ public final class Descriptors {
         return idle >= IDLE_MILLIS || kept.size() < 5 ? Optional.empty() : Optional.of(kept);
     }
 
+    /** Avoids {@code Properties.store}, whose date comment doubles the command's run time. */
     private void write(int descriptor, State state, long nowMillis) throws IOException {
-        Properties kept = new Properties();
-        kept.setProperty("descriptor", Integer.toString(descriptor));
-        kept.setProperty("used", Long.toString(nowMillis));
-        kept.setProperty("path", state.path());
-        kept.setProperty("query", state.query());
-        kept.setProperty("index", Integer.toString(state.index()));
-        try (var writer = Files.newBufferedWriter(file(descriptor))) {
-            kept.store(writer, null);
+        Files.write(file(descriptor), List.of("descriptor=" + descriptor, "used=" + nowMillis,
+                "path=" + escaped(state.path()), "query=" + escaped(state.query()), "index=" + state.index()));
+    }
+
+    private static String escaped(String value) {
+        var text = new StringBuilder();
+        for (char c : value.toCharArray()) {
+            if (c > ' ' && c <= '~' && c != '\\') {
+                text.append(c);
+            } else {
+                text.append("\\u").append(HexFormat.of().toHexDigits(c));
+            }
         }
+        return text.toString();
     }
 }
