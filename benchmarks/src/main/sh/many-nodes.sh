@@ -7,7 +7,8 @@
 # once, then the machine is busy for a while, then one loses its network.
 # members: channels and cores alone, many in a few processes; one of them is killed.
 #
-# Environment: NODES (32), BUSY seconds (60), TOKEN (10000); MEMBERS (128), PROCESSES (4), ROUNDS (5).
+# Environment: NODES (32), FIRST to start (half), BUSY seconds (60), TOKEN (10000);
+# MEMBERS (128), PROCESSES (4), ROUNDS (5).
 set -eu
 export LC_ALL=C
 
@@ -68,8 +69,9 @@ real_nodes() {
     head -c 128 /dev/urandom > "$work/authkey"
     chmod 400 "$work/authkey"
     for ((n = 1; n <= nodes; n++)); do host "$n"; done
-    together 1 $((nodes / 2))
-    together $((nodes / 2 + 1)) "$nodes"
+    first=${FIRST:-$((nodes / 2))}
+    together 1 "$first"
+    [ "$first" = "$nodes" ] || together $((first + 1)) "$nodes"
     since=${EPOCHREALTIME/./}
     for ((n = 0; n < 2 * $(nproc); n++)); do timeout "$busy" sh -c 'while :; do :; done' & done
     sleep "$busy"

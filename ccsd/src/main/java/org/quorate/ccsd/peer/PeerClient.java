@@ -7,6 +7,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -22,6 +23,7 @@ import org.quorate.ccsd.core.Basis;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.file.Document.UnusableException;
 import org.quorate.config.NodeConfig;
+import org.quorate.time.Clock;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
@@ -42,6 +44,7 @@ public final class PeerClient {
     private final PeerSockets sockets;
     private final Hello self;
     private final Addresses addresses;
+    private final PeerSearch search = new PeerSearch();
 
     /**
      * What another node has in force.
@@ -140,14 +143,18 @@ public final class PeerClient {
     }
 
     /**
-     * Asks all these nodes at once, and gives what came. Nodes that are off are waited for no longer than the limit;
+     * Asks the nodes that {@link PeerSearch} chooses. Nodes that are off are waited for no longer than the limit;
      * those that let themselves be connected within it may be busy, and are waited for some seconds.
      *
      * @param own this node's configuration; equal ones are not parsed again
      */
     public List<Held> search(List<NodeConfig> nodes, Duration limit, Document own) {
-        return askAll(nodes, limit, (node, link) -> fetch(node, link, Optional.of(own))).stream()
-                .flatMap(answer -> answer.said().stream()).toList();
+        var shuffled = new ArrayList<>(nodes);
+        Collections.shuffle(shuffled);
+        return search.run(shuffled, own, Clock.MONOTONIC.now(), chosen ->
+                askAll(nodes.stream().filter(chosen::contains).toList(), limit,
+                        (node, link) -> fetch(node, link, Optional.of(own)))
+                        .stream().flatMap(answer -> answer.said().stream()).toList());
     }
 
     /** What each of these nodes has; of one that does not answer within the limit, that. */

@@ -2,8 +2,10 @@ package org.quorate.cman.config;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.api.ccs.CcsReply;
 import org.quorate.config.ClusterConfig;
@@ -41,13 +43,20 @@ public final class ConfigurationLink implements Closeable {
     }
 
     /**
-     * What this node is to join the cluster with.
+     * What this node is to join the cluster with. A busy ccsd is asked again.
      *
-     * @throws IOException when ccsd does not answer, or gives something unusable
+     * @throws IOException when ccsd is not running, or gives something unusable
      */
     public static ClusterConfig toJoin(Paths paths) throws IOException {
-        try (var once = CcsClient.connect(paths, "cmand")) {
-            return config(once.documentToJoin());
+        while (true) {
+            try (var once = CcsClient.connect(paths, "cmand")) {
+                return config(once.documentToJoin());
+            } catch (IOException failed) {
+                if (!(failed instanceof SocketTimeoutException || failed.getCause() instanceof TimeoutException)) {
+                    throw failed;
+                }
+                LOG.warn("waiting for the configuration: {}", failed.getMessage());
+            }
         }
     }
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.dist.kit.Host;
 import org.quorate.dist.kit.NamespaceHosts;
 
-/** A node that has run before starts earlier than its address or its link. */
-class LateNetworkTest {
+/** A node starts before its address, its link or its ccsd is ready. */
+class EarlyStartTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     @TempDir
@@ -58,6 +58,21 @@ class LateNetworkTest {
 
             host.with(alone("10.77.0.2").replace("version=\"1", "version=\"2")).run("ccsd")
                     .refused(4, "Cannot find node name in cluster.conf");
+        }
+    }
+
+    @Test
+    void cmandWaitsForABusyCcsd() throws Exception {
+        try (var network = NamespaceHosts.open(folder)) {
+            var host = network.a().withKey().with(alone("10.77.0.1"));
+            host.run("ccsd").well();
+            host.signal("ccsd", "STOP");
+
+            var start = host.begin("cmand");
+            await().atMost(LIMIT).until(() -> host.logs().contains("waiting for the configuration"));
+            host.signal("ccsd", "CONT");
+
+            start.end().well();
         }
     }
 
