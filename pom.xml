@@ -17,12 +17,13 @@
 
   <modules>
     <module>common</module>
+    <!-- Its tests take longest, so a parallel build starts it first. -->
+    <module>rgmanager</module>
     <module>ccsd</module>
     <module>cman</module>
     <module>fenced</module>
     <module>qdisk</module>
     <module>dlm</module>
-    <module>rgmanager</module>
     <module>tools</module>
     <module>conga</module>
     <module>simulation</module>
@@ -35,6 +36,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <quorate.root>${maven.multiModuleProjectDirectory}</quorate.root>
+    <!-- Most tests end before the optimizing JIT would pay off. -->
+    <quorate.test.jit>-XX:TieredStopAtLevel=1</quorate.test.jit>
     <!-- For the lock benchmark only: a JGroups that still has a lock service. -->
     <jgroups.locking.version>5.3.13.Final</jgroups.locking.version>
   </properties>
@@ -241,7 +244,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>-ea -Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>-ea -Xmx1g -XX:+UseSerialGC ${quorate.test.jit} --enable-native-access=ALL-UNNAMED</argLine>
             <trimStackTrace>true</trimStackTrace>
             <systemPropertyVariables>
               <logback.configurationFile>${quorate.root}/.mvn/logback-test.xml</logback.configurationFile>

@@ -182,8 +182,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The tests' own JVM only watches; its optimizing compiler would take processor time from the nodes. -->
-          <argLine>-ea -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <quorate.source>${quorate.root}</quorate.source>
           </systemPropertyVariables>
@@ -217,22 +215,19 @@
               <includes>
                 <include>org/quorate/dist/tree/**/*Test.java</include>
                 <include>org/quorate/dist/console/*Test.java</include>
-                <include>org/quorate/dist/qdisk/*Test.java</include>
-                <include>org/quorate/dist/trio/*Test.java</include>
-                <include>org/quorate/dist/systemd/*Test.java</include>
-                <include>org/quorate/dist/operation/*Test.java</include>
+                <include>org/quorate/dist/operation/GettingStartedTest.java</include>
+                <include>org/quorate/dist/operation/RebuildTest.java</include>
+                <include>org/quorate/dist/operation/UpgradeTest.java</include>
               </includes>
               <excludes>
-                <exclude>org/quorate/dist/operation/BrokenNodeTest.java</exclude>
-                <exclude>org/quorate/dist/operation/FirstStartTest.java</exclude>
-                <exclude>org/quorate/dist/operation/OrdinaryDaysTest.java</exclude>
-                <exclude>org/quorate/dist/operation/ReplacedFilesTest.java</exclude>
-                <exclude>org/quorate/dist/operation/ThirdNodeTest.java</exclude>
+                <exclude>org/quorate/dist/console/CcsHostsTest.java</exclude>
+                <exclude>org/quorate/dist/console/OldLuciTest.java</exclude>
               </excludes>
             </configuration>
           </execution>
           <execution>
-            <!-- These mostly wait for timeouts and share nothing outside their namespaces, so two run at a time. -->
+            <!-- These need about one core each, so two run at a time. Only one of them may boot systemd, because
+                 machines of the same name share a control group. -->
             <id>paired</id>
             <phase>integration-test</phase>
             <goals>
@@ -240,18 +235,24 @@
             </goals>
             <configuration>
               <forkCount>2</forkCount>
-              <!-- The longest classes come first in this order. -->
+              <!-- This order ends with short classes, so both forks finish together. -->
               <runOrder>alphabetical</runOrder>
               <rerunFailingTestsCount>1</rerunFailingTestsCount>
               <includes>
                 <include>org/quorate/dist/amha/*Test.java</include>
+                <include>org/quorate/dist/console/CcsHostsTest.java</include>
+                <include>org/quorate/dist/console/OldLuciTest.java</include>
+                <include>org/quorate/dist/operation/*Test.java</include>
+                <include>org/quorate/dist/qdisk/*Test.java</include>
+                <include>org/quorate/dist/systemd/*Test.java</include>
+                <include>org/quorate/dist/trio/*Test.java</include>
                 <include>org/quorate/dist/trouble/*Test.java</include>
-                <include>org/quorate/dist/operation/BrokenNodeTest.java</include>
-                <include>org/quorate/dist/operation/FirstStartTest.java</include>
-                <include>org/quorate/dist/operation/OrdinaryDaysTest.java</include>
-                <include>org/quorate/dist/operation/ReplacedFilesTest.java</include>
-                <include>org/quorate/dist/operation/ThirdNodeTest.java</include>
               </includes>
+              <excludes>
+                <exclude>org/quorate/dist/operation/GettingStartedTest.java</exclude>
+                <exclude>org/quorate/dist/operation/RebuildTest.java</exclude>
+                <exclude>org/quorate/dist/operation/UpgradeTest.java</exclude>
+              </excludes>
             </configuration>
           </execution>
         </executions>

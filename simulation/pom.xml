@@ -10,6 +10,9 @@
   <artifactId>quorate-simulation</artifactId>
   <name>Quorate simulation</name>
   <description>The deterministic cluster simulator and its invariants</description>
+  <properties>
+    <quorate.test.jit>-XX:TieredStopAtLevel=4</quorate.test.jit>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>info.picocli</groupId>
