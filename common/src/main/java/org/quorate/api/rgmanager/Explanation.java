@@ -12,9 +12,16 @@ import java.util.List;
  * @param nodes     how each node suits it now, by node id
  * @param decisions the last ten about it, the newest last
  * @param waitsFor  what has to end before it can start, and what to do about that; empty if nothing has
+ * @param resources the states of its resources; only its owner reports them, or its last owner if it has none
  */
 public record Explanation(ServiceRecord record, boolean ready, boolean locked, Policy policy, List<Node> nodes,
-        List<Decision> decisions, String waitsFor) {
+        List<Decision> decisions, String waitsFor, List<Resource> resources) {
+
+    /** Without the states of its resources. */
+    public Explanation(ServiceRecord record, boolean ready, boolean locked, Policy policy, List<Node> nodes,
+            List<Decision> decisions, String waitsFor) {
+        this(record, ready, locked, policy, nodes, decisions, waitsFor, List.of());
+    }
     /** It waits for nothing. */
     public Explanation(ServiceRecord record, boolean ready, boolean locked, Policy policy, List<Node> nodes,
             List<Decision> decisions) {
@@ -26,7 +33,17 @@ public record Explanation(ServiceRecord record, boolean ready, boolean locked, P
         waitsFor = waitsFor == null ? "" : waitsFor;
         nodes = nodes == null ? List.of() : List.copyOf(nodes);
         decisions = decisions == null ? List.of() : List.copyOf(decisions);
+        resources = resources == null ? List.of() : List.copyOf(resources);
     }
+
+    /**
+     * One use of a resource on the node that answers.
+     *
+     * @param path  types and names from the service down, such as {@code service:web/fs:data}
+     * @param state {@code started}, {@code stopped}, {@code failed}, or {@code disabled} if it is not critical and
+     *              was given up
+     */
+    public record Resource(String path, String state) {}
 
     /**
      * How a node suits a service now.

@@ -8,6 +8,7 @@ import static org.quorate.api.rgmanager.ServiceState.UNINITIALIZED;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.ServiceName;
@@ -39,7 +40,21 @@ final class Explanations {
         var nodes = Suitability.ofAll(service, List.copyOf(context.configuration().nodes().keySet()), context).stream()
                 .map(Explanations::node).toList();
         return new Explanation(record, context.agreed(), context.records().locked(), policy(), nodes,
-                context.history().of(service), waitsFor());
+                context.history().of(service), waitsFor(), resources());
+    }
+
+    private List<Explanation.Resource> resources() {
+        return context.configuration().root(service).filter(_ -> latestOwner() == context.self()).stream()
+                .flatMap(Explanations::descendants)
+                .map(use -> new Explanation.Resource(use.path(), use.state().name().toLowerCase(Locale.ROOT))).toList();
+    }
+
+    private static Stream<TreeNode> descendants(TreeNode parent) {
+        return parent.children().stream().flatMap(child -> Stream.concat(Stream.of(child), descendants(child)));
+    }
+
+    private int latestOwner() {
+        return record.owner() == 0 ? record.lastOwner() : record.owner();
     }
 
     private String waitsFor() {
@@ -88,7 +103,7 @@ final class Explanations {
 
     /** They are counted where it runs; what others know of that is what came with the last decision there. */
     private int restarts(Threshold here) {
-        int at = record.owner() == 0 ? record.lastOwner() : record.owner();
+        int at = latestOwner();
         Optional<Decision> last = context.history().of(service).reversed().stream().filter(d -> d.node() == at)
                 .findFirst();
         return at == context.self() ? here.count(context.now()) : last.map(Decision::restarts).orElse(0);

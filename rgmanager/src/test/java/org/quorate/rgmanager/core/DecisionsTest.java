@@ -78,6 +78,16 @@ class DecisionsTest {
     }
 
     @Test
+    void onlyTheLatestOwnerReportsResourceStates() {
+        String path = "service:app/script:s";
+        pass(10);
+        assertThat(explain(1, APP).resources()).containsExactly(new Explanation.Resource(path, "started"));
+        assertThat(explain(2, APP).resources()).isEmpty();
+        act(2, ServiceRequest.DISABLE, APP);
+        assertThat(explain(1, APP).resources()).containsExactly(new Explanation.Resource(path, "stopped"));
+    }
+
+    @Test
     void explainsTheWaitForFencing() {
         pass(10);
         world.node(1).wantsReboot = false;
