@@ -107,6 +107,34 @@ public final class ClusterEdit {
         changes.add(new Change(layout.offset(other.at()), layout.after(other), textOf(one)));
     }
 
+    /** Replaces an element with one of another file. */
+    public void replace(Element element, ClusterEdit from, Element replacement) {
+        changes.add(new Change(layout.offset(element.at()), layout.after(element), from.textOf(replacement)));
+    }
+
+    /**
+     * Inserts a copy of an element of this or another file, with the comments inside it.
+     *
+     * @param index the child of the parent before which it goes; from their number on, it goes last
+     */
+    public void insert(Element parent, int index, ClusterEdit from, Element element) {
+        String indent = layout.childIndent(parent, root);
+        String text = from.indented(element, indent);
+        if (index >= parent.children().size()) {
+            changes.add(insertion(parent, indent + text + layout.lineEnd()));
+            return;
+        }
+        int start = layout.offset(parent.children().get(index).at());
+        int line = layout.lineStart(start);
+        changes.add(new Change(line, line, isLineEnd(source.text().charAt(line - 1))
+                ? indent + text + layout.lineEnd() : text));
+    }
+
+    /** Only lines that begin with a tag are shifted: any other may be inside a value. */
+    private String indented(Element element, String indent) {
+        return textOf(element).replaceAll("(?<=[\\r\\n])" + layout.indent(element) + "(?=[ \\t]*<)", indent);
+    }
+
     /** An element with its contents, as it stands in the file. */
     public String textOf(Element element) {
         return source.text().substring(layout.offset(element.at()), layout.after(element));
@@ -120,7 +148,7 @@ public final class ClusterEdit {
             all.add(new Change(end, end, text.toString()));
         });
         parents.forEach(parent -> all.add(insertion(parent, appended.get(parent))));
-        all.sort(Comparator.comparingInt(Change::start));
+        all.sort(Comparator.comparingInt(Change::start).thenComparingInt(Change::end));
         StringBuilder text = new StringBuilder();
         int done = 0;
         for (Change change : all) {
@@ -136,10 +164,14 @@ public final class ClusterEdit {
     }
 
     private Change insertion(Element parent, List<NewElement> children) {
-        String outer = layout.indent(parent);
         String inner = layout.childIndent(parent, root);
         StringBuilder lines = new StringBuilder();
         children.forEach(child -> lines.append(rendered(child, inner)));
+        return insertion(parent, lines.toString());
+    }
+
+    private Change insertion(Element parent, String lines) {
+        String outer = layout.indent(parent);
         if (layout.hasNoEndTag(parent)) {
             int end = layout.afterStartTag(parent);
             int slash = end - 2;
@@ -152,7 +184,7 @@ public final class ClusterEdit {
         int endTag = layout.endTag(parent);
         int line = layout.lineStart(endTag);
         if (line != endTag || endTag == 0 || isLineEnd(source.text().charAt(endTag - 1))) {
-            return new Change(line, line, lines.toString());
+            return new Change(line, line, lines);
         }
         return new Change(endTag, endTag, layout.lineEnd() + lines + outer);
     }

@@ -2,6 +2,7 @@ package org.quorate.conga.config;
 
 import java.util.List;
 import java.util.Map;
+import org.quorate.config.edit.ClusterEdit;
 import org.quorate.config.edit.NewElement;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Setting;
@@ -10,12 +11,13 @@ import org.quorate.conga.http.ApiException;
 /**
  * One change that a form makes.
  *
- * @param op         {@code set}, {@code add}, {@code remove}, or {@code up} to swap with the previous sibling
+ * @param op         {@code set}, {@code add}, {@code remove}, {@code move}, or {@code up} to swap with the previous one
  * @param path       the element, as child indexes from the root
  * @param name       the name of the child to add
  * @param attributes the attributes to set, or those of the new child; an empty value removes one
+ * @param to         where it moves: the path of the new parent, then the index of the child before which it goes
  */
-public record Edit(String op, List<Integer> path, String name, Map<String, String> attributes) {
+public record Edit(String op, List<Integer> path, String name, Map<String, String> attributes, List<Integer> to) {
     private static final int DEEPEST = 50;
     private static final int MOST_ATTRIBUTES = 200;
 
@@ -38,9 +40,19 @@ public record Edit(String op, List<Integer> path, String name, Map<String, Strin
                         .map(one -> new Setting(one.getKey(), one.getValue())).toList(), List.of()));
                 case "remove" -> edit.remove(sibling(edit.root(), 0));
                 case "up" -> edit.swap(sibling(edit.root(), -1), element);
-                default -> throw ApiException.invalid("op must be set, add, remove or up");
+                case "move" -> move(edit, sibling(edit.root(), 0));
+                default -> throw ApiException.invalid("op must be set, add, remove, move or up");
             }
         });
+    }
+
+    private void move(ClusterEdit edit, Element element) {
+        if (to.isEmpty() || to.size() > DEEPEST || to.getLast() < 0
+                || to.size() > path.size() && to.subList(0, path.size()).equals(path)) {
+            throw ApiException.invalid("to must be a place outside the element");
+        }
+        edit.insert(find(edit.root(), to.subList(0, to.size() - 1)), to.getLast(), edit, element);
+        edit.remove(element);
     }
 
     private Element sibling(Element root, int offset) {

@@ -15,9 +15,12 @@ import org.quorate.fencing.OldSpellings;
 /**
  * The description of an element, from which the console builds its form.
  *
- * @param repeats whether its parent may have several
+ * @param repeats   whether its parent may have several
+ * @param levels    the resource types that start and stop in a fixed order below it
+ * @param forbidden the resource types that must not be directly below it
  */
-public record Form(String name, String help, boolean repeats, List<Field> fields, List<Form> children) {
+public record Form(String name, String help, boolean repeats, List<Field> fields, List<Form> children,
+        List<ResourceType.Child> levels, List<String> forbidden) {
     /**
      * An attribute.
      *
@@ -47,18 +50,19 @@ public record Form(String name, String help, boolean repeats, List<Field> fields
 
     public static Form of(ElementRule rule) {
         return new Form(rule.name(), rule.meaning(), rule.occurs() == Occurs.ANY,
-                rule.attributes().stream().map(Field::of).toList(), rule.children().stream().map(Form::of).toList());
+                rule.attributes().stream().map(Field::of).toList(), rule.children().stream().map(Form::of).toList(),
+                List.of(), List.of());
     }
 
     public static Form of(ResourceType type) {
         return new Form(type.name(), "", true, type.parameters().stream().map(Field::of).toList(),
-                List.of(of(Schema.action())));
+                List.of(of(Schema.action())), type.children(), type.forbidden());
     }
 
     /** The form of a fence agent, from its {@code <resource-agent>} meta-data. */
     public static Form ofFenceAgent(String name, FenceMetadata metadata) {
         return new Form(name, metadata.description, true,
-                metadata.parameters.stream().map(Form::fenceField).toList(), List.of());
+                metadata.parameters.stream().map(Form::fenceField).toList(), List.of(), List.of(), List.of());
     }
 
     private static Field fenceField(FenceMetadata.Parameter parameter) {

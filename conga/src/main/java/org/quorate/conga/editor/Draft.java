@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.conga.config.ConfigText;
+import org.quorate.conga.config.Merge;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Json;
 import org.quorate.conga.security.Tokens;
@@ -85,30 +85,10 @@ public final class Draft {
         }
     }
 
-    /** Moves the changes onto a newer configuration, unless both change the same lines. */
-    void rebase(ConfigText current) throws IOException {
-        var original = lines(base().withVersion(current.version()));
-        var deltas = Stream.of(text().withVersion(current.version()), current)
-                .flatMap(side -> ConfigText.compare(original, lines(side)).getDeltas().stream())
-                .sorted(Comparator.comparingInt(delta -> delta.getSource().getPosition())).toList();
-        var merged = new ArrayList<String>();
-        int done = 0;
-        for (var delta : deltas) {
-            int start = delta.getSource().getPosition();
-            if (start < done) {
-                throw ApiException.conflict("line " + (start + 1) + " was changed by both; discard the draft");
-            }
-            merged.addAll(original.subList(done, start));
-            merged.addAll(delta.getTarget().getLines());
-            done = start + delta.getSource().size();
-        }
-        merged.addAll(original.subList(done, original.size()));
-        store(current, new ConfigText(String.join("\n", merged)).wellFormed());
+    /** Moves the changes onto a newer configuration; see {@link Merge#result}. */
+    void rebase(ConfigText current, Map<String, String> choices) throws IOException {
+        store(current, new Merge(base(), text(), current).result(choices));
         undo.clear();
-    }
-
-    private static List<String> lines(ConfigText config) {
-        return List.of(config.text().split("\n", -1));
     }
 
     private void store(ConfigText base, ConfigText text) throws IOException {

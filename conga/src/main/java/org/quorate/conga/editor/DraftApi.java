@@ -10,6 +10,8 @@ import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.Edit;
 import org.quorate.conga.config.Finding;
 import org.quorate.conga.config.Form;
+import org.quorate.conga.config.Merge;
+import org.quorate.conga.config.ObjectChange;
 import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
@@ -53,6 +55,12 @@ public final class DraftApi {
 
     private record Applied(int version, List<String> warnings) {}
 
+    private record Changes(List<ObjectChange> objects, int activeVersion, List<Merge.Conflict> conflicts) {}
+
+    private record Revert(String revision, String path) {}
+
+    private record Choices(String revision, int activeVersion, Map<String, String> choices) {}
+
     private record Device(String device) {}
 
     @FunctionalInterface
@@ -82,8 +90,19 @@ public final class DraftApi {
                 .summary("Discard the draft").returns(View.class);
         router.add("POST", path + "/undo", Permission.EDIT, call -> view(call, (draft, _) -> draft.undo()))
                 .summary("Undo the last change").returns(View.class);
-        router.add("POST", path + "/rebase", Permission.EDIT, call -> view(call, Draft::rebase))
+        router.add("POST", path + "/rebase", Permission.EDIT,
+                call -> view(call, (draft, current) -> draft.rebase(current, Map.of())))
                 .summary("Merge the draft with a newer configuration").returns(View.class);
+        reviewRoutes(router, path);
+    }
+
+    private void reviewRoutes(Router<Permission> router, String path) {
+        router.add("GET", path + "/changes", Permission.VIEW, this::changes)
+                .summary("The changed objects, and the conflicts with the active version").returns(Changes.class);
+        router.add("POST", path + "/revert", Permission.EDIT, this::revert)
+                .summary("Take back the change of one object").takes(Revert.class).returns(View.class);
+        router.add("POST", path + "/merge", Permission.EDIT, this::merge)
+                .summary("Rebase, with mine or theirs for each conflict").takes(Choices.class).returns(View.class);
         router.add("POST", path + "/preview", Permission.EDIT, this::preview)
                 .summary("Predict the draft's effect").returns(Impact.class);
         router.add("POST", path + "/apply", Permission.APPLY, this::apply)
@@ -100,6 +119,45 @@ public final class DraftApi {
                 throw ApiException.conflict("you have a draft; apply or discard it first");
             }
             draft.change(earlier.withVersion(current.version()));
+        });
+    }
+
+    /** The text that the caller's forms show, with its passwords. */
+    public ConfigText shown(Exchange call) throws IOException {
+        var target = targets.apply(call);
+        var draft = target.draft(call.user());
+        synchronized (draft) {
+            return draft.changed() ? draft.text() : target.current();
+        }
+    }
+
+    private Changes changes(Exchange call) throws IOException {
+        var target = targets.apply(call);
+        var draft = target.draft(call.user());
+        synchronized (draft) {
+            var current = mask.hide(target.current());
+            var base = mask.hide(draft.base());
+            var text = mask.hide(draft.text());
+            var objects = ObjectChange.between(base, text);
+            return new Changes(objects, current.version(),
+                    objects.isEmpty() || base.equals(current) ? List.of() : new Merge(base, text, current).conflicts());
+        }
+    }
+
+    private View revert(Exchange call) throws IOException {
+        var body = call.body(Revert.class);
+        return view(call, (draft, _) -> change(draft, body.revision(),
+                ObjectChange.revert(body.path(), mask.hide(draft.base()), mask.hide(draft.text()))));
+    }
+
+    private View merge(Exchange call) throws IOException {
+        var body = call.document(Choices.class);
+        return view(call, (draft, current) -> {
+            draft.requireRevision(body.revision());
+            if (body.activeVersion() != current.version()) {
+                throw new ApiException(409, "outdated", "the configuration has changed again; check your choices");
+            }
+            draft.rebase(current, body.choices());
         });
     }
 

@@ -19,7 +19,7 @@ final class ManagementApi implements Closeable {
     private final ManagedNode node;
 
     ManagementApi(Router<Permission> router, Paths paths) throws IOException {
-        node = ManagedNode.open(paths, tasks);
+        node = ManagedNode.open(paths, tasks, false);
         router.add("GET", "/api/v1/status", Permission.VIEW, call -> node.status().poll(call.parameter("tag"), false));
         router.add("POST", DraftApi.CLUSTER + "/service-actions", Permission.SERVICE, call -> {
             var operation = call.body(Operation.class);

@@ -7,15 +7,17 @@ import java.nio.file.Path;
 import org.quorate.conga.security.FileTail;
 import org.quorate.system.Paths;
 
-/** The state of one of the suite's init scripts, or of the units that replace it. */
-public record InitScript(String name, boolean running, boolean atBoot) {
+/** The state of one of the suite's init scripts, or of the units that replace it. An unknown time is 0. */
+public record InitScript(String name, boolean running, boolean atBoot, long sinceMs) {
     public static InitScript of(Paths paths, String name) throws IOException {
         if (name.equals("ricci")) {
-            return new InitScript(name, true, startsAtBoot(paths, "ricci.service", name));
+            return new InitScript(name, true, startsAtBoot(paths, "ricci.service", name), 0);
         }
-        boolean running = FileTail.lines(paths.pidFile(name.equals("cman") ? "cmand" : name), 32).stream()
+        var pidFile = paths.pidFile(name.equals("cman") ? "cmand" : name);
+        boolean running = FileTail.lines(pidFile, 32).stream()
                 .anyMatch(pid -> pid.matches("\\d+") && Files.exists(Path.of("/proc", pid)));
-        return new InitScript(name, running, startsAtBoot(paths, "quorate.target", name));
+        return new InitScript(name, running, startsAtBoot(paths, "quorate.target", name),
+                running ? pidFile.toFile().lastModified() : 0);
     }
 
     private static boolean startsAtBoot(Paths paths, String unit, String script) throws IOException {

@@ -53,7 +53,7 @@ record Functions(ManagedNode node, Call call, String user, String step) {
             case "service query" -> new ServiceModule(node.paths(), call).query();
             case "service start", "service stop", "service restart", "service enable", "service disable" ->
                 performAll(new ServiceModule(node.paths(), call).operations());
-            case "rpm install" -> requireInstalled();
+            case "rpm install" -> install();
             case "reboot force_reboot", "reboot self_fence" -> perform(Operation.of("force-reboot"));
             case "log get" -> log();
             case "reboot reboot_now" -> perform(Operation.of("reboot"));
@@ -66,12 +66,11 @@ record Functions(ManagedNode node, Call call, String user, String step) {
     }
 
     /** The old luci begins with this call even when it is told to use the installed packages. */
-    private String requireInstalled() {
-        if (text("upgrade").equals("true") || !call.list("rpms").isEmpty()
-                || !ServiceModule.SETS.keySet().containsAll(call.list("sets"))) {
-            throw ApiException.invalid("ricci installs no packages; use the installed ones, without shared storage");
+    private String install() throws IOException, InterruptedException {
+        if (!call.list("rpms").isEmpty() || !ServiceModule.SETS.keySet().containsAll(call.list("sets"))) {
+            throw ApiException.invalid("ricci installs only the cluster's own packages; turn shared storage off");
         }
-        return "";
+        return text("upgrade").equals("true") ? perform(new Operation("install", "quorate", "")) : "";
     }
 
     private String changeXvmKey() throws IOException {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.editor.ConfigTarget;
 import org.quorate.conga.http.ApiException;
@@ -26,6 +27,7 @@ final class Cluster implements Closeable {
     private final Identity identity;
     private final Runnable changed;
     private final Timeline timeline;
+    private final FenceProofs proofs;
     private final ClusterTarget target;
     private final Changes changes = new Changes();
     private final SortedMap<String, AgentLink> links = new ConcurrentSkipListMap<>();
@@ -36,6 +38,7 @@ final class Cluster implements Closeable {
         this.name = name;
         this.identity = identity;
         timeline = new Timeline(folder.resolve("events.json"));
+        proofs = new FenceProofs(folder.resolve("fence-tests.json"));
         target = new ClusterTarget(this, folder);
         latest = new Publication(new ClusterState(name, NodeStatus.stopped(List.of()), Map.of(), List.of(), List.of()));
         merge();
@@ -83,6 +86,15 @@ final class Cluster implements Closeable {
         return otherThan("");
     }
 
+    /** The agent of the node that runs or last ran a service, if its rgmanager answers; otherwise any. */
+    RicciClient ownerOf(String service) {
+        return state().status().services().stream()
+                .filter(one -> List.of(service, "service:" + service).contains(one.name()))
+                .flatMap(one -> Stream.ofNullable(links.get(one.owner().isEmpty() ? one.lastOwner() : one.owner())))
+                .filter(link -> link.report().trouble().isEmpty() && link.report().status().servicesKnown())
+                .map(AgentLink::client).findFirst().orElseGet(this::any);
+    }
+
     RicciClient otherThan(String node) {
         return best(node).map(AgentLink::client)
                 .orElseThrow(() -> ApiException.conflict("no other node is connected; connect one under Nodes"));
@@ -113,6 +125,10 @@ final class Cluster implements Closeable {
 
     Changes changes() {
         return changes;
+    }
+
+    FenceProofs proofs() {
+        return proofs;
     }
 
     Timeline timeline() {

@@ -2,15 +2,11 @@ package org.quorate.conga.luci;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.util.List;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
-import org.quorate.api.ccs.Change;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.conga.access.Guard;
 import org.quorate.conga.client.RicciClient;
-import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.editor.DraftApi;
 import org.quorate.conga.http.ApiException;
@@ -27,15 +23,12 @@ final class ClusterApi {
     private static final String CLUSTER = DraftApi.CLUSTER;
 
     private final Clusters clusters;
-    private final SecretMask mask = new SecretMask();
-
-    private record Version(int version, long atMs, String by, String how) {}
-
-    private record Difference(List<String> difference) {}
 
     ClusterApi(Router<Permission> router, Clusters clusters, Guard guard) {
         this.clusters = clusters;
+        var mask = new SecretMask();
         var drafts = new DraftApi(router, mask, call -> clusters.of(call).target());
+        new HistoryApi(router, clusters, mask, drafts);
         var streams = new StateStreams(clusters, guard);
         router.action("GET", "/api/v1/stream", Permission.SELF, streams::all)
                 .summary("All clusters as events: snapshot, patch, gone and alive").returnsText("text/event-stream");
@@ -48,21 +41,16 @@ final class ClusterApi {
                 .summary("The state as events: snapshot, patch and alive").returnsText("text/event-stream");
         router.add("GET", CLUSTER + "/events", Permission.VIEW, call -> clusters.of(call).timeline().events())
                 .summary("The changes that luci has seen").returns(Timeline.Event[].class);
-        router.add("GET", CLUSTER + "/explain", Permission.VIEW, call -> clusters.of(call).any()
+        router.add("GET", CLUSTER + "/explain", Permission.VIEW, call -> clusters.of(call)
+                .ownerOf(call.parameter("service"))
                 .get("explain?service=" + RicciClient.encode(call.parameter("service")), JsonNode.class))
                 .summary("Why a service is where it is").query("service").returns(Explanation.class);
         router.add("GET", CLUSTER + "/nodes/{node}/log", Permission.LOGS,
                 call -> clusters.of(call).on(call.parameter("node")).get("log", String[].class))
                 .summary("The latest log lines of a node").returns(String[].class);
-        router.add("GET", CLUSTER + "/versions", Permission.VIEW, this::versions)
-                .summary("The history of cluster.conf").returns(Version[].class);
-        router.add("GET", CLUSTER + "/versions/{version}", Permission.VIEW, call -> new Difference(
-                mask.hide(version(call, "version")).differenceFrom(
-                        call.parameter("from").isEmpty() ? new ConfigText("") : mask.hide(version(call, "from")))))
-                .summary("A version as a unified diff").query("from").returns(Difference.class);
-        router.add("POST", CLUSTER + "/versions/{version}/rollback", Permission.APPLY,
-                call -> drafts.restore(call, version(call, "version")))
-                .summary("Make a draft of an earlier version").returns(DraftApi.View.class);
+        router.add("GET", CLUSTER + "/fence-proofs", Permission.VIEW,
+                call -> clusters.of(call).proofs().validFor(drafts.shown(call)))
+                .summary("The latest tests of the fence settings in your draft").returns(FenceProofs.Proof[].class);
         router.add("POST", CLUSTER + "/service-actions", Permission.SERVICE, call -> start(call,
                 String.join("|", new TreeSet<>(Operation.SERVICE_ACTIONS.keySet())), (cluster, _) -> cluster.any()))
                 .summary("enable, disable, stop, restart, relocate, migrate, freeze, unfreeze or convalesce")
@@ -102,26 +90,20 @@ final class ClusterApi {
         }
     }
 
-    /** Without the digests, against which a viewer could try passwords. */
-    private Object versions(Exchange call) throws IOException {
-        return Stream.of(clusters.of(call).any().get("history", Change[].class)).map(one ->
-                new Version(one.version(), one.atMillis(), one.by(), one.how())).toList().reversed();
-    }
-
-    private ConfigText version(Exchange call, String parameter) throws IOException {
-        return clusters.of(call).any()
-                .config(ApiException.require(call.parameter(parameter), "\\d{1,10}", "a version is a number"));
-    }
-
     private Task start(Exchange call, String actions, BiFunction<Cluster, String, RicciClient> where)
             throws IOException {
-        var operation = call.body(Operation.class);
-        call.describe(operation.line());
-        ApiException.require(operation.action(), actions, "the action must be one of " + actions);
+        var operation = operation(call, actions);
         return start(call, operation, where.apply(clusters.of(call), operation.subject()));
     }
 
-    private static Task start(Exchange call, Operation operation, RicciClient agent) throws IOException {
+    static Operation operation(Exchange call, String actions) throws IOException {
+        var operation = call.body(Operation.class);
+        call.describe(operation.line());
+        ApiException.require(operation.action(), actions, "the action must be one of " + actions);
+        return operation;
+    }
+
+    static Task start(Exchange call, Operation operation, RicciClient agent) throws IOException {
         var task = agent.start(operation, call.user());
         call.describe(operation.line() + ", task " + task.id());
         return task;

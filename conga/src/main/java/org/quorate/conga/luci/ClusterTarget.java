@@ -59,7 +59,9 @@ final class ClusterTarget implements ConfigTarget {
 
     @Override
     public List<NodeAgents.Power> test(NodeAgents.FenceTest test) throws IOException {
-        return List.of(cluster.any().send("POST", "fence-test", test, NodeAgents.Power[].class));
+        var answers = List.of(cluster.any().send("POST", "fence-test", test, NodeAgents.Power[].class));
+        cluster.proofs().record(test, answers, System.currentTimeMillis());
+        return answers;
     }
 
     @Override

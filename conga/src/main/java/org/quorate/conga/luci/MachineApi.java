@@ -12,9 +12,10 @@ import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Router;
 import org.quorate.conga.node.Inventory;
 import org.quorate.conga.node.Operation;
+import org.quorate.conga.node.Task;
 import org.quorate.conga.security.Permission;
 
-/** The routes that inspect the machines of a cluster, and that return them to their bare state. */
+/** The routes that inspect and maintain the machines of a cluster, and that return them to their bare state. */
 final class MachineApi {
     private static final String NODE = DraftApi.CLUSTER + "/nodes/{node}";
 
@@ -31,6 +32,11 @@ final class MachineApi {
             var file = agent(call).config("disk");
             return new FileState(file.version(), file.equals(clusters.of(call).target().current()));
         }).summary("Whether a node's cluster.conf is the active one").returns(FileState.class);
+        router.add("POST", NODE + "/daemon-actions", Permission.NODE, this::operateDaemon)
+                .summary("daemon-start or daemon-stop").takes(Operation.class).returns(Task.class);
+        router.add("POST", NODE + "/package-actions", Permission.MEMBERSHIP,
+                call -> ClusterApi.start(call, ClusterApi.operation(call, "install"), agent(call)))
+                .summary("install a set of packages, if ricci runs with -I").takes(Operation.class).returns(Task.class);
         router.action("POST", NODE + "/purge", Permission.PURGE, this::purgeNode)
                 .summary("Delete cluster.conf and the key from the machine of a removed node");
         router.action("POST", DraftApi.CLUSTER + "/purge", Permission.PURGE, this::purgeCluster)
@@ -39,6 +45,20 @@ final class MachineApi {
 
     private RicciClient agent(Exchange call) {
         return clusters.of(call).on(call.parameter("node"));
+    }
+
+    /** Each daemon needs those before it. Not every init script checks that, and systemd would stop them all. */
+    private Task operateDaemon(Exchange call) throws IOException {
+        var operation = ClusterApi.operation(call, "daemon-start|daemon-stop");
+        int index = Operation.SCRIPTS.indexOf(operation.script());
+        boolean stops = operation.action().equals("daemon-stop");
+        var daemons = agent(call).get("inventory", Inventory.class).daemons();
+        for (var other : stops ? daemons.subList(index + 1, daemons.size()).reversed() : daemons.subList(0, index)) {
+            if (other.running() == stops) {
+                throw ApiException.conflict((stops ? "stop " : "start ") + other.name() + " first");
+            }
+        }
+        return ClusterApi.start(call, operation, agent(call));
     }
 
     private void purgeNode(Exchange call) throws IOException {

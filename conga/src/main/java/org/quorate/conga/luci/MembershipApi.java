@@ -15,6 +15,7 @@ import org.quorate.conga.editor.DraftApi;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Router;
+import org.quorate.conga.node.Inventory;
 import org.quorate.conga.node.ManagedNode;
 import org.quorate.conga.node.NodeConfiguration;
 import org.quorate.conga.node.NodeStatus;
@@ -34,7 +35,8 @@ final class MembershipApi {
     private record Enrolment(String host, int port, String fingerprint, String secret) {}
 
     /** The agents are by node name, in the order of their node ids. */
-    private record NewCluster(String name, String transport, boolean atBoot, Map<String, RicciClient.Address> agents) {}
+    private record NewCluster(String name, String transport, boolean atBoot, boolean startLater, boolean fenceAgents,
+            Map<String, RicciClient.Address> agents) {}
 
     private record Import(Map<String, RicciClient.Address> agents) {}
 
@@ -91,6 +93,9 @@ final class MembershipApi {
                 if (!isBare(agent)) {
                     throw ApiException.conflict(address.host() + " has a cluster.conf; import it, or remove the file");
                 }
+                if (wanted.fenceAgents() && agent.get("inventory", Inventory.class).packageSets().isEmpty()) {
+                    throw ApiException.conflict(address.host() + " installs no packages; start its ricci with -I");
+                }
             }
         }
         var cluster = clusters.add(new Registration(wanted.name(), wanted.agents()));
@@ -99,7 +104,12 @@ final class MembershipApi {
             cluster.on(node).install(key, config);
         }
         for (String node : wanted.agents().keySet()) {
-            cluster.on(node).start(new Operation("join", node, ""), call.user());
+            if (wanted.fenceAgents()) {
+                cluster.on(node).start(new Operation("install", "fence-agents", ""), call.user());
+            }
+            if (!wanted.startLater()) {
+                cluster.on(node).start(new Operation("join", node, ""), call.user());
+            }
             if (wanted.atBoot()) {
                 cluster.on(node).start(new Operation("boot-on", node, ""), call.user());
             }

@@ -17,13 +17,14 @@ import org.quorate.system.Paths;
  * @param load            the load average over one minute
  * @param addresses       each as interface, address and prefix length
  * @param virtualMachines those defined in libvirt's QEMU driver
+ * @param packageSets     those that ricci may install
  */
 public record Inventory(String version, long bootedAtMs, String load, List<InitScript> daemons, List<String> addresses,
-        List<Disk> disks, List<String> virtualMachines) {
+        List<Disk> disks, List<String> virtualMachines, List<String> packageSets) {
     /** A block device. */
     public record Disk(String name, long sizeBytes) {}
 
-    public static Inventory of(Paths paths) throws IOException {
+    public static Inventory of(Paths paths, List<String> packageSets) throws IOException {
         var daemons = new ArrayList<InitScript>();
         for (String script : Operation.SCRIPTS) {
             daemons.add(InitScript.of(paths, script));
@@ -33,7 +34,7 @@ public record Inventory(String version, long bootedAtMs, String load, List<InitS
         var disks = table("partitions").filter(row -> row[0].matches("\\d+") && !row[3].matches("z?ram\\d+"))
                 .map(row -> new Disk(row[3], Long.parseLong(row[2]) << 10)).toList();
         return new Inventory(Daemon.VERSION, booted * 1000, table("loadavg").toList().getFirst()[0], daemons,
-                readAddresses(), disks, definedIn(paths.at("etc/libvirt/qemu")));
+                readAddresses(), disks, definedIn(paths.at("etc/libvirt/qemu")), packageSets);
     }
 
     private static Stream<String[]> table(String file) throws IOException {

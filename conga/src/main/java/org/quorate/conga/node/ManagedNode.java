@@ -31,9 +31,10 @@ public record ManagedNode(Paths paths, StatusWatch status, Tasks tasks, NodeConf
         }
     }
 
-    public static ManagedNode open(Paths paths, Path taskFolder) throws IOException {
+    /** With {@code installs}, its tasks may install packages. */
+    public static ManagedNode open(Paths paths, Path taskFolder, boolean installs) throws IOException {
         var changes = new Changes();
-        var tasks = new Tasks(paths, taskFolder, changes);
+        var tasks = new Tasks(paths, taskFolder, changes, installs);
         return new ManagedNode(paths, new StatusWatch(paths, tasks, changes), tasks, new NodeConfiguration(paths),
                 new NodeAgents(paths));
     }

@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.quorate.conga.host.PackageSet;
 import org.quorate.conga.http.ApiException;
 import org.quorate.system.Paths;
 
 /**
  * The list of commands that ricci runs. Names reach a command as single arguments, never as shell text.
  *
- * @param subject the service, node or init script that the action is about, if any
+ * @param subject the service, node, init script or package set that the action is about, if any
  * @param target  the node to which a service goes, if any
  */
 public record Operation(String action, String subject, String target) {
@@ -66,7 +67,9 @@ public record Operation(String action, String subject, String target) {
             case "join" -> scripts(paths, "start", SCRIPTS);
             case "leave" -> scripts(paths, "stop", SCRIPTS.reversed());
             case "daemon-start", "daemon-stop", "daemon-restart" -> scripts(paths, action.substring("daemon-".length()),
-                    List.of(ApiException.require(subject, String.join("|", SCRIPTS), "choose one of " + SCRIPTS)));
+                    List.of(script()));
+            case "install" -> onMachine(paths, PackageSet.named(subject)
+                    .orElseThrow(() -> ApiException.invalid("choose one of " + PackageSet.names())).command());
             case "boot-on", "boot-off" -> atBoot(paths, "quorate.target", "cman fenced rgmanager");
             case "agent-boot-on", "agent-boot-off" -> atBoot(paths, "ricci.service", "ricci");
             case "force-reboot" -> onMachine(paths, "reboot", "-fn");
@@ -74,6 +77,11 @@ public record Operation(String action, String subject, String target) {
             case "reboot" -> onMachine(paths, "sh", "-c", "command -v reboot >/dev/null && { (sleep 2; reboot) & }");
             default -> throw ApiException.invalid("unknown action " + action + "; ricci(8) lists them");
         };
+    }
+
+    /** The subject, which must be one of {@link #SCRIPTS}. */
+    public String script() {
+        return ApiException.require(subject, String.join("|", SCRIPTS), "choose one of " + SCRIPTS);
     }
 
     private String named() {
@@ -97,8 +105,8 @@ public record Operation(String action, String subject, String target) {
                 names.stream()).toList();
     }
 
-    /** Whether it starts or stops daemons. Only one such task runs at a time. */
+    /** Whether it starts, stops or replaces daemons. Only one such task runs at a time. */
     boolean exclusive() {
-        return action.matches("join|leave|daemon-.*");
+        return action.matches("join|leave|daemon-.*") || line().startsWith("install quorate");
     }
 }

@@ -128,7 +128,7 @@ public final class StatusWatch implements Closeable {
             var decisions = why.decisions().stream().map(one -> new Decision(one.number(), one.when(), one.node(),
                     one.what(), scrub.apply(one.why()), one.restarts())).toList();
             return new Explanation(why.record(), why.ready(), why.locked(), why.policy(), why.nodes(), decisions,
-                    scrub.apply(why.waitsFor()));
+                    scrub.apply(why.waitsFor()), why.resources());
         } catch (RefusedException | IllegalArgumentException unknown) {
             throw ApiException.notFound("service " + service);
         }

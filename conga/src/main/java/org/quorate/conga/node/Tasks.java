@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.conga.host.PackageSet;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Json;
 import org.quorate.conga.security.FileTail;
@@ -35,6 +36,7 @@ public final class Tasks {
     private final Paths paths;
     private final Path folder;
     private final Changes changes;
+    private final boolean installs;
     /** The kept tasks by id, oldest first. */
     private final SequencedMap<String, Stored> tasks = new LinkedHashMap<>();
     /** The ids of the running tasks that this process started. */
@@ -42,7 +44,8 @@ public final class Tasks {
 
     private record Stored(Task task, long pid) {}
 
-    Tasks(Paths paths, Path folder, Changes changes) throws IOException {
+    Tasks(Paths paths, Path folder, Changes changes, boolean installs) throws IOException {
+        this.installs = installs;
         this.paths = paths;
         this.folder = folder;
         this.changes = changes;
@@ -50,9 +53,17 @@ public final class Tasks {
                 .forEach(one -> tasks.put(one.task().id(), one));
     }
 
+    /** The package sets that may be installed. */
+    public List<String> packageSets() {
+        return installs ? PackageSet.names() : List.of();
+    }
+
     public synchronized Task start(Task.Order order) throws IOException {
         if (tasks.containsKey(order.id())) {
             return find(order.id());
+        }
+        if (order.operation().action().equals("install") && !installs) {
+            throw ApiException.conflict("ricci installs no packages here; add -I to RICCI_OPTS and restart it");
         }
         var command = new ArrayList<>(List.of("sh", "-c", WRAPPER, file(order.id(), "exit").toString()));
         command.addAll(order.operation().command(paths));

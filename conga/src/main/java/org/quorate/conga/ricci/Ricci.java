@@ -39,14 +39,17 @@ public final class Ricci implements Closeable {
 
         @Option(names = "-J", description = "Serve only the JSON API, not the protocol of ricci 1.0.")
         boolean jsonOnly;
+
+        @Option(names = "-I", description = "Let clients install and upgrade a fixed list of packages.")
+        boolean installs;
     }
 
     /** Starts to listen. */
-    public Ricci(Paths paths, InetSocketAddress address, boolean legacy) throws IOException {
+    public Ricci(Paths paths, InetSocketAddress address, boolean legacy, boolean installs) throws IOException {
         var identity = identity(paths);
         var clients = clients(paths);
         var audit = new AuditLog(folder(paths).resolve("audit"), identity, InstantSource.system());
-        node = ManagedNode.open(paths, folder(paths).resolve("tasks"));
+        node = ManagedNode.open(paths, folder(paths).resolve("tasks"), installs);
         versionOne = new LegacyProtocol(folder(paths).resolve("queue"), node, clients, audit);
         if (legacy) {
             versionOne.resume();
@@ -60,7 +63,8 @@ public final class Ricci implements Closeable {
     public static void main(String[] arguments) {
         var options = new Options();
         Program.parse(options, arguments);
-        options.server.serve("ricci", (paths, address) -> new Ricci(paths, address, !options.jsonOnly));
+        options.server.serve("ricci",
+                (paths, address) -> new Ricci(paths, address, !options.jsonOnly, options.installs));
     }
 
     public static Path folder(Paths paths) {

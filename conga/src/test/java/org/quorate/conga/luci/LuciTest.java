@@ -74,6 +74,11 @@ class LuciTest {
             CLUSTER_ADMIN: POST ~/agents/probe, POST ~/agents/enrol, PUT ~/nodes/{node}/agent, DELETE ~
             CLUSTER_ADMIN: DELETE ~/nodes/{node}/agent, POST /agents/probe, POST /agents/enrol
             CLUSTER_ADMIN: POST /clusters, POST /import, POST ~/purge, POST ~/nodes/{node}/purge
+            all: GET ~/versions/{version}/text, GET ~/versions/{version}/blame, GET ~/changes
+            all: GET ~/draft/changes, GET ~/fence-proofs
+            PLANNER CONFIGURATOR CLUSTER_ADMIN: POST ~/draft/revert, POST ~/draft/merge
+            OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/nodes/{node}/daemon-actions
+            CLUSTER_ADMIN: POST ~/nodes/{node}/package-actions
             all: GET ~/nodes/{node}/inventory, GET ~/nodes/{node}/file
             CONSOLE_ADMIN: GET /users, PUT /users/{user}, DELETE /users/{user}, GET /audit, GET /audit/{format}
             CONSOLE_ADMIN: GET /certificate, PUT /certificate, GET /log-level, PUT /log-level
@@ -112,7 +117,7 @@ class LuciTest {
         node = new Paths(folder);
         new NodeConfiguration(node).write(new ConfigText(CONF));
         var loopback = new InetSocketAddress("127.0.0.1", 0);
-        ricci = new Ricci(node, loopback, false);
+        ricci = new Ricci(node, loopback, false, false);
         var usual = LoginPolicy.DEFAULT;
         luci = new Luci(Luci.folder(node), loopback, List.of(), () -> Instant.ofEpochSecond(SECONDS.get()),
                 new LoginPolicy(usual.methods(), usual.idle(), usual.total(), Duration.ZERO), SYSTEM);
@@ -215,7 +220,36 @@ class LuciTest {
         Files.createFile(Files.createDirectories(node.at("etc/libvirt/qemu")).resolve("mail.xml"));
         Files.createFile(Files.createDirectories(node.at("etc/rc3.d")).resolve("S21cman"));
         assertThat(ann.get("/clusters/alpha/nodes/n1/inventory").ok().toString().replace('"', '\''))
-                .contains("['mail']", "{'name':'cman','running':false,'atBoot':true}");
+                .contains("['mail']", "{'name':'cman','running':false,'atBoot':true,'sinceMs':0}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"daemon, daemon-start, rgmanager, start ccsd first", "daemon, daemon-stop, ccsd, stop fenced first",
+        "daemon, daemon-stop, sshd, choose one of", "daemon, install, storage, must be one of",
+        "package, leave, n1, must be one of", "package, install, storage, add -I"})
+    void refusesAnActionOnAMachine(String group, String action, String subject, String why) throws Exception {
+        Files.createDirectories(node.runFolder());
+        Files.writeString(node.pidFile("fenced"), ProcessHandle.current().pid() + "\n");
+        var reply = ann.call("POST", "/clusters/alpha/nodes/n1/" + group + "-actions",
+                Map.of("action", action, "subject", subject));
+        Files.delete(node.pidFile("fenced"));
+        assertThat(reply.json().toString()).contains(why);
+    }
+
+    @Test
+    void resolvesAConflictOfPasswordsWithoutShowingThem() throws Exception {
+        var revision = ann.call("PATCH", DRAFT, Map.of("revision", ann.get(DRAFT).ok().get("revision"), "edits",
+                List.of(new Edit("set", List.of(1, 0), "", Map.of("passwd", "my-s3cret"), List.of()))))
+                .ok().get("revision");
+        Files.writeString(node.clusterConf(), CONF.replace("\"7", "\"8").replace("\"s3cret", "\"their-s3cret"));
+        var changes = ann.get(DRAFT + "/changes").ok();
+        assertThat(changes.toString()).doesNotContain("s3cret");
+        var choices = Map.of(changes.at("/conflicts/0/path").asText(), "mine");
+        assertThat(ann.call("POST", DRAFT + "/merge",
+                Map.of("revision", revision, "activeVersion", 7, "choices", choices)).code()).isEqualTo("outdated");
+        apply(ann.call("POST", DRAFT + "/merge",
+                Map.of("revision", revision, "activeVersion", 8, "choices", choices)).ok()).ok();
+        assertThat(node.clusterConf()).content().contains("my-s3cret");
     }
 
     @Test
@@ -423,7 +457,7 @@ class LuciTest {
     @Test
     void mergesADraftWithANewerConfiguration() throws Exception {
         var view = setVotes();
-        Files.writeString(node.clusterConf(), CONF.replace("nodeid=\"1\"", "nodeid=\"3\""));
+        Files.writeString(node.clusterConf(), CONF.replace("nodeid=", "votes=\"3\" nodeid="));
         assertThat(ann.call("POST", DRAFT + "/rebase", "").status()).isEqualTo(409);
         Files.writeString(node.clusterConf(), CONF.replace("\"7\"", "\"8\"").replace("'4'", "'5'"));
         assertThat(apply(view).code()).isEqualTo("outdated");
@@ -453,7 +487,7 @@ class LuciTest {
 
     private static JsonNode setVotes() throws Exception {
         return ann.call("PATCH", DRAFT, Map.of("revision", ann.get(DRAFT).ok().get("revision"),
-                "edits", List.of(new Edit("set", List.of(0, 0), "", Map.of("votes", "2"))))).ok();
+                "edits", List.of(new Edit("set", List.of(0, 0), "", Map.of("votes", "2"), List.of())))).ok();
     }
 
     private static ApiUser.Reply apply(JsonNode view) throws Exception {

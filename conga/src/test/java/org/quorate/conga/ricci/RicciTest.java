@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.conga.audit.AuditLog;
 import org.quorate.conga.client.RicciClient;
@@ -51,7 +52,7 @@ class RicciTest {
     void start() throws IOException {
         paths = new Paths(folder);
         identity = Identity.open(folder.resolve("client/identity.pem"), List.of());
-        ricci = new Ricci(paths, new InetSocketAddress("127.0.0.1", 0), true);
+        ricci = new Ricci(paths, new InetSocketAddress("127.0.0.1", 0), true, false);
         client = new RicciClient(identity, RicciClient.probe(identity, address("")));
     }
 
@@ -76,7 +77,7 @@ class RicciTest {
 
     @Test
     void everyRouteNeedsEnrolmentAndOnlyReadsAreOpenToReadOnlyClients() throws IOException {
-        var routes = new AgentApi(ManagedNode.open(paths, folder), Ricci.clients(paths), auditLog()).routes()
+        var routes = new AgentApi(ManagedNode.open(paths, folder, false), Ricci.clients(paths), auditLog()).routes()
                 .stream().map(one -> one.method() + " " + one.path().replace("/agent/v1/", "").replaceAll("\\{.*", "x"))
                 .filter(route -> !route.endsWith("enrolment")).toList();
         assertThat(routes).allMatch(route -> codeOf(route).equals("not-enrolled"));
@@ -86,6 +87,14 @@ class RicciTest {
         assertThat(client.config("disk").text()).contains("hidden:").doesNotContain("s3>t");
         client.send("DELETE", "enrolment", List.of());
         assertThat(client.enrolled()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, fence-agents, add -I", "true, emacs, choose one of", "true, storage, under QUORATE_ROOT"})
+    void refusesToInstall(boolean installs, String set, String why) throws IOException {
+        var tasks = ManagedNode.open(paths, folder, installs).tasks();
+        assertThatThrownBy(() -> tasks.start(new Task.Order("a", new Operation("install", set, ""), "ann")))
+                .hasMessageContaining(why);
     }
 
     @Test
