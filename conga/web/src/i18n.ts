@@ -29,6 +29,17 @@ const timeFormat = computed(
 
 export const formatTime = (ms: number) => (ms ? timeFormat.value.format(ms) : '');
 
+/** "3 hours ago", in the largest unit that fits. */
+export function formatAge(ageMs: number) {
+  const units = [
+    ['day', 86_400_000],
+    ['hour', 3_600_000],
+    ['minute', 60_000],
+  ] as const;
+  const [unit, ms] = units.find(([, length]) => ageMs >= length) ?? [];
+  return unit ? new Intl.RelativeTimeFormat(language.value).format(-Math.floor(ageMs / ms!), unit) : t('just now');
+}
+
 export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
 export function toggleTheme() {

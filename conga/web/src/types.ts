@@ -92,7 +92,8 @@ export interface Draft {
 }
 
 export interface Edit {
-  op: 'set' | 'add' | 'remove' | 'up';
+  op: 'set' | 'add' | 'remove' | 'up' | 'move';
+  to?: number[];
   path: number[];
   name?: string;
   attributes?: Attributes;
@@ -115,6 +116,8 @@ export interface Form {
   repeats: boolean;
   fields: Field[];
   children: Form[];
+  levels: { type: string; start: number; stop: number }[];
+  forbidden: string[];
 }
 
 export interface Catalogue {
@@ -129,6 +132,26 @@ export interface Impact {
   dangers: string[];
   notices: string[];
   services: { name: string; kind: string; interrupts: boolean; lines: string[] }[];
+}
+
+export interface Explanation {
+  waitsFor: string;
+  nodes: { name: string; score: string; why: string }[];
+  decisions: { when: number; what: string; why: string }[];
+  resources?: { path: string; state: string }[];
+}
+
+export interface Version {
+  version: number;
+  atMs: number;
+  by: string;
+  how: string;
+}
+
+export interface ObjectChange {
+  path: string;
+  object: string;
+  kind: string;
 }
 
 export interface AgentAddress {

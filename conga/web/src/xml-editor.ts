@@ -1,9 +1,10 @@
 // CodeMirror, with completion from the schema and findings in place.
 import { autocompletion } from '@codemirror/autocomplete';
-import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { defaultKeymap, history, historyKeymap, indentSelection } from '@codemirror/commands';
 import { type ElementSpec, xml } from '@codemirror/lang-xml';
-import { syntaxHighlighting } from '@codemirror/language';
+import { indentUnit, syntaxHighlighting } from '@codemirror/language';
 import { type Diagnostic, lintGutter, setDiagnostics } from '@codemirror/lint';
+import { openSearchPanel, search, searchKeymap } from '@codemirror/search';
 import { EditorState } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
@@ -30,13 +31,21 @@ function completions({ cluster, resources, anyResource }: Catalogue) {
   return [cluster, ...resources].flatMap(describe);
 }
 
-export function createEditor(parent: HTMLElement, catalogue: Catalogue, editable: boolean, changed: () => void) {
+export function createEditor(
+  parent: HTMLElement,
+  catalogue: Catalogue,
+  editable: boolean,
+  phrases: Record<string, string>,
+  changed: () => void,
+) {
   const extensions = [
     lineNumbers(),
     lintGutter(),
     history(),
     autocompletion(),
-    keymap.of([...defaultKeymap, ...historyKeymap]),
+    keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap]),
+    search({ top: true }),
+    EditorState.phrases.of(phrases),
     xml({ elements: completions(catalogue) }),
     syntaxHighlighting(classHighlighter),
     EditorView.lineWrapping,
@@ -48,8 +57,10 @@ export function createEditor(parent: HTMLElement, catalogue: Catalogue, editable
   const view = new EditorView({ parent, extensions });
   let lineEnd = '\n';
 
+  const lineAt = (number: number) => view.state.doc.line(Math.min(Math.max(number, 1), view.state.doc.lines));
+
   function diagnostic(finding: Finding): Diagnostic {
-    const line = view.state.doc.line(Math.min(Math.max(finding.line, 1), view.state.doc.lines));
+    const line = lineAt(finding.line);
     const column = Math.min(Math.max(finding.column - 1, 0), line.length);
     return {
       from: line.from + column,
@@ -63,9 +74,21 @@ export function createEditor(parent: HTMLElement, catalogue: Catalogue, editable
     text: () => view.state.doc.toJSON().join(lineEnd),
     show(doc: string) {
       lineEnd = doc.includes('\r\n') ? '\r\n' : '\n';
-      view.setState(EditorState.create({ doc, extensions }));
+      const step = indentUnit.of(/^( +|\t)</m.exec(doc)?.[1] ?? '  ');
+      view.setState(EditorState.create({ doc, extensions: [extensions, step] }));
     },
     mark: (findings: Finding[]) => view.dispatch(setDiagnostics(view.state, findings.map(diagnostic))),
+    find: () => openSearchPanel(view),
+    indent: () => indentSelection(view),
+    line: () => view.state.doc.lineAt(view.state.selection.main.head).number,
+    goTo(number: number) {
+      const { from, to } = lineAt(number);
+      view.dispatch({
+        selection: { anchor: from, head: to },
+        effects: EditorView.scrollIntoView(from, { y: 'center' }),
+      });
+      view.focus();
+    },
     destroy: () => view.destroy(),
   };
 }

@@ -1,10 +1,11 @@
 // A user in Chromium. The Java test that starts a scenario owns the machines, and runs what `request` prints.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import axe from 'axe-core';
 import { chromium } from 'playwright-core';
 
-const [executablePath, pictures] = process.argv.slice(2);
+const [executablePath, pictures, tour] = process.argv.slice(2);
 const answers = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
 const faults = [];
 
@@ -27,45 +28,16 @@ page.setDefaultTimeout(120_000);
 page.on('pageerror', (error) => faults.push(error.stack));
 page.on('console', (message) => /Content Security Policy/.test(message.text()) && faults.push(message.text()));
 
-export const dialog = page.getByRole('dialog').last();
-export const box = (name) => page.getByRole('group', { name, exact: true });
-export const see = (text, within = page) => within.getByText(text).first().waitFor();
-export const heading = (name) => page.getByRole('heading', { name, level: 1 }).waitFor();
-export const row = (name) => page.getByRole('row', { name }).first().waitFor();
-export const settled = () => page.locator('main[aria-busy=true]').waitFor({ state: 'detached' });
-export const press = (name, within = page) => within.getByRole('button', { name, exact: true }).first().click();
-
-export async function open(name, item) {
-  await page.getByRole('navigation').getByRole('link', { name, exact: true }).click();
-  if (item) await page.getByRole('main').getByRole('link', { name: item, exact: true }).click();
-  await settled();
+/** Clicks a link or button, and returns the file that it saves. */
+export async function downloaded(text) {
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByText(text, { exact: true }).click()]);
+  const file = `${pictures}/${download.suggestedFilename()}`;
+  await download.saveAs(file);
+  return readFileSync(file, 'utf8');
 }
 
-export async function fill(values, within = page) {
-  for (const [label, value] of Object.entries(values)) {
-    const field = within.getByLabel(label, { exact: true }).first();
-    if (typeof value === 'boolean') await field.setChecked(value);
-    else if (await field.evaluate((element) => element.tagName === 'SELECT')) await field.selectOption(value);
-    else await field.fill(value);
-    await field.blur();
-    await settled();
-  }
-}
-
-/** Fills in the open dialog and waits until it has closed. */
-export async function answer(values, verb) {
-  await fill(values, dialog);
-  await press(verb, dialog);
-  await dialog.waitFor({ state: 'detached' });
-}
-
-export async function add(button, values, within = page) {
-  await press(button, within);
-  await answer(values, 'Add');
-}
-
-/** Checks the page with axe and takes its picture, in both themes. */
-export async function inspect(name) {
+/** Checks the page with axe in both themes. With the tour, it also takes pictures. */
+export async function inspect(name, fullPage = false) {
   await page.getByRole('status').first().waitFor({ state: 'detached' });
   if (!(await page.evaluate('!!window.axe'))) await page.evaluate(axe.source);
   for (const [colorScheme, options] of [
@@ -73,7 +45,8 @@ export async function inspect(name) {
     ['light', {}],
   ]) {
     await page.emulateMedia({ colorScheme });
-    await page.screenshot({ path: `${pictures}/${name}-${colorScheme}.png`, caret: 'initial' });
+    if (tour === 'true')
+      await page.screenshot({ path: `${pictures}/${name}-${colorScheme}.png`, caret: 'initial', fullPage });
     const violations = await page.evaluate(
       async (given) => (await window.axe.run({ ...given, resultTypes: ['violations'] })).violations,
       options,

@@ -1,22 +1,9 @@
 // luci on am1, and three machines that run only ricci when it begins.
 import assert from 'node:assert/strict';
-import {
-  add,
-  answer,
-  box,
-  dialog,
-  fill,
-  heading,
-  inspect,
-  open,
-  page,
-  press,
-  request,
-  row,
-  scenario,
-  see,
-} from './browser.mjs';
-import { addFencing, apply, enrol, PASSWORD, sh } from './console.mjs';
+import { existsSync, readFileSync } from 'node:fs';
+import { downloaded, inspect, page, request, scenario } from './browser.mjs';
+import { add, answer, box, dialog, fill, heading, open, press, row, see } from './controls.mjs';
+import { addFencing, apply, confirm, enrol, enrolAll, PASSWORD, sh, update } from './console.mjs';
 
 const seat = (number) =>
   page
@@ -41,11 +28,7 @@ async function createsTheUsers() {
 async function createsAClusterOfThree() {
   await open('Clusters');
   await press('Create a cluster');
-  for (const number of [1, 2, 3]) {
-    await press('Add node…');
-    await fill({ Name: 'amcluster' + number }, dialog);
-    await enrol(number);
-  }
+  await enrolAll(1, 2, 3);
   await fill({ 'Cluster name': 'factory' });
   await inspect('create');
   await press('Create and start');
@@ -55,6 +38,7 @@ async function createsAClusterOfThree() {
 
 async function addsFencingAndAService() {
   await addFencing('1', '2', '3');
+  await see('not tested');
   await inspect('node');
   await open('Fencing', 'AMM');
   await page.getByRole('button', { name: /^More settings/ }).click();
@@ -62,6 +46,8 @@ async function addsFencingAndAService() {
   await press('Test connection');
   await dialog.getByRole('row', { name: /^amcluster3 on/ }).waitFor();
   await press('Close');
+  await open('Nodes');
+  await row(/amcluster3.*AMM answered/);
   await open('Services');
   await add('Add service…', {
     Name: 'web',
@@ -77,6 +63,7 @@ async function addsFencingAndAService() {
 
 async function showsTheEffectOfAnUpdateAndRollsItBack() {
   await open('Services', 'web');
+  await see('started', page.locator('.branch', { hasText: '192.168.100.18' }));
   await inspect('service');
   await fill({ address: '192.168.100.19' }, page.getByRole('group', { name: /^ip / }));
   await box('ip 192.168.100.19').waitFor();
@@ -88,7 +75,15 @@ async function showsTheEffectOfAnUpdateAndRollsItBack() {
   await sh(2, 'timeout 60 sh -c "until grep -q 100.18 /etc/cluster/cluster.conf.bak.1; do sleep 0.1; done"');
   await open('History');
   await see('<b>first</b> service');
+  await row(/Version 3.*~service:web/);
+  await fill({ 'Compared with': '1', 'Side by side': true });
+  await see('fence_bladecenter', page.locator('.pairs .add:nth-child(even)'));
   await inspect('history');
+  await fill({ 'Side by side': false, 'Who changed each line': true });
+  await see(/^2 .*ann/, page.locator('.blame li', { hasText: 'password="hidden:' }));
+  await see(/^3 .*ann/, page.locator('.blame li', { hasText: '192.168.100.19' }));
+  assert.match(await downloaded('Download'), /config_version="3".*password="hidden:/s);
+  await press('Dismiss');
   await press('Go back to 2');
   await apply(4, 'back');
   assert.match(await sh(3, 'cat /etc/cluster/cluster.conf'), /config_version="4".*192.168.100.18/s);
@@ -103,6 +98,8 @@ async function movesTheService() {
   await answer({}, 'Move');
   await see('started', page.locator('.host').nth(next - 1));
   await inspect('topology');
+  assert.match(await downloaded('Export SVG'), /^<svg.*>AMM<.*>web</s);
+  assert.match(await downloaded('Export PNG'), /^.PNG/);
   await page.locator('.chip').press('m');
   await press('Cancel');
   await open('Overview');
@@ -111,6 +108,10 @@ async function movesTheService() {
   await see('started', seat(3));
   assert.equal(await request('owners'), '[am3]');
   await inspect('overview');
+  await seat(2).getByRole('button').press('ArrowRight');
+  await page.keyboard.press('Enter');
+  await see('Restart…', dialog);
+  await press('Close');
 }
 
 /** The power switch is unreachable at first, so that the alarm lasts until it has been seen. */
@@ -129,19 +130,32 @@ async function showsAPowerCutAndTheRecovery() {
   await page.getByRole('row', { name: 'web unknown' }).first().waitFor();
   await inspect('activity');
   await open('Logs');
-  await see(/fence/);
+  await fill({ Daemon: 'fenced' });
+  await row('fence amcluster3 success');
+  await page.getByRole('row', { name: 'cmand INFO' }).first().waitFor({ state: 'detached' });
   await inspect('logs');
 }
 
 async function replacesTheMachine() {
   await request('on', 3);
-  await sh(3, '/etc/init.d/ricci start');
+  await sh(3, 'RICCI_OPTS=-I /etc/init.d/ricci start');
   await open('Nodes', 'amcluster3');
   await see('its key has changed');
   await press('Connect machine…');
   await enrol(3);
   await open('Overview');
   await heading('All is well');
+}
+
+async function installsAPackageWithApt() {
+  if (!existsSync('/etc/debian_version')) return console.log('skipped: needs Debian');
+  await sh(3, `echo ${readFileSync(new URL('repository.sh', import.meta.url), 'base64')} | base64 -d | sh`);
+  await open('Nodes', 'amcluster3');
+  await press('Install packages…');
+  await answer({ Packages: 'fence-agents' }, 'Install');
+  await open('Activity');
+  await see('succeeded', page.getByRole('row').filter({ hasText: 'install fence-agents' }));
+  await sh(3, 'test -e /run/packages/installed');
 }
 
 async function refusesAViewer() {
@@ -182,30 +196,67 @@ async function operatesSeveralNodes() {
   await press('Leave…');
   await see('Quorum is lost', dialog);
   await press('Cancel');
-  await press('Maintenance…');
-  await answer({}, 'Maintenance');
+  await confirm('Maintenance');
   await row(/amcluster2 member Maintenance/);
   await row(/amcluster3 member Maintenance/);
   await inspect('nodes');
 }
 
+async function resolvesAConflictThatArisesDuringTheReview() {
+  await open('Settings');
+  await fill({ alias: 'plant' });
+  await open('Review');
+  await see('Applied on');
+  await update(7, 's/ name="factory"/& alias="works"/; s,</rm>,<service name="side"/>&,');
+  await fill({ plant: true });
+  await press('Update the draft');
+  await see('alias="works"', page.locator('.cut'));
+  await see('Applied on');
+  await Promise.all([page.waitForResponse('**/draft/preview'), sh(3, '/etc/init.d/rgmanager stop')]);
+  await press('Revert cluster:factory');
+  await see('Your draft has no changes.');
+}
+
+async function operatesDaemons() {
+  await open('Nodes', 'amcluster3');
+  await confirm('Stop', page.getByRole('row', { name: /^fenced/ }));
+  await row('fenced stopped');
+  await confirm('Start');
+  await row('fenced started');
+  await confirm('Do not start at boot');
+  await row('cman started no');
+  await confirm('Start at boot');
+  await row('cman started yes');
+}
+
+async function operatesSeveralServices() {
+  await open('Services');
+  await fill({ 'Select side': true, 'Select web': true });
+  for (const [verb, state, owners] of [
+    ['Disable', 'disabled', '[]'],
+    ['Enable', 'started', '[am1]'],
+  ]) {
+    await confirm(verb);
+    await row('side ' + state);
+    await row('web ' + state);
+    assert.equal(await request('owners'), owners);
+  }
+}
+
 async function fencesRemovesAndPurgesANode() {
   await open('Nodes', 'amcluster3');
-  await press('Leave…');
-  await answer({}, 'Leave');
+  await press('Test by fencing…');
+  await answer({ 'Type amcluster3 to confirm': 'amcluster3' }, 'Test by fencing');
   await see('offline');
-  await press('Fence…');
-  await answer({ 'Type amcluster3 to confirm': 'amcluster3' }, 'Fence');
   await open('Activity');
   await see('succeeded', page.getByRole('row').filter({ hasText: 'fence amcluster3' }));
   await request('on', 3);
   await sh(3, '/etc/init.d/ricci start');
   await open('Nodes', 'amcluster3');
   await row('cman stopped yes');
-  await press('Remove…');
-  await answer({}, 'Remove');
+  await confirm('Remove');
   await open('Review');
-  await apply(7, 'two are enough');
+  await apply(8, 'two are enough');
   await open('Nodes');
   await press('Purge…');
   await answer({ 'Type amcluster3 to confirm': 'amcluster3' }, 'Purge');
@@ -236,14 +287,10 @@ async function forgetsAndImportsTheCluster() {
   await answer({ 'Type factory to confirm': 'factory' }, 'Forget');
   await see('No cluster yet');
   await press('Import a cluster');
-  for (const number of [1, 2]) {
-    await press('Add node…');
-    await fill({ Name: 'amcluster' + number }, dialog);
-    await enrol(number);
-  }
+  await enrolAll(1, 2);
   await inspect('import');
   await press('Import');
-  await see('Services running: 1 of 1');
+  await see('Services running: 2 of 2');
 }
 
 async function stopsAndDeletesTheCluster() {
@@ -276,9 +323,13 @@ await scenario(
   movesTheService,
   showsAPowerCutAndTheRecovery,
   replacesTheMachine,
+  installsAPackageWithApt,
   refusesAViewer,
   fitsAPhoneInChinese,
   operatesSeveralNodes,
+  resolvesAConflictThatArisesDuringTheReview,
+  operatesDaemons,
+  operatesSeveralServices,
   fencesRemovesAndPurgesANode,
   listsAChangeWithoutPolling,
   forgetsAndImportsTheCluster,

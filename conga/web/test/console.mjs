@@ -1,5 +1,6 @@
 // Steps that the scenarios with luci share.
-import { add, answer, dialog, fill, open, press, request, see } from './browser.mjs';
+import { request } from './browser.mjs';
+import { add, answer, dialog, fill, open, press, see } from './controls.mjs';
 
 export const PASSWORD = 'correct horse battery';
 export const sh = (machine, line) => request('sh', machine, line);
@@ -10,6 +11,27 @@ export async function enrol(number) {
   await see(fingerprint, dialog);
   await answer({ 'The fingerprints are the same': true, Code: code }, 'Connect');
 }
+
+export async function enrolAll(...numbers) {
+  for (const number of numbers) {
+    await press('Add node…');
+    await fill({ Name: 'amcluster' + number }, dialog);
+    await enrol(number);
+  }
+}
+
+/** Presses a button, and confirms its dialog. */
+export async function confirm(verb, within) {
+  await press(verb + '…', within);
+  await answer({}, verb);
+}
+
+/** Changes the configuration behind the console's back. */
+export const update = (version, script) =>
+  sh(
+    1,
+    `sed 's/config_version="[0-9]*"/config_version="${version}"/; ${script}' /etc/cluster/cluster.conf > /run/next.conf && ccs_tool update /run/next.conf`,
+  );
 
 export async function apply(version, reason) {
   await fill({ Reason: reason });

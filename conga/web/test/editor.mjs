@@ -1,20 +1,7 @@
 // system-config-cluster: the demo's AMHA configuration, built from nothing by clicks.
 import assert from 'node:assert/strict';
-import {
-  add,
-  answer,
-  box,
-  fill,
-  heading,
-  inspect,
-  open,
-  page,
-  press,
-  request,
-  row,
-  scenario,
-  see,
-} from './browser.mjs';
+import { inspect, page, request, scenario } from './browser.mjs';
+import { add, answer, box, fill, heading, open, press, row, see } from './controls.mjs';
 
 async function namesTheCluster() {
   await page.goto(await request('address'));
@@ -66,6 +53,37 @@ async function addsTheService() {
   await add('Add resource below 192.168.100.18…', { Type: 'script:tomcat' });
 }
 
+/** The tree ends as it began. */
+async function rearrangesTheResources() {
+  const [address, script] = ['ip 192.168.100.18', 'script tomcat'];
+  const handle = (name) => page.getByRole('button', { name: 'Move ' + name });
+  const nested = (outer, inner) => box(outer).getByRole('group', { name: inner });
+  await handle(script).press('Alt+ArrowLeft');
+  await nested(address, script).waitFor({ state: 'detached' });
+  await handle(script).and(page.locator(':focus')).waitFor();
+  await handle(address).click();
+  await answer({ Place: 'last below ' + script }, 'Move');
+  await see('start 1 · stop 2', page.locator('.branch', { hasText: script }));
+  await handle(address).dragTo(page.locator('.branch').first(), { targetPosition: { x: 200, y: 4 } });
+  await nested(script, address).waitFor({ state: 'detached' });
+  await handle(script).dragTo(page.locator('.branch').first(), { targetPosition: { x: 200, y: 28 } });
+  await nested(address, script).waitFor();
+  await press('Make private', box(script));
+  await press('Make shared', box(script));
+  await see('Make private', box(script));
+}
+
+async function navigatesTheXml() {
+  await page.getByRole('link', { name: 'Show in XML' }).click();
+  await page.getByRole('link', { name: 'fencedevice AMM' }).click();
+  await page.waitForFunction(() => String(getSelection()).includes('<fencedevice '));
+  await press('Find');
+  await page.keyboard.type('nodeid="2"');
+  await page.keyboard.press('Enter');
+  await press('Show form');
+  await heading('amcluster2');
+}
+
 async function findsAndFixesAMistakeInTheXml() {
   await open('XML');
   await page.locator('.cm-line', { hasText: '<clusternodes>' }).click();
@@ -74,7 +92,9 @@ async function findsAndFixesAMistakeInTheXml() {
   await page.keyboard.insertText('<clusternode name="third" nodeid="2"/>');
   await see(/nodeid/, page.locator('.finding.error'));
   await page.locator('.cm-lintRange-error').first().waitFor();
+  await page.keyboard.press('Control+f');
   await inspect('xml');
+  await page.keyboard.press('Escape');
   await page.keyboard.press('Control+z');
   await page.locator('.finding.error').first().waitFor({ state: 'detached' });
 }
@@ -115,6 +135,16 @@ async function convertsAGulmFileAndItsTransport() {
   assert.doesNotMatch(await page.getByRole('main').innerText(), /gulm/);
 }
 
+async function indentsTheXmlAndListsItsSettings() {
+  await open('XML');
+  await page.getByRole('textbox', { name: 'cluster.conf' }).press('Control+a');
+  await press('Indent selection');
+  await see(/^ {4}<clusternode name="b"/);
+  await open('Settings');
+  await fill({ 'Only values other than the default': true });
+  assert.deepEqual(await page.locator('.fields label').allInnerTexts(), ['name', 'config_version', 'transport']);
+}
+
 async function quitsWithoutSaving() {
   await press('Quit');
   await answer({}, 'Quit');
@@ -126,8 +156,11 @@ await scenario(
   addsFencingAndNodes,
   renamesTheDeviceWithItsUses,
   addsTheService,
+  rearrangesTheResources,
+  navigatesTheXml,
   findsAndFixesAMistakeInTheXml,
   saves,
   convertsAGulmFileAndItsTransport,
+  indentsTheXmlAndListsItsSettings,
   quitsWithoutSaving,
 );

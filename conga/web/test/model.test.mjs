@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { buildSync } from 'esbuild';
 
-const contents = ['tree', 'votes', 'conversions'].map((name) => `export * from './${name}';`).join('');
+const contents = ['tree', 'votes', 'conversions', 'moves', 'resources', 'diff', 'events']
+  .map((name) => `export * from './${name}';`)
+  .join('');
 const [bundle] = buildSync({
   stdin: { contents, resolveDir: 'src/model' },
   bundle: true,
@@ -29,9 +31,14 @@ function edited(children, editsOf) {
   const root = { children: structuredClone(children) };
   const at = (path) => path.reduce((one, index) => one.children[index], root);
   const filled = (attributes) => Object.fromEntries(Object.entries(attributes).filter(([, value]) => value));
-  for (const { op, path, name, attributes } of editsOf(cluster(...children))) {
+  for (const { op, path, name, attributes, to } of editsOf(cluster(...children))) {
     if (op === 'set') at(path).attributes = filled({ ...at(path).attributes, ...attributes });
     if (op === 'add') at(path).children.push(element(name, filled(attributes)));
+    if (op === 'move') {
+      const [moved, siblings] = [at(path), at(path.slice(0, -1)).children];
+      at(to.slice(0, -1)).children.splice(to.at(-1), 0, { ...moved });
+      siblings.splice(siblings.indexOf(moved), 1);
+    }
     if (op === 'remove') at(path.slice(0, -1)).children.splice(path.at(-1), 1);
   }
   return root.children;
@@ -87,4 +94,79 @@ test('converts a GULM pair, and then finds nothing more', () => {
     cman({ two_node: '1', expected_votes: '1' }),
   ]);
   assert.deepEqual(convert(cluster(...after)), []);
+});
+
+const part = (type, name, ...children) => element(type, { name }, ...children);
+const service = part(
+  'service',
+  's',
+  part('apache', 'a'),
+  part('ip', 'b', part('script', 'c')),
+  part('fs', 'd'),
+  part('fs', 'e'),
+);
+
+test('every legal move changes the tree, and ends at the predicted path', () => {
+  const root = cluster(service);
+  const [top] = root.children;
+  const places = model.descendants(root).flatMap((one) => [model.placeBefore(one), model.placeBelow(one)]);
+  for (const one of model.descendants(top)) {
+    const legal = places.filter((place) => model.canMove(one, place, top, (parent) => parent.name !== 'apache'));
+    assert.ok(legal.length > 3);
+    for (const place of legal) {
+      const children = edited([service], () => [model.moveTo(one, place)]);
+      const arrived = model.pathAfterMove(one, place).reduce((at, index) => at.children[index], cluster(...children));
+      assert.notDeepEqual(children, [service]);
+      assert.deepEqual(arrived.attributes, one.attributes);
+      assert.doesNotMatch(arrived.parent.name, /apache|cluster/);
+    }
+  }
+});
+
+test('types without a level start last and stop first', () => {
+  const types = [
+    {
+      name: 'service',
+      levels: [
+        { type: 'ip', start: 7, stop: 2 },
+        { type: 'fs', start: 2, stop: 8 },
+      ],
+    },
+  ];
+  const order = (operation) => model.runOrder(service, operation, types).map(model.nameOf).join('');
+  assert.deepEqual([order('start'), order('stop')], ['debca', 'acbed']);
+});
+
+test('sharing moves parameters and actions, and can be reversed', () => {
+  const actions = [part('action', 'status'), part('action', 'stop')];
+  const config = (shared, attributes, ...below) => [
+    element(
+      'rm',
+      {},
+      element('resources', {}, ...shared),
+      part('service', 's', element('fs', { ...attributes, __max_restarts: '1' }, ...below, part('script', 'c'))),
+    ),
+  ];
+  const parameters = { name: 'd', device: '/d' };
+  const [own, shared] = [
+    config([], parameters, ...actions),
+    config([element('fs', parameters, ...actions)], { ref: 'd' }),
+  ];
+  const onUse = (change) => (root) => change(model.findAll(root, 'rm/service/fs')[0]);
+  assert.deepEqual(edited(own, onUse(model.shareResource)), shared);
+  assert.deepEqual(edited(shared, onUse(model.makePrivate)), own);
+});
+
+test('pairs the lines of a diff with their numbers', () => {
+  const rows = model.sideBySide(model.parseDiff(['@@ -3,3 +5,3 @@', '-a', '-b', '+c', ' d', '+e']));
+  const cells = (row) => row.map((line, side) => (line ? line.numbers[side] + line.text : '')).join('|');
+  assert.deepEqual(rows.slice(1).map(cells), ['3a|5c', '4b|', '5d|6d', '|7e']);
+});
+
+test('counts an outage, but not the time while disabled or before the period', () => {
+  const events = ['90 disabled', '60 started b', '50 unknown a', '10 started a', '0 stopped']
+    .map((line) => line.split(' '))
+    .map(([at, state, owner]) => ({ atMs: Number(at), kind: 'service', subject: 's', state, node: owner }));
+  assert.equal(model.availability(model.clipEvents(events, 40), 200), 0.8);
+  assert.deepEqual(model.failuresAndMoves(events), [events[1]]);
 });

@@ -1,10 +1,11 @@
 // Three bare machines with systemd: the actions that take long, and the pages that the other scenarios leave out.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { add, answer, box, fill, heading, inspect, open, page, press, row, scenario, see } from './browser.mjs';
-import { addFencing, apply, enrol, PASSWORD, sh } from './console.mjs';
+import { downloaded, inspect, page, scenario } from './browser.mjs';
+import { add, answer, box, dialog, fill, heading, open, press, row, see } from './controls.mjs';
+import { addFencing, apply, confirm, enrol, enrolAll, PASSWORD, sh, update } from './console.mjs';
 
 const ORIGIN = 'https://127.0.0.1:8084';
+const PACKAGES = 'Install the fence agents (needs ricci -I)';
 
 async function allIsWell(nodes) {
   await open('Overview');
@@ -48,13 +49,18 @@ async function replacesTheCertificate() {
 async function createsAPair() {
   await open('Clusters');
   await press('Create a cluster');
-  for (const number of [1, 2]) {
-    await press('Add node…');
-    await fill({ Name: 'amcluster' + number });
-    await enrol(number);
-  }
-  await fill({ 'Cluster name': 'tour' });
-  await press('Create and start');
+  await enrolAll(1, 2);
+  await fill({ 'Cluster name': 'tour', 'Do not start it yet': true, [PACKAGES]: true });
+  await press('Create');
+  await see('installs no packages');
+  await fill({ [PACKAGES]: false });
+  await press('Create');
+  await heading('The cluster is stopped');
+  await open('Nodes');
+  await row('amcluster1 offline');
+  await row('amcluster2 offline');
+  await confirm('Start all');
+  await open('Overview');
   await see('amcluster2 cannot be fenced');
   await addFencing('1', '2');
   await open('Review');
@@ -124,8 +130,7 @@ async function fencesANode() {
 /** It leaves first, because reboot(8) of these machines does not shut down. */
 async function rebootsANode() {
   await open('Nodes', 'amcluster3');
-  await press('Leave…');
-  await answer({}, 'Leave');
+  await confirm('Leave');
   await see('offline');
   await restart('Reboot', {});
 }
@@ -146,8 +151,7 @@ async function addsAQuorumDisk() {
   await heading('The quorum disk gives no votes');
   await inspect('warning');
   await open('Nodes');
-  await press('Start all…');
-  await answer({}, 'Start all');
+  await confirm('Start all');
   // The finding must go while its page stays open.
   await open('Quorum');
   await see(/qdiskd/, page.locator('.finding'));
@@ -157,18 +161,78 @@ async function addsAQuorumDisk() {
   await allIsWell(3);
 }
 
-async function showsTheLists() {
-  for (const name of ['Topology', 'Nodes', 'Services', 'Resources', 'Fencing', 'Domains', 'Quorum']) {
-    await open(name);
-    await inspect('list-' + name.toLowerCase());
+async function showsAFailedResource() {
+  for (const number of [1, 2, 3])
+    await sh(number, `printf '#!/bin/sh\\ntest $1 != status\\n' > /etc/unwell; chmod +x /etc/unwell`);
+  const service = [
+    '<service name="shop" domain="guest" depend="vm:guest" depend_mode="soft">',
+    '<ip address="192.168.100.18"><script name="till" file="/bin/true"/></ip>',
+    '<script name="report" file="/etc/unwell" __independent_subtree="2"><action name="status" interval="1"/></script>',
+    '</service>',
+  ];
+  await update(10, `s,</rm>,${service.join('\\n')}\\n&,`);
+  await open('Services', 'shop');
+  await see('disabled', page.locator('.branch', { hasText: 'report' }));
+  await see('started', page.locator('.branch', { hasText: 'till' }));
+  await press('Copy…', box('script till'));
+  await answer({ name: 'second', file: '/bin/true' }, 'Add');
+  await open('Resources');
+  await press('Find duplicates');
+  await row('till (shop), second (shop)');
+  await press('Close');
+  await open('Services', 'shop');
+  await fill({ file: '/bin/echo' }, box('script second'));
+}
+
+async function provesAndReordersFenceMethods() {
+  await open('Nodes', 'amcluster1');
+  await press('Test connection');
+  await see('amcluster3', dialog);
+  await press('Close');
+  await see('answered');
+  await add('Add fence method…', { Port: '9' });
+  await see('not tested');
+  await page.getByRole('button', { name: 'Move method 2' }).press('Alt+ArrowUp');
+  await see('method 2', page.locator('.branch').first());
+}
+
+async function showsThePagesWideAndOnAPhoneInChinese() {
+  await open('Settings');
+  await fill({ Filter: 'alias', alias: 'mine' });
+  await update(11, 's/ name="tour"/& alias="theirs"/');
+  const lists = ['', 'topology', 'nodes', 'services', 'resources', 'fencing', 'domains', 'quorum', 'history', 'review'];
+  const views = [
+    'nodes/amcluster1',
+    'services/shop',
+    'source',
+    'history/3',
+    'settings?filter=delay',
+    'activity?hours=1&only=failures',
+    'logs?node=amcluster2&level=warn',
+  ];
+  for (const [width, nextLanguage] of [
+    [1360, '中文'],
+    [375, 'English'],
+  ]) {
+    await page.setViewportSize({ width, height: 800 });
+    for (const path of [...lists, ...views]) {
+      await page.goto(`${ORIGIN}/c/tour/${path}`);
+      await heading(/./);
+      await inspect(`tour/${width}-${path.split('?')[0].replace('/', '-') || 'overview'}`, true);
+    }
+    await press(nextLanguage);
+    await page.getByRole('button', { name: nextLanguage }).waitFor({ state: 'detached' });
   }
+  await page.setViewportSize({ width: 1360, height: 800 });
+}
+
+async function exportsTheAuditLog() {
   await page.goto(ORIGIN);
   await row(/tour/);
   await inspect('clusters');
   await open('Audit');
   await inspect('audit');
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByText('Export CSV').click()]);
-  assert.match(readFileSync(await download.path(), 'utf8'), /"ann","system".*"fence amcluster3, task/);
+  assert.match(await downloaded('Export CSV'), /"ann","system".*"fence amcluster3, task/);
 }
 
 async function operatesAServiceInTheEditor() {
@@ -177,8 +241,7 @@ async function operatesAServiceInTheEditor() {
   await open('Management');
   await row(/guest started/);
   await inspect('management');
-  await press('Disable…');
-  await answer({}, 'Disable');
+  await confirm('Disable', page.getByRole('row', { name: /guest/ }));
   await row(/guest disabled/);
   assert.match(await sh(2, 'clustat'), /guest.*disabled/);
   await press('Quit');
@@ -193,6 +256,9 @@ await scenario(
   fencesANode,
   rebootsANode,
   addsAQuorumDisk,
-  showsTheLists,
+  showsAFailedResource,
+  provesAndReordersFenceMethods,
+  showsThePagesWideAndOnAPhoneInChinese,
+  exportsTheAuditLog,
   operatesAServiceInTheEditor,
 );

@@ -1,13 +1,14 @@
 // The form of any element with its children. What the schema does not know is shown as well.
 import { useState } from 'preact/hooks';
 import { t } from '../i18n';
-import { findAll, fullName, nameOf, removeElement, usersOf } from '../model/tree';
+import { canBePrivate, copyResource, makePrivate, shareResource } from '../model/resources';
+import { findAll, fullName, keyAttribute, nameOf, ownerOf, removeElement, usersOf } from '../model/tree';
 import { isFile } from '../state/api';
 import { applyEdits, draft } from '../state/draft';
 import { serviceStatus } from '../state/live';
 import { go, link, pageName, route } from '../state/router';
 import { type Tree } from '../types';
-import { ask, Dialog } from '../ui/dialog';
+import { ask, Dialog, Input } from '../ui/dialog';
 import { Button, Findings, Note } from '../ui/parts';
 import { AddAttribute, AddButton, AddResource } from './add';
 import { AttributeField } from './attribute';
@@ -71,11 +72,13 @@ export function ElementForm({ element, shows = () => true }: { element: Tree; sh
   );
 }
 
+export const boxId = (element: Tree) => 'element-' + element.path.join('-');
+
 export function ElementBox({ element, shows }: { element: Tree; shows?: (child: string) => boolean }) {
   const title = `${element.name} ${nameOf(element)}`.trim();
   const ordered = /^(method|device|event)$/.test(element.name) || holdsResources(element.parent!);
   return (
-    <div class="box" role="group" aria-label={title}>
+    <div id={boxId(element)} class="box" role="group" aria-label={title}>
       <div class="with">
         <p>
           <b>{title}</b> <span class="muted">{formOf(element)?.help}</span>
@@ -86,12 +89,42 @@ export function ElementBox({ element, shows }: { element: Tree; shows?: (child: 
               {t('Move up')}
             </Button>
           )}
+          {holdsResources(element) && ownerOf(element).name === 'service' && <ResourceTools use={element} />}
           {!shows && <RemoveButton element={element} kind="inline" />}
         </div>
       </div>
       <ElementForm element={element} shows={shows} />
     </div>
   );
+}
+
+function ResourceTools({ use }: { use: Tree }) {
+  const tool = (label: string, action: () => unknown) => (
+    <Button kind="inline" needs="EDIT" onClick={action}>
+      {label}
+    </Button>
+  );
+  if (use.attributes.ref) return canBePrivate(use) ? tool(t('Make private'), () => applyEdits(makePrivate(use))) : null;
+  const unique = fieldsOf(use).filter(
+    ({ name, traits }) => name === keyAttribute(use) || (name in use.attributes && traits.includes('unique')),
+  );
+  const copy = (
+    <Dialog
+      title={`${t('Copy')}: ${nameOf(use)}`}
+      verb={t('Add')}
+      onSubmit={(values) => applyEdits(copyResource(use, values))}
+    >
+      {unique.map(({ name, help }) => (
+        <Input name={name} label={name} help={help} />
+      ))}
+    </Dialog>
+  );
+  return nameOf(use) ? (
+    <>
+      {tool(t('Make shared'), () => applyEdits(shareResource(use)))}
+      {tool(t('Copy') + '…', () => ask(copy))}
+    </>
+  ) : null;
 }
 
 export function RemoveButton({ element, kind = 'danger' }: { element: Tree; kind?: string }) {

@@ -27,6 +27,8 @@ export function commandOf(action: string, subject: string, target?: string) {
     leave: `ccs -h ${name} --stop --nodisable`,
     'boot-on': `ssh ${name} systemctl enable quorate.target`,
     'boot-off': `ssh ${name} systemctl disable quorate.target`,
+    'daemon-start': `ssh ${quoted(target ?? '')} /etc/init.d/${name} start`,
+    'daemon-stop': `ssh ${quoted(target ?? '')} /etc/init.d/${name} stop`,
     reboot: `ssh ${name} reboot`,
     fence: `fence_node ${name}`,
     'confirm-off': `fence_ack_manual ${name}`,

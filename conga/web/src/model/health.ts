@@ -1,7 +1,7 @@
 // What is wrong with a cluster and what to do about it, worst first.
-import { t } from '../i18n';
+import { compareNames, t } from '../i18n';
 import { type Attributes, type ClusterState, type Service, type Status, type Tree } from '../types';
-import { findAll, named, nodesOf, shortName } from './tree';
+import { fenceUses, findAll, named, nodesOf, shortName } from './tree';
 
 export interface Problem {
   tone: string;
@@ -125,7 +125,7 @@ function* nodeProblems(state: ClusterState, root?: Tree): Iterable<Problem> {
       yield warn(t('{0} cannot run services', name), t('rgmanager is stopped or still starting.'));
     } else if (state.agents[name] !== '') {
       yield warn(t('The console does not reach {0}', name), state.agents[name] ?? t('Connect it on its page.'));
-    } else if (configured && !findAll(configured, 'fence/method/device').length && state.status.nodes.length > 1) {
+    } else if (configured && !fenceUses(configured).length && state.status.nodes.length > 1) {
       yield warn(
         t('{0} cannot be fenced', name),
         t('If it fails, its services wait for a person. Add a fence method.'),
@@ -169,4 +169,10 @@ function* serviceProblems({ status, tasks }: ClusterState): Iterable<Problem> {
       yield problem('busy', `${name}: ${t(state)}`, t('Its page says what it waits for.'));
     }
   }
+}
+
+/** Services that need attention first, then by name. */
+export function worstFirst(status: Status, services: Service[]) {
+  const calm = (service: Service) => Number(!/failed|stopped|unknown/.test(serviceState(status, service)));
+  return services.toSorted((a, b) => calm(a) - calm(b) || compareNames(a.name, b.name));
 }

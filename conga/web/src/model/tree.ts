@@ -1,6 +1,15 @@
 // Queries and edits on the tree of cluster.conf. No state, no requests.
 import { type Attributes, type Edit, type Tree } from '../types';
 
+const LIST_PAGES = new Map(
+  Object.entries({
+    clusternodes: 'nodes',
+    fencedevices: 'fencing',
+    failoverdomains: 'domains',
+    resources: 'resources',
+  }),
+);
+
 export function connectTree(element: Tree, path: number[], parent?: Tree) {
   Object.assign(element, { path, parent });
   element.children.forEach((child, index) => connectTree(child, [...path, index], element));
@@ -31,9 +40,10 @@ export const devicesOf = (root?: Tree) => findAll(root, 'fencedevices/fencedevic
 export const domainsOf = (root?: Tree) => findAll(root, 'rm/failoverdomains/failoverdomain');
 export const resourcesOf = (root?: Tree) => findAll(root, 'rm/resources/*');
 export const servicesOf = (root?: Tree) => [...findAll(root, 'rm/service'), ...findAll(root, 'rm/vm')];
+export const fenceUses = (node?: Tree) => findAll(node, 'fence/method/device');
 export const named = (elements: Tree[], name?: string) => elements.find((one) => nameOf(one) === name);
 
-const rootOf = (element: Tree): Tree => (element.parent ? rootOf(element.parent) : element);
+export const rootOf = (element: Tree): Tree => (element.parent ? rootOf(element.parent) : element);
 
 /** The same element in another version of the file. */
 export function counterpart(element: Tree, otherRoot?: Tree): Tree | undefined {
@@ -136,3 +146,23 @@ export function rankIn(domain: Tree | undefined, node: string) {
 
 export const domainOf = (service: Tree) =>
   domainsOf(rootOf(service)).find((one) => nameOf(one).toLowerCase() === service.attributes.domain?.toLowerCase());
+
+/** The nodes that a service's domain ranks first; none if all are equal. */
+export function preferredNodes(service: Tree) {
+  const domain = domainOf(service);
+  const names = nodesOf(rootOf(service)).map(nameOf);
+  const best = Math.min(...names.map((name) => rankIn(domain, name)));
+  const first = names.filter((name) => rankIn(domain, name) === best);
+  return first.length < names.length ? first : [];
+}
+
+/** The page that has an element's form, and the object on it. */
+export function formPageOf(element: Tree): string[] {
+  const { parent, name } = element;
+  if (!parent) return ['settings'];
+  const list = LIST_PAGES.get(parent.name);
+  if (list) return [list, fullName(element)];
+  if (parent.name === 'rm' && /^(service|vm)$/.test(name)) return ['services', fullName(element)];
+  if (/^(cman|quorumd)$/.test(name)) return ['quorum'];
+  return LIST_PAGES.has(name) ? [LIST_PAGES.get(name)!] : formPageOf(parent);
+}

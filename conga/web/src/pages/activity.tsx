@@ -1,14 +1,19 @@
-// Events as lanes and as a table, the tasks of all users, and the nodes' logs.
-import { useState } from 'preact/hooks';
+// Events as lanes and as a table, and the tasks of all users.
 import { formatTime, t } from '../i18n';
+import { availability, clipEvents, failuresAndMoves } from '../model/events';
 import { toneOf } from '../model/health';
 import { shortName } from '../model/tree';
 import { api, inCluster } from '../state/api';
 import { live } from '../state/live';
+import { clusterName, link, useQuery } from '../state/router';
 import { type ClusterEvent, type Task } from '../types';
-import { Button, Filter, Head, Loaded, Section, State, Table, Time } from '../ui/parts';
+import { Check, Choice } from '../ui/dialog';
+import { Filter, Head, Loaded, Section, State, Table, Time, useOptional } from '../ui/parts';
 
 const MOST_LANES = 24;
+const HOUR_MS = 3_600_000;
+
+const loadEvents = () => api<ClusterEvent[]>('GET', inCluster('/events'));
 
 const subjectOf = (event: ClusterEvent) =>
   shortName(event.subject) || (event.kind === 'config' ? t('Configuration') : t('Quorum'));
@@ -29,7 +34,7 @@ export const EventTable = ({ events }: { events: ClusterEvent[] }) => (
   />
 );
 
-function Lanes({ events }: { events: ClusterEvent[] }) {
+function Lanes({ events, label }: { events: ClusterEvent[]; label: string }) {
   const states = events.filter((event) => event.kind !== 'config').reverse();
   if (!states.length) return null;
   const start = states[0].atMs;
@@ -49,7 +54,7 @@ function Lanes({ events }: { events: ClusterEvent[] }) {
         </rect>
       ));
   return (
-    <div class="lanes" role="img" aria-label={t('Timeline. The table below has the same events.')}>
+    <div class="lanes" role="img" aria-label={label}>
       {[...new Set(states.map(subjectOf))].slice(0, MOST_LANES).map((subject) => (
         <>
           <span>{subject}</span>
@@ -65,22 +70,79 @@ function Lanes({ events }: { events: ClusterEvent[] }) {
   );
 }
 
+export function ServiceHistory({ name }: { name: string }) {
+  const all = useOptional(loadEvents, live.value?.events[0]?.atMs) ?? [];
+  const events = clipEvents(
+    all.filter((event) => event.subject === name),
+    Date.now() - 30 * 24 * HOUR_MS,
+  );
+  const share = availability(events, Date.now());
+  return events.length ? (
+    <Section
+      title={t('Activity')}
+      action={
+        <a href={link('activity') + '?filter=' + encodeURIComponent(shortName(name).toLowerCase())}>
+          {t('All activity')}
+        </a>
+      }
+    >
+      <Lanes label={t('Activity')} events={events} />
+      {share >= 0 && (
+        <p>
+          {t(
+            'As far as the console saw, it ran {0} % of the time in which it was enabled.',
+            Math.floor(share * 10_000) / 100,
+          )}
+        </p>
+      )}
+    </Section>
+  ) : null;
+}
+
 export function Activity() {
-  const [filter, setFilter] = useState('');
+  const [filter, setFilter] = useQuery('filter');
+  const [hours, setHours] = useQuery('hours');
+  const [only, setOnly] = useQuery('only');
+  const fromMs = Number(hours) ? Date.now() - Number(hours) * HOUR_MS : 0;
   return (
     <>
       <Head title={t('Activity')} lead={t('What the console has seen while it was running.')}>
-        <Filter onInput={setFilter} />
+        <a class="button" href={'/api/v1' + inCluster('/events')} download={clusterName.value + '-events.json'}>
+          {t('Export {0}', 'JSON')}
+        </a>
       </Head>
-      <Loaded from={() => api<ClusterEvent[]>('GET', inCluster('/events'))} version={live.value?.events[0]?.atMs}>
+      <div class="filters">
+        <Choice
+          name=""
+          label={t('Period')}
+          initial={hours}
+          onChange={setHours}
+          options={[
+            ['', t('all')],
+            ['1', t('last hour')],
+            ['24', t('last day')],
+            ['168', t('last week')],
+          ]}
+        />
+        <Filter value={filter} onInput={setFilter} />
+        <Check
+          name=""
+          label={t('Failures and moves only')}
+          on={!!only}
+          onChange={(on) => setOnly(on ? 'failures' : '')}
+        />
+      </div>
+      <Loaded from={loadEvents} version={live.value?.events[0]?.atMs}>
         {(all) => {
           const events = all.filter((event) => subjectOf(event).toLowerCase().includes(filter));
           return (
             <>
-              <Lanes events={events} />
+              <Lanes label={t('Timeline. The table below has the same events.')} events={clipEvents(events, fromMs)} />
               <div class="halves even">
                 <Section title={t('Events')}>
-                  <EventTable events={events} />
+                  <EventTable
+                    events={(only ? failuresAndMoves(events) : events).filter((event) => event.atMs >= fromMs)}
+                  />
                 </Section>
                 <Section title={t('Tasks')}>
                   <Table
@@ -103,43 +165,5 @@ export function Activity() {
         }}
       </Loaded>
     </>
-  );
-}
-
-/** Lines as time, node and message, newest first. */
-export async function loadLogs(nodes: string[]) {
-  const logs = await Promise.all(
-    nodes.map((node) => api<string[]>('GET', inCluster(`/nodes/${encodeURIComponent(node)}/log`))),
-  );
-  return logs
-    .flatMap((lines, index) => lines.map((line) => [line.slice(0, 23), nodes[index], line.slice(24)]))
-    .sort()
-    .reverse();
-}
-
-export function Logs() {
-  const [filter, setFilter] = useState('');
-  const agents = live.value?.agents ?? {};
-  const nodes = Object.keys(agents).filter((node) => !agents[node]);
-  return (
-    <Loaded from={() => loadLogs(nodes)} version={nodes.join() + live.value?.events[0]?.atMs}>
-      {(lines, reload) => (
-        <>
-          <Head title={t('Logs')} lead={t('The latest lines of the nodes that answer, by their own clocks.')}>
-            <Filter onInput={setFilter} />
-            <Button onClick={reload}>{t('Refresh')}</Button>
-          </Head>
-          <Table
-            heads={[t('Time'), t('Node'), t('Message')]}
-            items={lines.filter((line) => line.join(' ').toLowerCase().includes(filter))}
-            row={([time, node, message]) => [
-              <span class="time">{time}</span>,
-              node,
-              <code class={/^\S+ (WARN|ERROR)/.test(message) ? 'loud' : undefined}>{message}</code>,
-            ]}
-          />
-        </>
-      )}
-    </Loaded>
   );
 }

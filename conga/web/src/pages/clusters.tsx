@@ -3,7 +3,7 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { transports } from '../forms/convert';
 import { compareNames, t } from '../i18n';
 import { type Problem, problemsOf, serviceState } from '../model/health';
-import { api, inCluster, session } from '../state/api';
+import { api, atNode, inCluster, session } from '../state/api';
 import { allClusters, followAll } from '../state/live';
 import { go, pageName } from '../state/router';
 import { type AgentAddress, type Attributes, type ClusterState } from '../types';
@@ -154,9 +154,7 @@ export const ConnectNode = ({ name }: { name: string }) => (
   <Enrol
     base={inCluster('')}
     name={name}
-    onEnrolled={(node, agent, atBoot) =>
-      api('PUT', inCluster(`/nodes/${encodeURIComponent(node)}/agent?atBoot=${atBoot}`), agent)
-    }
+    onEnrolled={(node, agent, atBoot) => api('PUT', atNode(node, `agent?atBoot=${atBoot}`), agent)}
   >
     <p>{t('A new or reinstalled machine receives cluster.conf and the cluster key, and joins as this node.')}</p>
     <Check name="atBoot" label={t('Start the cluster when a node boots')} on />
@@ -166,12 +164,20 @@ export const ConnectNode = ({ name }: { name: string }) => (
 export function ClusterWizard() {
   const creates = pageName.value === 'new';
   const [agents, setAgents] = useState<Record<string, AgentAddress>>({});
+  const [startLater, setStartLater] = useState(false);
   const drop = (node: string) => setAgents(({ [node]: _, ...others }) => others);
-  async function finish({ name, transport, atBoot }: Attributes) {
+  async function finish({ name, transport, atBoot, fenceAgents }: Attributes) {
     go(
       addressOf(
         await (creates
-          ? api<ClusterState>('POST', '/clusters', { name, transport, atBoot: !!atBoot, agents })
+          ? api<ClusterState>('POST', '/clusters', {
+              name,
+              transport,
+              atBoot: !!atBoot,
+              startLater,
+              fenceAgents: !!fenceAgents,
+              agents,
+            })
           : api<ClusterState>('POST', '/import', { agents })),
       ),
     );
@@ -201,12 +207,17 @@ export function ClusterWizard() {
           />
         </Section>
         <Section title={'2. ' + t('Cluster')}>
-          <SubmitForm verb={creates ? t('Create and start') : t('Import')} onSubmit={finish}>
+          <SubmitForm
+            verb={creates ? (startLater ? t('Create') : t('Create and start')) : t('Import')}
+            onSubmit={finish}
+          >
             {creates ? (
               <>
                 <Input name="name" label={t('Cluster name')} help={t('At most 15 characters.')} />
                 <Choice name="transport" label={t('Transport')} options={transports()} />
                 <Check name="atBoot" label={t('Start the cluster when a node boots')} on />
+                <Check name="" label={t('Do not start it yet')} onChange={setStartLater} />
+                <Check name="fenceAgents" label={t('Install the fence agents (needs ricci -I)')} />
                 <p>{t('Set up fencing next. Without it, no service fails over by itself.')}</p>
               </>
             ) : (

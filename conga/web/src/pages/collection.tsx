@@ -1,10 +1,9 @@
 // The frame of the pages that list elements of one kind, and show one of them when the address names it.
 import { type ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
 import { ElementForm, RemoveButton } from '../forms/element';
 import { compareNames, t } from '../i18n';
 import { fullName, named, nameOf, usersOf } from '../model/tree';
-import { link, pageName, route } from '../state/router';
+import { link, pageName, route, useQuery } from '../state/router';
 import { type Tree } from '../types';
 import { ask } from '../ui/dialog';
 import { Button, Filter, Head, Note, type Parent, Section, Table, useSelection } from '../ui/parts';
@@ -40,7 +39,7 @@ export function Collection({
   children,
 }: Kind) {
   const [selection, select] = useSelection();
-  const [filter, setFilter] = useState('');
+  const [filter, setFilter] = useQuery('filter');
   const wanted = route.value[3];
   const chosen = elements.find((one) => fullName(one) === wanted) ?? named(elements, wanted);
   if (chosen) return <div key={chosen.path.join()}>{detail ? detail(chosen) : <Detail element={chosen} />}</div>;
@@ -114,6 +113,9 @@ export function Detail({
           action={
             <div class="actions">
               {tools}
+              <a class="button" href={link('source', String(element.line))}>
+                {t('Show in XML')}
+              </a>
               <RemoveButton element={element} />
             </div>
           }

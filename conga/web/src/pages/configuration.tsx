@@ -1,30 +1,34 @@
-// The pages that only edit: shared resources, fence devices, failover domains, quorum and the other settings.
-import { AddButton, AddDevice, AddDomain, AddResource } from '../forms/add';
+// The pages that only edit: shared resources, failover domains, quorum and the other settings.
+import { useState } from 'preact/hooks';
+import { AddButton, AddDomain, AddResource } from '../forms/add';
+import { AttributeField } from '../forms/attribute';
 import { ImportButton, LegacyNote, TransportButton } from '../forms/convert';
 import { ElementBox, ElementForm } from '../forms/element';
+import { fieldsOf } from '../forms/schema';
 import { t } from '../i18n';
+import { duplicateResources } from '../model/resources';
 import {
-  devicesOf,
+  descendants,
   domainsOf,
   findAll,
-  fullName,
+  formPageOf,
   nameOf,
-  nodesOf,
-  portOf,
+  ownerOf,
   rankIn,
+  referencesTo,
   resourcesOf,
   usersOf,
 } from '../model/tree';
-import { api, inCluster, may } from '../state/api';
-import { catalogue, draftRoot, loadDraft } from '../state/draft';
+import { catalogue, draftRoot } from '../state/draft';
 import { live } from '../state/live';
-import { link } from '../state/router';
-import { type Attributes, type Tree } from '../types';
-import { ask, Dialog } from '../ui/dialog';
-import { Button, Head, Loaded, Section, State, Table } from '../ui/parts';
+import { useQuery } from '../state/router';
+import { type Field, type Tree } from '../types';
+import { ask, Check, Dialog } from '../ui/dialog';
+import { Button, Filter, Head, Section, Table } from '../ui/parts';
 import { QuorumCalculator } from './calculator';
 import { Collection, Detail } from './collection';
 import { Votes } from './overview';
+import { ServiceLinks } from './services';
 
 export const Resources = () => (
   <Collection
@@ -34,8 +38,24 @@ export const Resources = () => (
     addLabel={t('Add resource')}
     addDialog={<AddResource />}
     heads={[t('Type'), t('Used by')]}
-    row={(one) => [one.name, usersOf(one)]}
+    row={(one) => [
+      one.name,
+      <ServiceLinks elements={[...new Set(referencesTo(one).map(({ from }) => ownerOf(from)))]} />,
+    ]}
+    actions={<Button onClick={() => ask(<Duplicates />)}>{t('Find duplicates')}</Button>}
   />
+);
+
+const Duplicates = () => (
+  <Dialog title={t('Find duplicates')}>
+    <p>{t('Private resources that differ only in their names could be one shared resource.')}</p>
+    <Table
+      heads={[t('Type'), t('Resources')]}
+      items={duplicateResources(draftRoot())}
+      empty={t('none')}
+      row={(group) => [group[0].name, group.map((one) => `${nameOf(one)} (${nameOf(ownerOf(one))})`).join(', ')]}
+    />
+  </Dialog>
 );
 
 /** What a domain's rules mean, in the order in which nodes are tried. */
@@ -78,87 +98,6 @@ export const Domains = () => (
   />
 );
 
-export const Fencing = () => (
-  <Collection
-    title={t('Fencing')}
-    lead={t('A fence device cuts off a failed node. Assign it on the page of each node.')}
-    elements={devicesOf(draftRoot())}
-    addLabel={t('Add fence device')}
-    addDialog={<AddDevice />}
-    heads={[t('Agent'), t('Address'), t('Used by')]}
-    row={(one) => [one.attributes.agent, one.attributes.ip ?? one.attributes.ipaddr, usersOf(one)]}
-    detail={(element) => <Detail element={element} actions={<FenceTest device={nameOf(element)} />} />}
-  >
-    <Coverage />
-  </Collection>
-);
-
-/** Each node's methods, in the order in which they are tried. */
-function Coverage() {
-  const nodes = nodesOf(draftRoot());
-  const levels = [...Array(Math.max(1, ...nodes.map((node) => findAll(node, 'fence/method').length))).keys()];
-  const uses = (parent?: Tree) =>
-    findAll(parent, 'device').map((use) => (
-      <p>
-        {nameOf(use)}{' '}
-        <span class="muted">
-          {portOf(use)} {use.attributes.action ?? use.attributes.option}
-        </span>
-      </p>
-    ));
-  return (
-    <Section title={t('Coverage')}>
-      <Table
-        heads={[t('Node'), ...levels.map((level) => t('Method {0}', level + 1)), t('Unfencing')]}
-        items={nodes}
-        row={(node) => [
-          <a href={link('nodes', fullName(node))}>{nameOf(node)}</a>,
-          ...levels.map((level) =>
-            level || findAll(node, 'fence/method/device').length ? (
-              uses(findAll(node, 'fence/method')[level])
-            ) : (
-              <State word="none" tone="warn" />
-            ),
-          ),
-          uses(findAll(node, 'unfence')[0]),
-        ]}
-      />
-    </Section>
-  );
-}
-
-function FenceTest({ device }: { device: string }) {
-  const ofDraft = may('APPLY');
-  async function test() {
-    await loadDraft();
-    return api<Attributes[]>('POST', inCluster(ofDraft ? '/draft/fence-test' : '/fence-test'), { device });
-  }
-  const dialog = (
-    <Dialog title={t('Test of {0}', device)}>
-      <p>{t('The device is asked for the state of each node. Nothing is switched.')}</p>
-      <Loaded from={test}>
-        {(answers) => (
-          <Table
-            heads={[t('Node'), t('State')]}
-            items={answers}
-            row={(one) => [
-              one.node,
-              <>
-                <State word={one.state} /> {one.why}
-              </>,
-            ]}
-          />
-        )}
-      </Loaded>
-    </Dialog>
-  );
-  return (
-    <Button needs={ofDraft ? 'APPLY' : 'FENCE'} onClick={() => ask(dialog)}>
-      {t('Test connection')}
-    </Button>
-  );
-}
-
 function TopLevel({ name, shows }: { name: string; shows?: (child: string) => boolean }) {
   const [element] = findAll(draftRoot(), name);
   const form = catalogue.value!.cluster.children.find((one) => one.name === name)!;
@@ -186,16 +125,78 @@ const except =
   (name: string) =>
     !names.includes(name);
 
-export const Settings = () => (
-  <>
-    <Head title={t('Settings')} lead={t('Changes go into your draft. Nothing happens until you review and apply it.')}>
-      <TransportButton />
-      <ImportButton />
-    </Head>
-    <div class="stack">
-      <LegacyNote />
-      <ElementForm element={draftRoot()} shows={except('clusternodes', 'fencedevices', 'cman', 'quorumd', 'rm')} />
-      <TopLevel name="rm" shows={except('service', 'vm', 'resources', 'failoverdomains')} />
-    </div>
-  </>
-);
+const inSettings = except('clusternodes', 'fencedevices', 'cman', 'quorumd', 'rm');
+const inResourceManager = except('service', 'vm', 'resources', 'failoverdomains');
+
+export function Settings() {
+  const [filter, setFilter] = useQuery('filter');
+  const [changedOnly, setChangedOnly] = useState(false);
+  return (
+    <>
+      <Head
+        title={t('Settings')}
+        lead={t('Changes go into your draft. Nothing happens until you review and apply it.')}
+      >
+        <TransportButton />
+        <ImportButton />
+      </Head>
+      <div class="filters">
+        <Filter value={filter} onInput={setFilter} />
+        <Check name="" label={t('Only values other than the default')} onChange={setChangedOnly} />
+      </div>
+      <div class="stack">
+        <LegacyNote />
+        {filter || changedOnly ? (
+          <FoundSettings filter={filter} changedOnly={changedOnly} />
+        ) : (
+          <>
+            <ElementForm element={draftRoot()} shows={inSettings} />
+            <TopLevel name="rm" shows={inResourceManager} />
+          </>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** The matching fields, also collapsed ones, and the missing sections that have such a field. */
+function FoundSettings({ filter, changedOnly }: { filter: string; changedOnly: boolean }) {
+  const root = draftRoot();
+  const matches = (section: string, field: Field) =>
+    `${section} ${field.name} ${field.help}`.toLowerCase().includes(filter);
+  const found = [root, ...descendants(root)]
+    .filter((one) => /settings|quorum/.test(formPageOf(one)[0]))
+    .flatMap((element) => {
+      const fields = fieldsOf(element).filter(
+        (field) =>
+          matches(element.name, field) &&
+          (!changedOnly || (element.attributes[field.name] ?? field.preset) !== field.preset),
+      );
+      return fields.length ? (
+        <Section key={element.path.join()} title={element.name}>
+          <div class="fields">
+            {fields.map((field) => (
+              <AttributeField key={field.name} element={element} field={field} />
+            ))}
+          </div>
+        </Section>
+      ) : (
+        []
+      );
+    });
+  const missing = catalogue.value!.cluster.children.filter(
+    (form) =>
+      !changedOnly && !findAll(root, form.name).length && form.fields.some((field) => matches(form.name, field)),
+  );
+  if (!found.length && !missing.length) return <p class="empty">{t('Nothing matches the filter.')}</p>;
+  return (
+    <>
+      {found}
+      <div class="actions">
+        {missing.map((form) => (
+          <AddButton parent={root} form={form} />
+        ))}
+      </div>
+    </>
+  );
+}

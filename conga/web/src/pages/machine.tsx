@@ -1,25 +1,26 @@
 // The machine behind a node: its daemons, hardware and file, and purging it.
 import { formatTime, t } from '../i18n';
 import { named, nodesOf } from '../model/tree';
-import { api, inCluster } from '../state/api';
+import { api, atNode, inCluster } from '../state/api';
 import { activeRoot } from '../state/draft';
 import { live, nodeStatus } from '../state/live';
-import { clusterName, go } from '../state/router';
-import { ask, Dialog } from '../ui/dialog';
-import { Button, Facts, Loaded, Note, Section, State, Table } from '../ui/parts';
-import { OperationButton } from './operations';
+import { clusterName, go, link } from '../state/router';
+import { type Attributes } from '../types';
+import { ask, Choice, Dialog } from '../ui/dialog';
+import { Button, Facts, Loaded, Note, Section, State, Table, Time } from '../ui/parts';
+import { effectOfLosing, OperationButton } from './operations';
 
 interface Inventory {
   version: string;
   bootedAtMs: number;
   load: string;
-  daemons: { name: string; running: boolean; atBoot: boolean }[];
+  daemons: { name: string; running: boolean; atBoot: boolean; sinceMs: number }[];
+  packageSets: string[];
   addresses: string[];
   disks: { name: string; sizeBytes: number }[];
   virtualMachines: string[];
 }
 
-const atNode = (name: string, path: string) => inCluster(`/nodes/${encodeURIComponent(name)}/${path}`);
 /** Changes whenever the machine may have. */
 const revisionOf = (name: string) =>
   JSON.stringify([
@@ -51,39 +52,11 @@ export const Machine = ({ name }: { name: string }) => (
   <Loaded from={() => api<Inventory>('GET', atNode(name, 'inventory'))} version={revisionOf(name)}>
     {(machine) => (
       <div class="halves even">
+        <Daemons name={name} daemons={machine.daemons} />
         <Section
-          title={t('Daemons')}
-          action={
-            machine.daemons.some((one) => one.atBoot) ? (
-              <OperationButton
-                group="node"
-                action="boot-off"
-                subjects={[name]}
-                verb={t('Do not start at boot')}
-                outcome={t('After a reboot, it stays out of the cluster until you let it join.')}
-              />
-            ) : (
-              <OperationButton
-                group="node"
-                action="boot-on"
-                subjects={[name]}
-                verb={t('Start at boot')}
-                outcome={t('After a reboot, it joins by itself.')}
-              />
-            )
-          }
+          title={t('Machine')}
+          action={<a href={link('logs') + '?node=' + encodeURIComponent(name)}>{t('Logs')}</a>}
         >
-          <Table
-            heads={[t('Name'), t('State'), t('Start at boot')]}
-            items={machine.daemons}
-            row={(one) => [
-              one.name,
-              <State word={one.running ? 'started' : 'stopped'} />,
-              one.atBoot ? t('yes') : t('no'),
-            ]}
-          />
-        </Section>
-        <Section title={t('Machine')}>
           <Facts
             rows={[
               ['Quorate', machine.version],
@@ -92,6 +65,7 @@ export const Machine = ({ name }: { name: string }) => (
               [t('Network'), machine.addresses.map((one) => <p>{one}</p>)],
               [t('Disks'), machine.disks.map((one) => `${one.name} (${formatSize(one.sizeBytes)})`).join(', ')],
               [t('Virtual machines'), machine.virtualMachines.join(', ')],
+              [t('Packages'), <Packages name={name} sets={machine.packageSets} />],
             ]}
           />
         </Section>
@@ -99,6 +73,76 @@ export const Machine = ({ name }: { name: string }) => (
     )}
   </Loaded>
 );
+
+function Daemons({ name, daemons }: { name: string; daemons: Inventory['daemons'] }) {
+  const boot = daemons.some((one) => one.atBoot)
+    ? {
+        action: 'boot-off',
+        verb: t('Do not start at boot'),
+        outcome: t('After a reboot, it stays out of the cluster until you let it join.'),
+      }
+    : { action: 'boot-on', verb: t('Start at boot'), outcome: t('After a reboot, it joins by itself.') };
+  const node = nodeStatus(name);
+  const losses: Attributes = {
+    rgmanager: t('Its services move away. It keeps its vote.'),
+    fenced: t('This node no longer fences others.'),
+    cman: node?.state === 'member' ? effectOfLosing(node) : '',
+  };
+  /** Each daemon needs those before it. */
+  function operation(index: number) {
+    const common = { group: 'daemon' as const, machine: name, subjects: [daemons[index].name] };
+    if (index === daemons.findIndex((one) => !one.running))
+      return (
+        <OperationButton {...common} action="daemon-start" verb={t('Start')} outcome={t('It starts on {0}.', name)} />
+      );
+    if (index === daemons.findLastIndex((one) => one.running))
+      return (
+        <OperationButton
+          {...common}
+          action="daemon-stop"
+          verb={t('Stop')}
+          outcome={`${name}: ${losses[daemons[index].name] || t('Nothing moves.')}`}
+        />
+      );
+  }
+  return (
+    <Section title={t('Daemons')} action={<OperationButton group="node" subjects={[name]} {...boot} />}>
+      <Table
+        heads={[t('Name'), t('State'), t('Start at boot'), t('Since'), t('Action')]}
+        items={daemons}
+        row={(one, index) => [
+          one.name,
+          <State word={one.running ? 'started' : 'stopped'} />,
+          one.atBoot ? t('yes') : t('no'),
+          <Time ms={one.sinceMs} />,
+          operation(index),
+        ]}
+      />
+    </Section>
+  );
+}
+
+function Packages({ name, sets }: { name: string; sets: string[] }) {
+  const dialog = (
+    <Dialog
+      title={`${t('Install packages')}: ${name}`}
+      verb={t('Install')}
+      onSubmit={({ subject }) => api('POST', atNode(name, 'package-actions'), { action: 'install', subject })}
+    >
+      <Choice name="subject" label={t('Packages')} options={sets} initial="fence-agents" />
+      <p>
+        {t('The newest versions come from the repositories of that machine. A package may restart its own daemons.')}
+      </p>
+    </Dialog>
+  );
+  return sets.length ? (
+    <Button needs="MEMBERSHIP" onClick={() => ask(dialog)}>
+      {t('Install packages')}…
+    </Button>
+  ) : (
+    <span class="muted">{t('To install them from here, start ricci with -I.')}</span>
+  );
+}
 
 function PurgeButton({
   verb,

@@ -1,15 +1,16 @@
 // The list of nodes, and one node.
 import { AddMethod, AddNode } from '../forms/add';
 import { formatTime, t } from '../i18n';
-import { domainsOf, findAll, named, nameOf, nodesOf, shortName } from '../model/tree';
+import { domainsOf, fenceUses, findAll, named, nameOf, nodesOf, rankIn, shortName } from '../model/tree';
 import { api, inCluster } from '../state/api';
 import { activeRoot, draftRoot } from '../state/draft';
 import { live, nodeStatus } from '../state/live';
 import { clusterName, link } from '../state/router';
 import { type Tree } from '../types';
 import { ask, Dialog } from '../ui/dialog';
-import { Button, Facts, State, Time } from '../ui/parts';
+import { Button, Facts, type Parent, State, Time } from '../ui/parts';
 import { Collection, Detail } from './collection';
+import { FenceMethods, ProofAge, useProofs } from './fencing';
 import { DeleteClusterButton, FileVersion, Machine, RemovedMachines } from './machine';
 import { BulkNodeActions, effectOfLosing, NodeActions, OperationButton } from './operations';
 import { problems } from './overview';
@@ -27,6 +28,7 @@ function stateOf(name: string) {
 }
 
 export function Nodes() {
+  const proofs = useProofs();
   const reachable = nodesOf(activeRoot())
     .map(nameOf)
     .filter((name) => live.value?.agents[name] === '');
@@ -56,7 +58,11 @@ export function Nodes() {
       keywords={(node) => t(stateOf(nameOf(node)) ?? '')}
       addLabel={t('Add node')}
       addDialog={<AddNode />}
-      detail={(element) => <NodeDetail element={element} />}
+      detail={(element) => (
+        <NodeDetail element={element}>
+          <FenceMethods node={element} proofs={proofs} />
+        </NodeDetail>
+      )}
       heads={[
         ...(live.value ? [t('State'), t('Services'), t('Joined'), 'cluster.conf'] : []),
         t('Node id'),
@@ -67,7 +73,13 @@ export function Nodes() {
         ...(live.value ? liveCells(nameOf(node)) : []),
         node.attributes.nodeid,
         node.attributes.votes ?? 1,
-        methodsOf(node) || <State word="none" tone="warn" />,
+        methodsOf(node) ? (
+          <>
+            {methodsOf(node)} <ProofAge proofs={proofs} uses={fenceUses(node)} />
+          </>
+        ) : (
+          <State word="none" tone="warn" />
+        ),
       ]}
     >
       <RemovedMachines />
@@ -92,14 +104,19 @@ function liveCells(name: string) {
   return [
     <>
       <State word={stateOf(name)!} /> {node?.maintenance && <State word={t('Maintenance')} tone="warn" />}
+      {node?.state === 'member' && !node.rgmanager && <State word={t('no rgmanager')} tone="warn" />}
     </>,
     runningOn(name).length,
     node?.state === 'member' && <Time ms={node.joinedAtMs} />,
-    live.value!.agents[name] === '' && <FileVersion key={name} name={name} />,
+    live.value!.agents[name] === '' ? (
+      <FileVersion key={name} name={name} />
+    ) : (
+      <State word={t('no ricci')} tone="warn" />
+    ),
   ];
 }
 
-function NodeDetail({ element }: { element: Tree }) {
+function NodeDetail({ element, children }: Parent & { element: Tree }) {
   const name = nameOf(element);
   const node = nodeStatus(name);
   const applied = live.value && named(nodesOf(activeRoot()), name);
@@ -134,7 +151,10 @@ function NodeDetail({ element }: { element: Tree }) {
               t('Domains'),
               domainsOf(draftRoot())
                 .filter((domain) => named(domain.children, name))
-                .map(nameOf)
+                .map(
+                  (domain) =>
+                    nameOf(domain) + (Number(domain.attributes.ordered) ? ` (priority ${rankIn(domain, name)})` : ''),
+                )
                 .join(', '),
             ],
             [t('If it fails'), node.state === 'member' ? effectOfLosing(node) : ''],
@@ -146,6 +166,7 @@ function NodeDetail({ element }: { element: Tree }) {
           ]}
         />
       )}
+      {children}
       {live.value?.agents[name] === '' && <Machine name={name} />}
     </Detail>
   );

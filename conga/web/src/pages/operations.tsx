@@ -4,14 +4,14 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../i18n';
 import { commandOf } from '../model/commands';
 import { shortName } from '../model/tree';
-import { api, inCluster, may } from '../state/api';
+import { api, atNode, inCluster, may } from '../state/api';
 import { live, nodeStatus, serviceStatus } from '../state/live';
 import { type Attributes, type ClusterNode, type Service, type Task } from '../types';
 import { ask, Choice, Dialog } from '../ui/dialog';
 import { Button } from '../ui/parts';
 import { ConnectNode } from './clusters';
 
-const PERMISSIONS = { service: 'SERVICE', node: 'NODE', cluster: 'NODE', fence: 'FENCE' };
+const PERMISSIONS = { service: 'SERVICE', node: 'NODE', cluster: 'NODE', fence: 'FENCE', daemon: 'NODE' };
 
 interface Operation {
   group: keyof typeof PERMISSIONS;
@@ -20,6 +20,9 @@ interface Operation {
   verb: string;
   outcome: string;
   targets?: string[];
+  /** The node whose daemon the subject is. */
+  machine?: string;
+  leavesFirst?: boolean;
 }
 
 /** Waits for the result of a task to appear in the live state. */
@@ -37,14 +40,20 @@ async function succeeded(id: string) {
   if (task?.state !== 'succeeded') throw new Error(t('A step did not succeed. The remaining ones were not started.'));
 }
 
-function Confirm({ group, action, subjects, verb, outcome, targets }: Operation) {
+function Confirm({ group, action, subjects, verb, outcome, targets, machine, leavesFirst }: Operation) {
   const [chosen, choose] = useState(targets?.[0]);
   const cancelled = useRef(false);
   useLayoutEffect(() => () => void (cancelled.current = true), []);
   async function start({ target }: Attributes) {
     for (const subject of subjects) {
+      if (leavesFirst)
+        await succeeded((await api<Task>('POST', inCluster('/node-actions'), { action: 'leave', subject })).id);
       if (cancelled.current) return;
-      const { id } = await api<Task>('POST', inCluster(`/${group}-actions`), { action, subject, target });
+      const { id } = await api<Task>(
+        'POST',
+        machine ? atNode(machine, `${group}-actions`) : inCluster(`/${group}-actions`),
+        { action, subject, target },
+      );
       // Nodes must join together to reach quorum. Anything else goes in turn, and ends at the first failure.
       if (action !== 'join' && subject !== subjects.at(-1)) await succeeded(id);
     }
@@ -68,7 +77,10 @@ function Confirm({ group, action, subjects, verb, outcome, targets }: Operation)
       )}
       <p class="muted">
         {t('In a shell:')}{' '}
-        <code>{subjects.map((one) => commandOf(action, one, chosen)).join(action === 'join' ? ' & ' : ' && ')}</code>
+        <code>
+          {leavesFirst && commandOf('leave', subjects[0]) + ' && '}
+          {subjects.map((one) => commandOf(action, one, machine ?? chosen)).join(action === 'join' ? ' & ' : ' && ')}
+        </code>
       </p>
     </Dialog>
   );
@@ -168,6 +180,15 @@ export function effectOfLosing(...nodes: ClusterNode[]) {
   if (nodes.reduce((left, node) => left - node.votes, quorum.votes) < quorum.needed)
     return t('Quorum is lost: all services stop.');
   return count ? t('Services that must move: {0}.', count) : t('Nothing moves.');
+}
+
+/** A real fencing, after the node has handed over its services. */
+export function FenceDrill({ name }: { name: string }) {
+  const node = nodeStatus(name);
+  if (node?.state !== 'member') return null;
+  const verb = t('Test by fencing');
+  const outcome = t('It leaves the cluster, and is then fenced with the applied methods.') + ' ' + effectOfLosing(node);
+  return <OperationButton group="fence" action="fence" leavesFirst subjects={[name]} {...{ verb, outcome }} />;
 }
 
 export function NodeActions({ name }: { name: string }) {

@@ -1,16 +1,17 @@
 // The state of the cluster in a sentence, what is wrong, and the board of services and nodes.
 import { computed } from '@preact/signals';
-import { compareNames, formatTime, t } from '../i18n';
+import { formatTime, t } from '../i18n';
 import { type Problem, problemsOf, serviceState, toneOf } from '../model/health';
-import { domainOf, fullName, rankIn, servicesOf, shortName } from '../model/tree';
 import { may } from '../state/api';
 import { activeRoot } from '../state/draft';
-import { isStale, live, now } from '../state/live';
+import { isStale, live, now, pollRound } from '../state/live';
 import { link } from '../state/router';
-import { type ClusterNode, type Service, type Status } from '../types';
-import { Facts, Icon, Loaded, Note, Section, State, usePaging, Waiting } from '../ui/parts';
-import { EventTable, loadLogs } from './activity';
-import { askToPlace, effectOfLosing, isMovable, takesServices } from './operations';
+import { type Status } from '../types';
+import { Age, Facts, Icon, Loaded, Note, Section, useOptional, Waiting } from '../ui/parts';
+import { EventTable } from './activity';
+import { Board } from './board';
+import { loadVersions } from './history';
+import { loadLogs } from './logs';
 
 const MOST_PROBLEMS = 8;
 
@@ -60,25 +61,40 @@ export function Overview() {
           {status.node && <Board status={status} />}
           {tone !== 'error' && (
             <Section title={t('Recent activity')} action={<a href={link('activity')}>{t('All activity')}</a>}>
-              <EventTable events={events.slice(0, 6)} />
+              <EventTable events={events.slice(0, 10)} />
             </Section>
           )}
         </div>
         {status.node && (
           <div class="stack">
             <Votes status={status} />
-            <Section title={t('Configuration')}>
-              <Facts
-                rows={[
-                  [t('Version'), status.configVersion],
-                  [t('Seen from'), status.node],
-                ]}
-              />
-            </Section>
+            <ActiveVersion status={status} />
           </div>
         )}
       </div>
     </>
+  );
+}
+
+function ActiveVersion({ status }: { status: Status }) {
+  const latest = useOptional(loadVersions, status.configVersion)?.[0];
+  return (
+    <Section title={t('Configuration')}>
+      <Facts
+        rows={[
+          [t('Version'), <a href={link('history')}>{status.configVersion}</a>],
+          [
+            t('Last change'),
+            latest && (
+              <>
+                {latest.by} <Age ms={latest.atMs} />
+              </>
+            ),
+          ],
+          [t('Seen from'), status.node],
+        ]}
+      />
+    </Section>
   );
 }
 
@@ -146,7 +162,7 @@ function FencingProgress() {
   const lost = nodes.filter((node) => node.state === 'lost');
   const members = nodes.filter((node) => node.state === 'member' && live.value!.agents[node.name] === '');
   return lost.length ? (
-    <Loaded from={() => loadLogs(members.map((node) => node.name))} version={Math.floor(now.value / 5000)}>
+    <Loaded from={() => loadLogs(members.map((node) => node.name))} version={pollRound.value}>
       {(lines) =>
         sinceLastFailure(lines)
           .filter(([, , text]) => text.startsWith('fenced ') && lost.some((node) => text.includes(node.name)))
@@ -177,100 +193,9 @@ export function Votes({ status: { quorum, nodes } }: { status: Status }) {
       <p>
         {t('Votes: {0} present, {1} needed.', quorum.votes, quorum.needed)}{' '}
         {quorum.votes === quorum.needed && <b>{t('No node to spare.')}</b>}
+        {quorum.votes > quorum.needed && t('It can lose {0} more.', quorum.votes - quorum.needed)}
       </p>
       {quorum.deviceVotes > 0 && <p>{t('Votes of the quorum disk: {0}.', quorum.deviceVotes)}</p>}
     </Section>
-  );
-}
-
-function Board({ status }: { status: Status }) {
-  const configured = new Map(servicesOf(activeRoot()).map((service) => [fullName(service), service]));
-  const calm = (service: Service) => Number(!/failed|stopped|unknown/.test(serviceState(status, service)));
-  const [services, more] = usePaging(
-    status.services.toSorted((a, b) => calm(a) - calm(b) || compareNames(a.name, b.name)),
-  );
-  const shade = (node: ClusterNode) => (node.state === 'member' ? undefined : 'lost');
-  function row(service: Service) {
-    const element = configured.get(service.name);
-    const domain = element && domainOf(element);
-    const state = serviceState(status, service);
-    return (
-      <tr key={service.name}>
-        <th scope="row">
-          <a href={link('services', service.name)}>{shortName(service.name)}</a>
-          {/* The owner's column may be scrolled out of sight. */}
-          {service.owner ? <small class="owner muted">{service.owner}</small> : <State word={state} />}
-        </th>
-        {status.nodes.map((node) => (
-          <td class={shade(node)}>{seat(service, state, node, rankIn(domain, node.name) < Infinity)}</td>
-        ))}
-      </tr>
-    );
-  }
-  return (
-    <section>
-      <div
-        class="board scroll"
-        tabIndex={0}
-        role="region"
-        aria-label={t('Services and nodes')}
-        style={{ '--nodes': status.nodes.length }}
-      >
-        <table>
-          <colgroup>
-            <col />
-          </colgroup>
-          <thead>
-            <tr>
-              <td />
-              {status.nodes.map((node) => (
-                <th scope="col" class={shade(node)}>
-                  <a href={link('nodes', node.name)}>{node.name}</a>
-                  <State word={node.state} />
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>{services.map(row)}</tbody>
-          <tbody class="about">
-            <tr>
-              <th scope="row">{t('If it fails')}</th>
-              {status.nodes.map((node) => (
-                <td class={shade(node)}>{node.state === 'member' && effectOfLosing(node)}</td>
-              ))}
-            </tr>
-          </tbody>
-        </table>
-      </div>
-      {more}
-    </section>
-  );
-}
-
-function seat(service: Service, state: string, node: ClusterNode, allowed: boolean) {
-  if (service.owner === node.name) {
-    return (
-      <div class={'seat here ' + toneOf(state)}>
-        <State word={state === 'unknown' ? t('may still be running') : state} tone={toneOf(state)} />
-      </div>
-    );
-  }
-  if (!allowed)
-    return (
-      <div class="seat never">
-        <span class="sr">{t('not allowed by its failover domain')}</span>
-      </div>
-    );
-  if (!takesServices(node)) return null;
-  if (!isMovable(service, state)) return <div class="seat may">{t('stands by')}</div>;
-  const verb = service.owner ? t('Move here…') : t('Start here…');
-  return (
-    <button
-      class="seat may"
-      aria-label={`${verb} ${shortName(service.name)}, ${node.name}`}
-      onClick={() => askToPlace(service, node.name)}
-    >
-      {verb}
-    </button>
   );
 }

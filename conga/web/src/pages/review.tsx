@@ -5,9 +5,11 @@ import { api, banner, inCluster, isFile, may, session } from '../state/api';
 import { draft, draftRequest, draftRoot, loadDraft } from '../state/draft';
 import { live, serviceStatus } from '../state/live';
 import { link } from '../state/router';
-import { type Attributes, type Impact } from '../types';
+import { type Attributes, type ClusterNode, type Impact } from '../types';
 import { ask, Check, Dialog, Input, SubmitForm } from '../ui/dialog';
-import { Button, Difference, Findings, Head, Loaded, Note, Section } from '../ui/parts';
+import { Difference, twoColumns } from '../ui/difference';
+import { Button, Facts, Findings, Head, Loaded, Note, Section } from '../ui/parts';
+import { Changes } from './changes';
 import { takesServices } from './operations';
 
 export function Review() {
@@ -39,25 +41,18 @@ export function Review() {
           {t('Discard')}…
         </Button>
       </Head>
-      <div class="halves wide-left">
+      <div class={twoColumns.value ? 'stack' : 'halves wide-left'}>
         <div class="stack">
           {findings.length > 0 && (
             <Section title={t('Findings')} action={<a href={link('source')}>{t('Edit the text')}</a>}>
               <Findings items={findings} />
             </Section>
           )}
+          <Changes />
           <Section title={t('Difference')}>
             <Difference lines={difference} />
           </Section>
         </div>
-        {outdated && (
-          <Note
-            tone="warn"
-            action={<Button onClick={() => draftRequest('POST', '/draft/rebase')}>{t('Update the draft')}</Button>}
-          >
-            {t('The configuration has changed since you began.')}
-          </Note>
-        )}
         {!outdated && !invalid && (
           <Section title={t('Effect')}>
             <Loaded
@@ -72,6 +67,7 @@ export function Review() {
                   ) : (
                     <ImpactNotes impact={impact} />
                   )}
+                  {live.value?.status.node && <Recipients nodes={live.value.status.nodes} />}
                   {!impact.refusals.length && <ApplyForm revision={revision} risky={impact.dangers.length > 0} />}
                 </div>
               )}
@@ -112,6 +108,22 @@ function ImpactNotes({ impact }: { impact: Impact }) {
     ...[...displaced(), ...impact.notices].map((line) => <Note tone="warn">{line}</Note>),
   ];
   return notes.length ? <>{notes}</> : <Note tone="ok">{t('No service restarts or moves, and quorum stays.')}</Note>;
+}
+
+function Recipients({ nodes }: { nodes: ClusterNode[] }) {
+  const names = (member: boolean) =>
+    nodes
+      .filter((node) => (node.state === 'member') === member)
+      .map((node) => node.name)
+      .join(', ');
+  return (
+    <Facts
+      rows={[
+        [t('Applied on'), names(true)],
+        [t('Absent'), names(false)],
+      ]}
+    />
+  );
 }
 
 function announce(text: string, warnings: string[]) {

@@ -1,24 +1,34 @@
 // The list of services, and one service with the reasons for its placement.
 import { AddService } from '../forms/add';
 import { ElementBox } from '../forms/element';
+import { resourceForm } from '../forms/schema';
+import { ElementTree } from '../forms/tree';
 import { formatTime, t } from '../i18n';
 import { serviceState } from '../model/health';
-import { counterpart, descendants, domainOf, fullName, nameOf, servicesOf, usersOf } from '../model/tree';
+import { branchesOf, type NestingRule } from '../model/moves';
+import { pathOfUse, runOrder } from '../model/resources';
+import {
+  counterpart,
+  descendants,
+  domainOf,
+  fullName,
+  nameOf,
+  preferredNodes,
+  servicesOf,
+  shortName,
+  usersOf,
+} from '../model/tree';
 import { api, inCluster } from '../state/api';
-import { activeRoot, draftRoot } from '../state/draft';
-import { live, serviceStatus } from '../state/live';
+import { activeRoot, catalogue, draftRoot } from '../state/draft';
+import { live, pollRound, serviceStatus } from '../state/live';
 import { link } from '../state/router';
-import { type Service, type Tree } from '../types';
-import { Loaded, Note, Section, State, Table, Time } from '../ui/parts';
+import { type Explanation, type Tree } from '../types';
+import { Facts, Note, Section, State, Table, Time, useResult } from '../ui/parts';
+import { ServiceHistory } from './activity';
 import { Collection, Detail } from './collection';
 import { describeDomain } from './configuration';
 import { BulkServiceActions, OperationButton, ServiceActions } from './operations';
-
-interface Explanation {
-  waitsFor: string;
-  nodes: { name: string; score: string; why: string }[];
-  decisions: { when: number; what: string; why: string }[];
-}
+import { problems } from './overview';
 
 function stateOf(element: Tree) {
   const service = serviceStatus(fullName(element));
@@ -60,6 +70,7 @@ export function Services() {
       heads={[
         ...(live.value ? [t('State'), t('Node'), t('Restarts'), t('Last change')] : []),
         t('Failover domain'),
+        t('Preferred'),
         t('Recovery'),
         t('Autostart'),
         t('Resources'),
@@ -67,13 +78,18 @@ export function Services() {
       row={(one) => [
         ...(live.value
           ? [
-              <State word={stateOf(one)!} />,
+              <>
+                <State word={stateOf(one)!} />{' '}
+                {serviceStatus(fullName(one))?.frozen && <State word={t('frozen')} tone="warn" />}
+                {serviceStatus(fullName(one))?.partial && <State word={t('partly failed')} tone="warn" />}
+              </>,
               serviceStatus(fullName(one))?.owner,
               serviceStatus(fullName(one))?.restarts,
               <Time ms={serviceStatus(fullName(one))?.sinceMs ?? 0} />,
             ]
           : []),
         one.attributes.domain ?? t('any node'),
+        preferredNodes(one).join(', '),
         t(one.attributes.recovery ?? 'restart'),
         /^(0|no)$/.test(one.attributes.autostart) ? t('no') : t('yes'),
         descendants(one)
@@ -89,6 +105,15 @@ function ServiceDetail({ element }: { element: Tree }) {
   const service = serviceStatus(fullName(element));
   const state = stateOf(element);
   const domain = domainOf(element);
+  // Why a service waits is part of its explanation.
+  const problem =
+    /started|failed|unknown/.test(state ?? '') && problems.value.find((one) => one.page[1] === fullName(element));
+  // A resource can fail and recover without a change of its service.
+  const { result } = useResult(
+    async () => service && api<Explanation>('GET', inCluster('/explain?service=' + encodeURIComponent(service.name))),
+    JSON.stringify([service, live.value?.status.nodes, service && pollRound.value]),
+  );
+  const why = result instanceof Error ? undefined : result?.data;
   return (
     <Detail
       element={element}
@@ -98,12 +123,19 @@ function ServiceDetail({ element }: { element: Tree }) {
         service && state === 'started' ? t('Runs on {0} since {1}.', service.owner, formatTime(service.sinceMs)) : ''
       }
     >
-      {element.children.length > 0 && (
-        <Section title={t('Resources')}>
-          <Outline parent={element} />
-        </Section>
+      {problem && (
+        <Note tone={problem.tone}>
+          <b>{problem.title}</b>
+          <p>{problem.advice}</p>
+        </Note>
       )}
-      {service && <Reasons service={service} />}
+      {branchesOf(element).length > 0 && (
+        <ResourceTree top={element} states={state === 'unknown' ? [] : why?.resources} />
+      )}
+      <Dependencies element={element} />
+      {result instanceof Error && <Note tone="error">{result.message}</Note>}
+      {why && <Reasons why={why} />}
+      {service && <ServiceHistory name={service.name} />}
       {domain && (
         <Section title={t('Failover domain')}>
           <p>{describeDomain(domain)}</p>
@@ -117,58 +149,85 @@ function ServiceDetail({ element }: { element: Tree }) {
   );
 }
 
-function Outline({ parent }: { parent: Tree }) {
-  const parts = parent.children.filter((child) => child.name !== 'action');
+const mayNest: NestingRule = (parent, child) => !resourceForm(parent.name)?.forbidden.includes(child.name);
+
+function ResourceTree({ top, states }: { top: Tree; states: Explanation['resources'] }) {
+  const types = catalogue.value!.resources;
+  const [starts, stops] = [runOrder(top, 'start', types), runOrder(top, 'stop', types)];
+  function detail(use: Tree) {
+    const state = counterpart(use, activeRoot())
+      ? states?.find((one) => one.path === pathOfUse(use, types))?.state
+      : live.value && 'not applied';
+    return (
+      <>
+        {state && <State word={state} tone={{ disabled: 'warn', stopped: 'off' }[state]} />}
+        <span class="muted push">{t('start {0} · stop {1}', starts.indexOf(use) + 1, stops.indexOf(use) + 1)}</span>
+      </>
+    );
+  }
   return (
-    <ul class="outline">
-      {parts.map((part) => (
-        <li>
-          <code class="muted">{part.name}</code>{' '}
-          {part.attributes.ref ? <a href={link('resources', fullName(part))}>{nameOf(part)}</a> : nameOf(part)}
-          {part.children.length > 0 && <Outline parent={part} />}
-        </li>
-      ))}
-    </ul>
+    <Section title={t('Resources')}>
+      <ElementTree top={top} rule={mayNest} detail={detail} />
+    </Section>
   );
 }
 
-function Reasons({ service }: { service: Service }) {
-  const { nodes, configVersion } = live.value!.status;
+/** Links to services, each with its state. */
+export const ServiceLinks = ({ elements }: { elements: Tree[] }) => (
+  <div class="actions">
+    {elements.map((one) => (
+      <span>
+        <a href={link('services', fullName(one))}>{nameOf(one)}</a> {live.value && <State word={stateOf(one)!} />}
+      </span>
+    ))}
+  </div>
+);
+
+function Dependencies({ element }: { element: Tree }) {
+  const needs = (one: Tree, other: Tree) => shortName(one.attributes.depend ?? '') === shortName(fullName(other));
+  const links = (test: (one: Tree) => boolean) => {
+    const found = servicesOf(draftRoot()).filter(test);
+    return found.length ? <ServiceLinks elements={found} /> : '';
+  };
   return (
-    <Loaded
-      from={() => api<Explanation>('GET', inCluster('/explain?service=' + encodeURIComponent(service.name)))}
-      version={JSON.stringify([service, nodes, configVersion])}
-    >
-      {(why) => (
-        <>
-          {why.waitsFor && <Note tone="warn">{why.waitsFor}</Note>}
-          <div class="halves">
-            <Section title={t('Where it can run')}>
-              <Table
-                heads={[t('Node'), t('Reason')]}
-                items={why.nodes}
-                row={(node) => [
-                  node.name,
-                  <>
-                    <State
-                      word={node.score === 'illegal' ? t('not allowed') : t('possible')}
-                      tone={node.score === 'illegal' ? 'off' : 'ok'}
-                    />{' '}
-                    <span class="muted">({node.why})</span>
-                  </>,
-                ]}
-              />
-            </Section>
-            <Section title={t('Latest decisions')}>
-              <Table
-                heads={[t('Time'), t('Decision'), t('Reason')]}
-                items={why.decisions.slice(-5).reverse()}
-                row={(one) => [<Time ms={one.when * 1000} />, one.what, one.why]}
-              />
-            </Section>
-          </div>
-        </>
-      )}
-    </Loaded>
+    <Facts
+      rows={[
+        [t('Depends on'), links((one) => needs(element, one))],
+        [t('Needed by'), links((one) => needs(one, element))],
+      ]}
+    />
+  );
+}
+
+function Reasons({ why }: { why: Explanation }) {
+  return (
+    <>
+      {why.waitsFor && <Note tone="warn">{why.waitsFor}</Note>}
+      <div class="halves">
+        <Section title={t('Where it can run')}>
+          <Table
+            heads={[t('Node'), t('Reason')]}
+            items={why.nodes}
+            row={(node) => [
+              node.name,
+              <>
+                <State
+                  word={node.score === 'illegal' ? t('not allowed') : t('possible')}
+                  tone={node.score === 'illegal' ? 'off' : 'ok'}
+                />{' '}
+                <span class="muted">({node.why})</span>
+              </>,
+            ]}
+          />
+        </Section>
+        <Section title={t('Latest decisions')}>
+          <Table
+            heads={[t('Time'), t('Decision'), t('Reason')]}
+            items={why.decisions.slice(-5).reverse()}
+            row={(one) => [<Time ms={one.when * 1000} />, one.what, one.why]}
+          />
+        </Section>
+      </div>
+    </>
   );
 }

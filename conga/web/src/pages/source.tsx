@@ -1,11 +1,14 @@
 // cluster.conf as text. The editor is loaded when this page is opened.
 import { effect } from '@preact/signals';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { ImportButton } from '../forms/convert';
-import { t } from '../i18n';
+import { language, t } from '../i18n';
+import { descendants, formPageOf, nameOf } from '../model/tree';
 import { may, showFailure } from '../state/api';
-import { catalogue, draft, draftRequest, pendingEdits } from '../state/draft';
-import { Findings, Head, Loaded } from '../ui/parts';
+import { catalogue, draft, draftRequest, draftRoot, pendingEdits } from '../state/draft';
+import { go, link, route } from '../state/router';
+import { type Tree } from '../types';
+import { Button, Findings, Head, Loaded, Section, usePaging } from '../ui/parts';
 
 type EditorModule = typeof import('../xml-editor');
 
@@ -19,25 +22,65 @@ export const Source = () => (
     >
       <ImportButton />
     </Head>
-    <Loaded from={() => import('../xml-editor')}>{(module) => <Editor module={module} />}</Loaded>
-    <div aria-live="polite">
-      <Findings items={draft.value!.findings} />
-    </div>
+    <Loaded from={() => import('../xml-editor')}>{(module) => <Editor key={language.value} module={module} />}</Loaded>
   </>
 );
 
+/** By CodeMirror's own words. */
+const searchPhrases = () => ({
+  Find: t('Find'),
+  Replace: t('Replace'),
+  next: t('next'),
+  previous: t('previous'),
+  all: t('all'),
+  'match case': t('match case'),
+  regexp: t('pattern'),
+  'by word': t('whole words'),
+  replace: t('replace'),
+  'replace all': t('replace all'),
+  close: t('Close'),
+});
+
+/** Sections and their objects. */
+function Outline({ parent }: { parent: Tree }) {
+  const [shown, more] = usePaging(parent.children);
+  return (
+    <>
+      <ul class="outline">
+        {shown.map((one) => (
+          <li>
+            <a href={link('source', String(one.line))}>
+              {one.name} {nameOf(one)}
+            </a>
+            {one.children.length > 0 && formPageOf(one).length < 2 && <Outline parent={one} />}
+          </li>
+        ))}
+      </ul>
+      {more}
+    </>
+  );
+}
+
+function showForm(line: number) {
+  const root = draftRoot();
+  if (!root) throw new Error(t('The draft is not well-formed XML.'));
+  go(link(...formPageOf(descendants(root).findLast((one) => one.line <= line) ?? root)));
+}
+
 function Editor({ module }: { module: EditorModule }) {
   const host = useRef<HTMLDivElement>(null);
+  const controls = useRef<ReturnType<EditorModule['createEditor']>>(null);
   useLayoutEffect(() => {
     let timer = 0;
     /** Whether the editor holds text that the server has not accepted. It is never overwritten then. */
     let unsaved = false;
     let revision = '';
-    const editor = module.createEditor(host.current!, catalogue.value!, may('EDIT'), () => {
+    const editor = module.createEditor(host.current!, catalogue.value!, may('EDIT'), searchPhrases(), () => {
       unsaved = true;
       clearTimeout(timer);
       timer = setTimeout(save, SAVE_AFTER_MS);
     });
+    controls.current = editor;
     let saving = Promise.resolve();
     function save() {
       timer = 0;
@@ -66,5 +109,32 @@ function Editor({ module }: { module: EditorModule }) {
       editor.destroy();
     };
   }, []);
-  return <div class="editor" ref={host} />;
+  useEffect(() => {
+    const line = parseInt(route.value[3]);
+    if (line) controls.current!.goTo(line);
+  }, [route.value]);
+  return (
+    <div class="split">
+      <div class="rows">
+        <div class="actions">
+          <Button onClick={() => controls.current!.find()}>{t('Find')}</Button>
+          <Button needs="EDIT" onClick={() => controls.current!.indent()}>
+            {t('Indent selection')}
+          </Button>
+          <Button onClick={() => showForm(controls.current!.line())}>{t('Show form')}</Button>
+        </div>
+        <div class="editor" ref={host} />
+        <div aria-live="polite">
+          <Findings items={draft.value!.findings} />
+        </div>
+      </div>
+      {draftRoot() && (
+        <Section title={t('Outline')}>
+          <div class="contents">
+            <Outline parent={draftRoot()} />
+          </div>
+        </Section>
+      )}
+    </div>
+  );
 }

@@ -2,13 +2,13 @@
 import { signal } from '@preact/signals';
 import { type ComponentChildren } from 'preact';
 import { transports } from '../forms/convert';
-import { compareNames, t } from '../i18n';
+import { t } from '../i18n';
 import { transportOf } from '../model/conversions';
-import { serviceState, toneOf } from '../model/health';
+import { serviceState, toneOf, worstFirst } from '../model/health';
 import {
   devicesOf,
   domainOf,
-  findAll,
+  fenceUses,
   fullName,
   named,
   nameOf,
@@ -23,7 +23,8 @@ import { activeRoot } from '../state/draft';
 import { live, serviceStatus } from '../state/live';
 import { link } from '../state/router';
 import { type ClusterNode, type Service, type Tree } from '../types';
-import { Head, Section, State, usePaging, Waiting } from '../ui/parts';
+import { download, toPng, toSvg } from '../ui/download';
+import { Button, Head, NodeGrid, Section, State, usePaging, Waiting } from '../ui/parts';
 import { askToPlace, isMovable, takesServices } from './operations';
 import { problems } from './overview';
 
@@ -39,6 +40,13 @@ function obstacle(service: Service, node: ClusterNode) {
   return takesServices(node) ? '' : t('takes no services');
 }
 
+function picture() {
+  const diagram = document.querySelector('.topology')!;
+  // The column of titles would otherwise cover a node.
+  diagram.scrollLeft = 0;
+  return toSvg(diagram.firstElementChild!);
+}
+
 export function Topology() {
   const { status } = live.value!;
   const root = activeRoot();
@@ -49,68 +57,60 @@ export function Topology() {
   const unplaced = status.services.filter((service) => !service.owner);
   return (
     <>
-      <Head title={t('Topology')} lead={t('To move a service, drag it to a node, or focus it and press M.')} />
+      <Head title={t('Topology')} lead={t('To move a service, drag it to a node, or focus it and press M.')}>
+        <Button onClick={() => download(status.cluster + '.svg', picture())}>{t('Export {0}', 'SVG')}</Button>
+        <Button onClick={async () => download(status.cluster + '.png', await toPng(picture()))}>
+          {t('Export {0}', 'PNG')}
+        </Button>
+      </Head>
       <div class="stack">
-        <div
-          class="topology scroll"
-          tabIndex={0}
-          role="region"
-          aria-label={t('Topology')}
-          style={{ '--nodes': status.nodes.length }}
-        >
-          <table>
-            <colgroup>
-              <col />
-            </colgroup>
-            <tbody>
-              {devicesOf(root).map((device) => (
-                <Wire
-                  title={nameOf(device)}
-                  detail={device.attributes.agent}
-                  href={link('fencing', fullName(device))}
-                  tap={(node) => outlet(device, named(nodesOf(root), node.name))}
-                />
-              ))}
-              <tr>
-                <th scope="row">
-                  {t('Nodes')}
-                  <small>{t('Votes: {0} present, {1} needed.', status.quorum.votes, status.quorum.needed)}</small>
-                </th>
-                {status.nodes.map((node) => (
-                  <th scope="col">
-                    <Host node={node} />
-                  </th>
-                ))}
-              </tr>
+        <NodeGrid kind="topology" label={t('Topology')} nodes={status.nodes.length}>
+          {' '}
+          <tbody>
+            {devicesOf(root).map((device) => (
               <Wire
-                title={t('Network')}
-                detail={`${transports().find(([key]) => key === transport)?.[1] ?? transport} ${transport ? '' : address}`}
-                href={link('quorum')}
-                tap={(node) => (
-                  <State
-                    word={(node.state === 'member' && node.addresses[0]) || node.state}
-                    tone={toneOf(node.state)}
-                  />
-                )}
+                title={nameOf(device)}
+                detail={device.attributes.agent}
+                href={link('fencing', fullName(device))}
+                tap={(node) => outlet(device, named(nodesOf(root), node.name))}
               />
-              {disk && (
-                <Wire
-                  title={t('Quorum disk')}
-                  detail={disk.attributes.label ?? disk.attributes.device}
-                  href={link('quorum')}
-                  tap={(node) =>
-                    node.name === status.node && (
-                      <State
-                        word={`${t('Votes')}: ${Math.max(0, status.quorum.deviceVotes)}`}
-                        tone={status.quorum.deviceVotes > 0 ? 'ok' : 'warn'}
-                      />
-                    )
-                  }
-                />
+            ))}
+            <tr>
+              <th scope="row">
+                {t('Nodes')}
+                <small>{t('Votes: {0} present, {1} needed.', status.quorum.votes, status.quorum.needed)}</small>
+              </th>
+              {status.nodes.map((node) => (
+                <th scope="col">
+                  <Host node={node} />
+                </th>
+              ))}
+            </tr>
+            <Wire
+              title={t('Network')}
+              detail={`${transports().find(([key]) => key === transport)?.[1] ?? transport} ${transport ? '' : address}`}
+              href={link('quorum')}
+              tap={(node) => (
+                <State word={(node.state === 'member' && node.addresses[0]) || node.state} tone={toneOf(node.state)} />
               )}
-            </tbody>
-          </table>
-        </div>
+            />
+            {disk && (
+              <Wire
+                title={t('Quorum disk')}
+                detail={disk.attributes.label ?? disk.attributes.device}
+                href={link('quorum')}
+                tap={(node) =>
+                  node.name === status.node && (
+                    <State
+                      word={`${t('Votes')}: ${Math.max(0, status.quorum.deviceVotes)}`}
+                      tone={status.quorum.deviceVotes > 0 ? 'ok' : 'warn'}
+                    />
+                  )
+                }
+              />
+            )}
+          </tbody>
+        </NodeGrid>
         {unplaced.length > 0 && (
           <Section title={t('Not running')}>
             <Chips services={unplaced} />
@@ -122,7 +122,7 @@ export function Topology() {
 }
 
 function outlet(device: Tree, node?: Tree) {
-  const uses = findAll(node, 'fence/method/device').filter((use) => nameOf(use) === nameOf(device));
+  const uses = fenceUses(node).filter((use) => nameOf(use) === nameOf(device));
   const ports = [...new Set(uses.map(portOf))].join(', ');
   return uses.length > 0 && (ports ? `${t('Port')} ${ports}` : t('Fencing'));
 }
@@ -175,11 +175,7 @@ function Host({ node }: { node: ClusterNode }) {
 }
 
 function Chips({ services }: { services: Service[] }) {
-  const calm = (service: Service) => Number(service.state === 'started');
-  const [shown, more] = usePaging(
-    services.toSorted((a, b) => calm(a) - calm(b) || compareNames(a.name, b.name)),
-    MOST_CHIPS,
-  );
+  const [shown, more] = usePaging(worstFirst(live.value!.status, services), MOST_CHIPS);
   return (
     <div class="actions">
       {shown.map((service) => (

@@ -13,6 +13,7 @@ export const banner = signal<{ tone: string; text: string } | undefined>(undefin
 
 export const isFile = () => about.value.mode === 'file';
 export const inCluster = (path: string) => '/clusters/' + encodeURIComponent(clusterName.peek()) + path;
+export const atNode = (name: string, path: string) => inCluster(`/nodes/${encodeURIComponent(name)}/${path}`);
 export const may = (permission: string) =>
   ['*', clusterName.value].some((scope) => session.value?.permissions[scope]?.includes(permission));
 

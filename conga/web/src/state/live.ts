@@ -13,6 +13,9 @@ export const isStale = computed(() => !!(live.value ?? allClusters.value) && now
 
 setInterval(() => (now.value = Date.now()), 1000);
 
+/** Changes every 5 s, for data that no event announces. */
+export const pollRound = computed(() => Math.floor(now.value / 5000));
+
 /** A patch is a whole state, except that it has only the services that changed. */
 function patched(before: ClusterState, patch: ClusterState) {
   const changed = new Map(patch.status.services.map((one) => [one.name, one]));

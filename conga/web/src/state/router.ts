@@ -1,5 +1,6 @@
 // The address bar as a signal. A cluster's pages are /c/CLUSTER/PAGE/NAME.
 import { computed, signal } from '@preact/signals';
+import { useState } from 'preact/hooks';
 
 const readAddress = () => location.pathname.split('/').slice(1).map(decodeURIComponent);
 
@@ -16,6 +17,19 @@ export function go(address: string, replace = false) {
     document.getElementById('main')?.focus();
     scrollTo(0, 0);
   }
+}
+
+/** A page's setting that is kept in the address, so that a view can be shared. */
+export function useQuery(name: string): [string, (value: string) => void] {
+  const [value, setValue] = useState(new URLSearchParams(location.search).get(name) ?? '');
+  function change(next: string) {
+    const address = new URL(location.href);
+    if (next) address.searchParams.set(name, next);
+    else address.searchParams.delete(name);
+    history.replaceState(null, '', address);
+    setValue(next);
+  }
+  return [value, change];
 }
 
 addEventListener('popstate', () => (route.value = readAddress()));

@@ -1,9 +1,11 @@
 // Small components that all pages use.
 import { type ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { formatTime, t } from '../i18n';
+import { formatAge, formatTime, t } from '../i18n';
 import { toneOf } from '../model/health';
 import { may, showFailure } from '../state/api';
+import { now } from '../state/live';
+import { link } from '../state/router';
 import { type Finding } from '../types';
 
 export interface Parent {
@@ -111,17 +113,20 @@ export function Table<T>({
   items,
   row,
   empty,
+  cards = heads.length > 4,
 }: {
   heads: string[];
   items: T[];
   row: (item: T, index: number) => ComponentChildren[];
   empty?: string;
+  /** Whether each row becomes a card on a phone. */
+  cards?: boolean;
 }) {
   const [shown, more] = usePaging(items);
   if (!items.length) return <p class="empty">{empty ?? t('Nothing yet.')}</p>;
   return (
     <div class="scroll" tabIndex={0}>
-      <table class="list">
+      <table class={cards ? 'list cards' : 'list'}>
         <thead>
           <tr>
             {heads.map((head) => (
@@ -131,7 +136,11 @@ export function Table<T>({
         </thead>
         <tbody>
           {shown.map((item, index) => (
-            <tr>{row(item, index).map((cell, column) => (column ? <td>{cell}</td> : <th scope="row">{cell}</th>))}</tr>
+            <tr>
+              {row(item, index).map((cell, column) =>
+                column ? <td data-head={heads[column]}>{cell}</td> : <th scope="row">{cell}</th>,
+              )}
+            </tr>
           ))}
         </tbody>
       </table>
@@ -155,6 +164,40 @@ export const Facts = ({ rows }: { rows: [string, ComponentChildren][] }) => (
 
 export const Time = ({ ms }: { ms: number }) => <span class="time">{formatTime(ms)}</span>;
 
+export const Age = ({ ms }: { ms: number }) => (
+  <span class="time" title={formatTime(ms)}>
+    {formatAge(now.value - ms)}
+  </span>
+);
+
+/** A table with a column of titles and one for each node. It scrolls sideways. */
+export const NodeGrid = ({ kind, label, nodes, children }: Parent & { kind: string; label: string; nodes: number }) => (
+  <div class={kind + ' scroll'} tabIndex={0} role="region" aria-label={label} style={{ '--nodes': nodes }}>
+    <table onKeyDown={moveFocus}>
+      <colgroup>
+        <col />
+      </colgroup>
+      {children}
+    </table>
+  </div>
+);
+
+/** An arrow key goes to the next cell in its direction that has a link or a button. */
+function moveFocus(event: KeyboardEvent) {
+  const cell = (event.target as Element).closest<HTMLTableCellElement>('td, th');
+  if (!cell || event.altKey || !event.key.startsWith('Arrow')) return;
+  const line = /Up|Down/.test(event.key)
+    ? [...cell.closest('table')!.rows].map((row) => row.cells[cell.cellIndex])
+    : [...cell.closest('tr')!.cells];
+  if (/Up|Left/.test(event.key)) line.reverse();
+  event.preventDefault();
+  line
+    .slice(line.indexOf(cell) + 1)
+    .map((one) => one.querySelector<HTMLElement>('a, button'))
+    .find(Boolean)
+    ?.focus();
+}
+
 export const Waiting = () => (
   <p class="muted" role="status">
     {t('Waiting for the answer…')}
@@ -172,7 +215,31 @@ export const Filter = ({ value, onInput }: { value?: string; onInput: (text: str
   />
 );
 
-/** Loads data, and again when `version` changes. The old data stays meanwhile; use `key` to drop it. */
+/** Loads data, and again when `version` changes. The old data stays meanwhile. */
+export function useResult<T>(from: () => Promise<T>, version: unknown) {
+  const [result, setResult] = useState<{ data: T } | Error | undefined>(undefined);
+  const [attempt, setAttempt] = useState(0);
+  const [requests] = useState({ sent: 0, answered: 0 });
+  useEffect(() => {
+    // An answer counts unless a newer one has come: a slow node must not starve a page that polls.
+    const number = ++requests.sent;
+    const accept = (answer: typeof result) => {
+      if (number < requests.answered) return;
+      requests.answered = number;
+      setResult(answer);
+    };
+    from().then((data) => accept({ data }), accept);
+  }, [version, attempt]);
+  return { result, reload: () => setAttempt((count) => count + 1) };
+}
+
+/** Data that a page can do without: undefined while it loads, and after a failure. */
+export function useOptional<T>(from: () => Promise<T | undefined>, version: unknown) {
+  const { result } = useResult(from, version);
+  return result instanceof Error ? undefined : result?.data;
+}
+
+/** Shows data once it is loaded, or the failure. Use `key` to drop the old data while new data loads. */
 export function Loaded<T>({
   from,
   version,
@@ -182,17 +249,7 @@ export function Loaded<T>({
   version?: unknown;
   children: (data: T, reload: () => void) => ComponentChildren;
 }) {
-  const [result, setResult] = useState<{ data: T } | Error | undefined>(undefined);
-  const [attempt, setAttempt] = useState(0);
-  const reload = () => setAttempt((count) => count + 1);
-  useEffect(() => {
-    let wanted = true;
-    from().then(
-      (data) => wanted && setResult({ data }),
-      (error) => wanted && setResult(error),
-    );
-    return () => void (wanted = false);
-  }, [version, attempt]);
+  const { result, reload } = useResult(from, version);
   if (result instanceof Error)
     return (
       <Note tone="error" action={<Button onClick={reload}>{t('Try again')}</Button>}>
@@ -202,34 +259,13 @@ export function Loaded<T>({
   return result ? <>{children(result.data, reload)}</> : <Waiting />;
 }
 
-export function Difference({ lines }: { lines: string[] }) {
-  let next = 0;
-  function line(text: string) {
-    const hunk = /^@@ .* \+(\d+)/.exec(text);
-    if (hunk) next = Number(hunk[1]);
-    return hunk ? (
-      <li class="gap" data-n="⋯" />
-    ) : (
-      <li class={{ '+': 'add', '-': 'cut' }[text[0]]} data-n={text[0] === '-' ? '' : next++}>
-        <i>{text[0]}</i>
-        <code>{text.slice(1)}</code>
-      </li>
-    );
-  }
-  return (
-    <div class="code" tabIndex={0}>
-      <ol>{lines.map(line)}</ol>
-    </div>
-  );
-}
-
 export const Findings = ({ items }: { items: Finding[] }) => (
   <>
     {items.map((one) => (
       <p class={'finding ' + toneOf(one.severity)}>
         <Icon name={toneOf(one.severity)} />
         <span>
-          {t('Line {0}', one.line)}: {one.what}
+          <a href={link('source', String(one.line))}>{t('Line {0}', one.line)}</a>: {one.what}
           {one.remedy && '; ' + one.remedy}
         </span>
       </p>

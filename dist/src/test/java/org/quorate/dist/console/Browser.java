@@ -34,8 +34,9 @@ final class Browser {
 
     /** Runs it in the network of a station, and answers its requests: the lines that begin with {@code @}. */
     static void run(Station station, String scenario, UnaryOperator<String> requests) throws Exception {
-        var process = station.start("timeout", "600", onPath("node").orElseThrow(),
-                WEB.resolve("test/" + scenario).toString(), onPath("chromium").orElseThrow(), PICTURES.toString());
+        var process = station.start("timeout", "900", onPath("node").orElseThrow(),
+                WEB.resolve("test/" + scenario).toString(), onPath("chromium").orElseThrow(), PICTURES.toString(),
+                System.getProperty("quorate.tour", "false"));
         try (var out = process.inputReader(); var in = new PrintWriter(process.outputWriter(), true)) {
             for (String line = out.readLine(); line != null; line = out.readLine()) {
                 if (line.startsWith("@")) {

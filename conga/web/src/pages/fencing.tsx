@@ -1,0 +1,204 @@
+// Fence devices, the methods of each node, and when they were last shown to work.
+import { signal } from '@preact/signals';
+import { AddDevice } from '../forms/add';
+import { ElementTree } from '../forms/tree';
+import { t } from '../i18n';
+import {
+  devicesOf,
+  fenceUses,
+  findAll,
+  fullName,
+  named,
+  nameOf,
+  nodesOf,
+  ownerOf,
+  portOf,
+  usersOf,
+} from '../model/tree';
+import { api, inCluster, isFile, may } from '../state/api';
+import { draft, draftRoot, loadDraft } from '../state/draft';
+import { link } from '../state/router';
+import { type Attributes, type Tree } from '../types';
+import { ask, Dialog } from '../ui/dialog';
+import { Age, Button, Loaded, Section, State, Table, useOptional } from '../ui/parts';
+import { Collection, Detail } from './collection';
+import { FenceDrill } from './operations';
+
+interface Proof {
+  node: string;
+  device: string;
+  atMs: number;
+  state: string;
+}
+
+/** After this time, a test counts as old. */
+const PROOF_MS = 30 * 86_400_000;
+
+const testsDone = signal(0);
+
+/** The latest tests of the draft's settings. Only luci keeps them. */
+export const useProofs = () =>
+  useOptional(
+    async () => (isFile() ? undefined : api<Proof[]>('GET', inCluster('/fence-proofs'))),
+    draft.value!.revision + testsDone.value,
+  );
+
+/** The worst result for these uses of devices, or else the age of the oldest test. */
+export function ProofAge({ proofs, uses }: { proofs?: Proof[]; uses: Tree[] }) {
+  const automatic = uses.filter(
+    (use) => named(devicesOf(draftRoot()), nameOf(use))?.attributes.agent !== 'fence_manual',
+  );
+  if (uses.length && !automatic.length) return <State word={t('waits for a person')} tone="warn" />;
+  if (!proofs || !uses.length) return null;
+  const found = automatic.flatMap((use) =>
+    proofs.filter((one) => one.device === nameOf(use) && one.node === nameOf(ownerOf(use))),
+  );
+  const failed = found.find((one) => one.state === 'unknown');
+  if (failed)
+    return (
+      <span>
+        <State word={t('test failed')} tone="error" /> <Age ms={failed.atMs} />
+      </span>
+    );
+  if (found.length < automatic.length) return <State word={t('not tested')} tone="warn" />;
+  if (found.some((one) => one.state === 'unasked')) return <State word={t('cannot be queried')} tone="unknown" />;
+  const oldest = Math.min(...found.map((one) => one.atMs));
+  return (
+    <span>
+      <State word={t('answered')} tone={Date.now() - oldest > PROOF_MS ? 'warn' : 'ok'} /> <Age ms={oldest} />
+    </span>
+  );
+}
+
+export function FenceMethods({ node, proofs }: { node: Tree; proofs?: Proof[] }) {
+  const devices = [...new Set(fenceUses(node).map(nameOf))];
+  return devices.length ? (
+    <Section
+      title={t('Fencing')}
+      action={
+        <div class="actions">
+          <FenceTest devices={devices} />
+          <FenceDrill name={nameOf(node)} />
+        </div>
+      }
+    >
+      <ElementTree
+        top={findAll(node, 'fence')[0]}
+        rule={(parent, child) => parent.name === child.parent!.name}
+        detail={(use) =>
+          use.name === 'device' && (
+            <>
+              <Outlet use={use} />
+              <ProofAge proofs={proofs} uses={[use]} />
+            </>
+          )
+        }
+      />
+    </Section>
+  ) : null;
+}
+
+const Outlet = ({ use }: { use: Tree }) => (
+  <span class="muted">
+    {portOf(use)} {use.attributes.action ?? use.attributes.option}
+  </span>
+);
+
+export function Fencing() {
+  const proofs = useProofs();
+  const uses = nodesOf(draftRoot()).flatMap(fenceUses);
+  return (
+    <Collection
+      title={t('Fencing')}
+      lead={t('A fence device cuts off a failed node. Assign it on the page of each node.')}
+      elements={devicesOf(draftRoot())}
+      addLabel={t('Add fence device')}
+      addDialog={<AddDevice />}
+      heads={[t('Agent'), t('Address'), t('Used by'), ...(proofs ? [t('Last test')] : [])]}
+      row={(one) => [
+        one.attributes.agent,
+        one.attributes.ip ?? one.attributes.ipaddr,
+        usersOf(one),
+        ...(proofs ? [<ProofAge proofs={proofs} uses={uses.filter((use) => nameOf(use) === nameOf(one))} />] : []),
+      ]}
+      detail={(element) => <Detail element={element} actions={<FenceTest devices={[nameOf(element)]} />} />}
+    >
+      <Coverage proofs={proofs} />
+    </Collection>
+  );
+}
+
+/** Each node's methods, in the order in which they are tried. */
+function Coverage({ proofs }: { proofs?: Proof[] }) {
+  const nodes = nodesOf(draftRoot());
+  const levels = [...Array(Math.max(1, ...nodes.map((node) => findAll(node, 'fence/method').length))).keys()];
+  const uses = (parent?: Tree) =>
+    findAll(parent, 'device').map((use) => (
+      <p>
+        {nameOf(use)} <Outlet use={use} />{' '}
+      </p>
+    ));
+  return (
+    <Section title={t('Coverage')}>
+      <Table
+        heads={[t('Node'), ...levels.map((level) => t('Method {0}', level + 1)), t('Unfencing')]}
+        items={nodes}
+        row={(node) => [
+          <a href={link('nodes', fullName(node))}>{nameOf(node)}</a>,
+          ...levels.map((level) =>
+            level || fenceUses(node).length ? (
+              <>
+                {uses(findAll(node, 'fence/method')[level])}
+                <ProofAge proofs={proofs} uses={findAll(findAll(node, 'fence/method')[level], 'device')} />
+              </>
+            ) : (
+              <State word="none" tone="warn" />
+            ),
+          ),
+          uses(findAll(node, 'unfence')[0]),
+        ]}
+      />
+    </Section>
+  );
+}
+
+function FenceTest({ devices }: { devices: string[] }) {
+  const ofDraft = may('APPLY');
+  async function test() {
+    await loadDraft();
+    const answers: Attributes[] = [];
+    for (const device of devices) {
+      const some = await api<Attributes[]>('POST', inCluster(ofDraft ? '/draft/fence-test' : '/fence-test'), {
+        device,
+      });
+      answers.push(...some.map((one) => ({ ...one, device })));
+      testsDone.value++;
+    }
+    return answers;
+  }
+  const dialog = (
+    <Dialog title={t('Test of {0}', devices.join(', '))}>
+      <p>{t('The device is asked for the state of each node. Nothing is switched.')}</p>
+      <Loaded from={test}>
+        {(answers) => (
+          <Table
+            heads={[t('Node'), t('State'), t('Device')]}
+            items={answers}
+            row={(one) => [
+              one.node,
+              <>
+                <State word={one.state} /> {one.why}
+              </>,
+              one.device,
+            ]}
+          />
+        )}
+      </Loaded>
+    </Dialog>
+  );
+  return (
+    <Button needs={ofDraft ? 'APPLY' : 'FENCE'} onClick={() => ask(dialog)}>
+      {t('Test connection')}
+    </Button>
+  );
+}
