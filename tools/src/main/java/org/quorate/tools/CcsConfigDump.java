@@ -13,6 +13,7 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.Preload;
 import org.quorate.tools.cli.Program;
 
 /** {@code ccs_config_dump}: prints the configuration in force, or the file's where no ccsd runs. */
@@ -40,6 +41,7 @@ public final class CcsConfigDump {
 
     /** Runs it. */
     public static void main(String[] args) {
+        Preload.wire();
         Program.exit(new CcsConfigDump(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 

@@ -16,6 +16,7 @@ import org.quorate.system.Paths;
 import org.quorate.tools.ccs.query.ConfQuery;
 import org.quorate.tools.ccs.query.Descriptors;
 import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.Preload;
 import org.quorate.tools.cli.Program;
 import org.quorate.wire.RefusedException;
 
@@ -52,6 +53,7 @@ public final class CcsTest {
 
     /** Runs it. */
     public static void main(String[] args) {
+        Preload.wire();
         Program.exit(new CcsTest(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 
@@ -158,6 +160,7 @@ public final class CcsTest {
     }
 
     private int get(String name, List<String> arguments, boolean list) throws IOException {
+        ConfQuery.preload();
         int descriptor = number(arguments);
         Optional<Descriptors.State> state = descriptors.look(descriptor, System.currentTimeMillis());
         if (state.isEmpty()) {

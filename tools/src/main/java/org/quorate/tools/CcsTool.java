@@ -16,6 +16,7 @@ import org.quorate.tools.ccs.VersionCommands;
 import org.quorate.tools.ccs.edit.Edits;
 import org.quorate.tools.ccs.query.Queries;
 import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.Preload;
 import org.quorate.tools.cli.Program;
 import org.quorate.wire.peer.ClusterKey;
 import org.quorate.wire.peer.ClusterKeyException;
@@ -59,7 +60,6 @@ public final class CcsTool {
     private final PrintStream err;
     private final Updates updates;
     private final VersionCommands records;
-    private final Edits edits;
 
     CcsTool(Paths paths, PrintStream out, PrintStream err) {
         this.paths = paths;
@@ -67,11 +67,11 @@ public final class CcsTool {
         this.err = err;
         this.updates = new Updates(paths, out, err);
         this.records = new VersionCommands(paths, out, err);
-        this.edits = new Edits(paths, out, err, updates);
     }
 
     /** Runs it. */
     public static void main(String[] args) {
+        Preload.wire();
         Program.exit(new CcsTool(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 
@@ -98,9 +98,14 @@ public final class CcsTool {
             case "diff" -> records.diff(arguments);
             case "genkey" -> generateKey(arguments.isEmpty() ? paths.authKey() : Path.of(arguments.getFirst()));
             case "query" -> Queries.run(paths, arguments, out, err);
-            default -> edits.knows(command) ? edits.run(command, arguments)
-                    : fail("Unknown command, " + command + ".\nTry 'ccs_tool help' for help.");
+            default -> edit(command, arguments);
         };
+    }
+
+    private int edit(String command, List<String> arguments) {
+        var edits = new Edits(paths, out, err, updates);
+        return edits.knows(command) ? edits.run(command, arguments)
+                : fail("Unknown command, " + command + ".\nTry 'ccs_tool help' for help.");
     }
 
     private int generateKey(Path file) {

@@ -14,6 +14,7 @@ import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.Preload;
 import org.quorate.tools.cli.Printf;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.service.ClustatFilter;
@@ -85,6 +86,7 @@ public final class Clustat {
 
     /** Runs it. */
     public static void main(String[] args) {
+        Preload.wire();
         var times = ClockText.local();
         int columns = columnsOf(System.getProperty("quorate.terminal", ""));     // set by the launcher
         Program.exit(new Clustat(Paths.ofSystem(), System.out, System.err, columns, InstantSource.system(), times)

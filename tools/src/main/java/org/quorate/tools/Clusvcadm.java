@@ -19,6 +19,7 @@ import org.quorate.cli.CommandLine;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.Preload;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.cli.WaitReporter;
 import org.quorate.tools.cman.ClusterWaits;
@@ -78,6 +79,7 @@ public final class Clusvcadm {
 
     /** Runs it. */
     public static void main(String[] args) {
+        Preload.wire();
         Program.exit(new Clusvcadm(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 

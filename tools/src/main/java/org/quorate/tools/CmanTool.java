@@ -12,6 +12,7 @@ import org.quorate.api.cman.CmanReply;
 import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.ClockText;
+import org.quorate.tools.cli.Preload;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.cman.Changes;
 import org.quorate.tools.cman.CmanDaemon;
@@ -91,6 +92,7 @@ public final class CmanTool {
 
     /** Runs it. */
     public static void main(String[] args) {
+        Preload.wire();
         Program.exit(new CmanTool(Paths.ofSystem(), System.getenv(), System.out, System.err).run(List.of(args)));
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.ClockText;
+import org.quorate.tools.cli.Preload;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.fence.Polling;
 
@@ -20,6 +21,7 @@ public final class TrainingCommands {
 
     /** Runs the named groups, {@code status} and {@code config}, and ignores their exit status. */
     public static void main(String[] groups) {
+        Preload.wire();
         if (List.of(groups).contains("status")) {
             askDaemons(Paths.ofSystem(), System.out, System.err);
         }

@@ -25,7 +25,7 @@ public final class ClockText {
     /** Formats times in the system's zone, and starts loading it so that it is ready when a daemon has answered. */
     public static ClockText local() {
         var times = new ClockText(TimeZone::getDefault);
-        Thread.ofPlatform().daemon().name("time-zone").start(() -> times.at(0));
+        Preload.start(() -> times.at(0));
         return times;
     }
 

@@ -11,6 +11,8 @@ import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
 import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Location;
+import org.quorate.tools.cli.Preload;
 import org.w3c.dom.Attr;
 import org.w3c.dom.Document;
 import org.w3c.dom.Node;
@@ -35,6 +37,12 @@ public final class ConfQuery {
             throw new IllegalStateException("the JDK's default XML parser is unavailable", impossible);
         }
         document.appendChild(node(root));
+    }
+
+    /** Starts to initialize the JDK's XPath, which takes as long as fetching the configuration. */
+    public static void preload() {
+        var empty = new Element("cluster", List.of(), List.of(), "", new Location(1, 1));
+        Preload.start(() -> new ConfQuery(empty).all("/cluster/@name"));
     }
 
     private Node node(Element element) {
@@ -91,7 +99,14 @@ public final class ConfQuery {
         }
     }
 
+    // Locked so that a query never initializes XPath's interdependent classes at the same time as the preload.
     private List<String> all(String expression, boolean withEmpty) {
+        synchronized (ConfQuery.class) {
+            return evaluate(expression, withEmpty);
+        }
+    }
+
+    private List<String> evaluate(String expression, boolean withEmpty) {
         if (expression.isBlank()) {
             throw new IllegalArgumentException("an empty expression");
         }

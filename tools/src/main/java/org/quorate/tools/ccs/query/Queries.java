@@ -25,6 +25,7 @@ public final class Queries {
             err.println("Usage: ccs_tool query [-n] <xpath>...");
             return 1;
         }
+        ConfQuery.preload();
         Optional<Element> root = configuration(paths);
         if (root.isEmpty()) {
             err.println("Query failed: " + Errno.ENODATA.words());
