@@ -23,6 +23,11 @@ public record Context(String name, Paths paths, List<String> arguments, boolean 
         return SystemLog.extendStart();
     }
 
+    /** Says what the daemon waits for: in the log, and to whoever is still waiting for its start. */
+    public void reportWait(String line) {
+        Daemon.reportWait(line);
+    }
+
     /** Ends the daemon in order, from any thread; returns at once. */
     public void stop(ExitStatus status, String why) {
         Daemon.stop(status, why);

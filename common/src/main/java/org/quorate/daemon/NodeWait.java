@@ -1,13 +1,10 @@
 package org.quorate.daemon;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.host.LocalNode;
-import org.quorate.system.AtomicFile;
+import org.quorate.system.StateLine;
 import org.quorate.time.Clock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,12 +27,15 @@ public final class NodeWait {
      * @throws StartFailure when this host is none of the cluster's, or its address does not come in time
      */
     public static ThisNode await(Context context, ClusterConfig config, LocalNode.Wish wish) throws StartFailure {
-        var file = context.paths().stateFolder().resolve("nodename");
-        String last = read(file);
+        var stored = new StateLine(context.paths().stateFolder().resolve("nodename"));
+        String last = stored.read();
         boolean known = config.node(last).isPresent() && wish.nodeName().orElse(last).equals(last);
         var node = known ? retry(context, config, wish) : ThisNode.find(config, wish);
-        if (!node.node().name().equals(last)) {
-            write(file, node.node().name());
+        try {
+            stored.write(node.node().name());
+        } catch (IOException failed) {
+            LOG.warn("{}: cannot write: {}; the next start will not wait for the network", stored.file(),
+                    failed.getMessage());
         }
         return node;
     }
@@ -49,29 +49,12 @@ public final class NodeWait {
             } catch (StartFailure missing) {
                 if (!missing.getMessage().equals(reported)) {
                     reported = missing.getMessage();
-                    Daemon.reportWait("waiting for the network: " + reported);
+                    context.reportWait("waiting for the network: " + reported);
                 }
                 if (!context.extendStart() && end.isBefore(Clock.MONOTONIC.now()) || Daemon.endsWithin(RETRY)) {
                     throw missing;
                 }
             }
-        }
-    }
-
-    private static String read(Path file) {
-        try {
-            return Files.readString(file).strip();
-        } catch (IOException firstStart) {
-            return "";
-        }
-    }
-
-    private static void write(Path file, String name) {
-        try {
-            Files.createDirectories(file.getParent());
-            AtomicFile.write(file, (name + "\n").getBytes(StandardCharsets.UTF_8), 0600);
-        } catch (IOException failed) {
-            LOG.warn("{}: cannot write: {}; the next start will not wait for the network", file, failed.getMessage());
         }
     }
 }

@@ -5,13 +5,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.NodeId;
@@ -28,7 +23,6 @@ import org.quorate.daemon.Logs;
 import org.quorate.daemon.Signals;
 import org.quorate.daemon.StartFailure;
 import org.quorate.qdisk.core.QuorumDisk;
-import org.quorate.qdisk.disk.DeviceScan;
 import org.quorate.qdisk.disk.SharedDisk;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
@@ -41,7 +35,6 @@ public final class Qdiskd {
     static final String NAME = "qdiskd";
 
     private static final Logger LOG = LoggerFactory.getLogger(Qdiskd.class);
-    private static final Duration OPEN_LIMIT = Duration.ofSeconds(30);
     private static final String HELP = """
               -d           log debug messages
               -Q           print nothing while running
@@ -70,26 +63,54 @@ public final class Qdiskd {
         }
         Signals.on("USR1", Logs::toggleDebug);
         try {
-            var source = new ConfigInForce(context.paths(), NAME, LOG::info);
-            var cluster = source.read();
+            var cluster = source(context).read();
             Logs.use(cluster.logging().of(NAME));
             var config = check(cluster);
             var self = status(context.paths());
             if (self.nodeId() > QuorumDiskConfig.MAX_NODES) {
                 throw new IOException("cmand still runs with node id " + self.nodeId() + "; restart cman");
             }
-            var disk = openOrLeave(context.paths(), config, cluster.name());
-            LOG.info("Quorum Partition: {} Label: {}", disk.path(), disk.label());
-            if (Files.isRegularFile(disk.path())) {
-                LOG.warn("{} is a file, not a block device: make sure that all nodes share it", disk.path());
-            }
-            var core = new QuorumDisk(new NodeId(self.nodeId()), cluster,
-                    config.cmanLabel().orElse(disk.path().toString()),
-                    new Random(System.currentTimeMillis() ^ System.nanoTime()), Clock.MONOTONIC.now());
-            return new QdiskLoop(context, source, self.nodeName(), config, core, disk).start();
+            return runOrWait(context, self, cluster, config);
         } catch (IOException | RefusedException failed) {
             throw new StartFailure(ExitStatus.NO_QUORUM_DISK, failed.getMessage());
         }
+    }
+
+    private static Closeable runOrWait(Context context, CmanReply.Status self, ClusterConfig cluster,
+            QuorumDiskConfig config) throws IOException, StartFailure {
+        var search = new DiskSearch(context.paths());
+        try {
+            return run(context, self, cluster, search.open(config, cluster.name()));
+        } catch (IOException unusable) {
+            if (config.reactions().stopCman()) {
+                leaveCluster(context.paths());
+            } else if (search.wasUsed(config)) {
+                return new LateDisk(context, search, (current, disk) -> run(context, self, current, disk))
+                        .await(unusable);
+            }
+            throw unusable;
+        }
+    }
+
+    private static Closeable run(Context context, CmanReply.Status self, ClusterConfig cluster, SharedDisk disk)
+            throws StartFailure {
+        LOG.info("Quorum Partition: {} Label: {}", disk.path(), disk.label());
+        if (Files.isRegularFile(disk.path())) {
+            LOG.warn("{} is a file, not a block device: make sure that all nodes share it", disk.path());
+        }
+        try {
+            var config = check(cluster);
+            var core = new QuorumDisk(new NodeId(self.nodeId()), cluster,
+                    config.cmanLabel().orElse(disk.path().toString()),
+                    new Random(System.currentTimeMillis() ^ System.nanoTime()), Clock.MONOTONIC.now());
+            return new QdiskLoop(context, source(context), self.nodeName(), config, core, disk).start();
+        } catch (IOException | RefusedException failed) {
+            throw new StartFailure(ExitStatus.NO_QUORUM_DISK, failed.getMessage());
+        }
+    }
+
+    private static ConfigInForce source(Context context) {
+        return new ConfigInForce(context.paths(), NAME, LOG::info);
     }
 
     private static QuorumDiskConfig check(ClusterConfig cluster) throws IOException {
@@ -111,32 +132,6 @@ public final class Qdiskd {
         } catch (IOException missing) {
             throw new IOException("cmand does not answer (" + missing.getMessage()
                     + "); start it first: cman_tool join", missing);
-        }
-    }
-
-    private static SharedDisk openOrLeave(Paths paths, QuorumDiskConfig config, String cluster) throws IOException {
-        try {
-            return open(paths, config, cluster);
-        } catch (IOException unusable) {
-            if (config.reactions().stopCman()) {
-                leaveCluster(paths);
-            }
-            throw unusable;
-        }
-    }
-
-    private static SharedDisk open(Paths paths, QuorumDiskConfig config, String cluster) throws IOException {
-        var path = config.label().isPresent() ? DeviceScan.of(paths).only(config.label().get())
-                : paths.at(config.device().orElseThrow());
-        var opening = new FutureTask<>(() -> SharedDisk.open(path, cluster));
-        Thread.ofPlatform().daemon().name("open").start(opening);
-        try {
-            return opening.get(OPEN_LIMIT.toSeconds(), TimeUnit.SECONDS);
-        } catch (ExecutionException failed) {
-            throw new IOException(failed.getCause().getMessage(), failed);
-        } catch (TimeoutException | InterruptedException hangs) {
-            throw new IOException(path + " gave no answer within " + OPEN_LIMIT.toSeconds() + " s; check the storage",
-                    hangs);
         }
     }
 

@@ -86,6 +86,34 @@ class QuorumDiskTroubleTest {
         host.logsArePlain();
     }
 
+    @Test
+    void waitsInTheBackgroundForADiskThatItHasUsedBefore() throws Exception {
+        var disk = host.root().resolve("disk");
+        var away = host.root().resolve("away");
+        host.run("truncate", "-s", "1M", disk.toString()).well();
+        DiskCluster.mkqdisk(host, disk, "q").well();
+        Files.move(disk, away);
+        join("<quorumd device='/disk' votes='1'/>");
+        host.run("qdiskd").refused(255, "disk");
+        Files.move(away, disk);
+        host.run("qdiskd").well();
+        DiskCluster.service(host, "qdiskd", "stop").well();
+
+        Files.move(disk, away);
+        host.run("qdiskd").refused(0, "waiting for the quorum disk");
+        assertThat(host.run("cman_tool", "status").out()).contains("Activity blocked");
+        Files.move(away, disk);
+        host.run("cman_tool", "wait", "-q", "-t", "60").well();
+        DiskCluster.service(host, "qdiskd", "stop").well();
+
+        Files.move(disk, away);
+        host.run("qdiskd").refused(0, "waiting for the quorum disk");
+        host.run("cman_tool", "leave", "force").well();
+        cluster.until("qdiskd has ended with cmand", () -> !host.lives("qdiskd"));
+        assertThat(host.leftovers()).noneMatch(file -> file.startsWith("qdiskd"));
+        host.logsArePlain();
+    }
+
     private Ended start(String quorumd) throws Exception {
         return host.with(cluster.configuration(1, quorumd)).run("qdiskd");
     }

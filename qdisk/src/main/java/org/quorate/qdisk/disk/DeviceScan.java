@@ -5,13 +5,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.api.cman.NodeId;
 import org.quorate.system.Paths;
@@ -30,28 +33,54 @@ public record DeviceScan(List<Found> disks, List<Path> unanswered) {
     /** A quorum disk. */
     public record Found(Path path, DiskHeader header, SortedMap<NodeId, StoredBlock> blocks) {}
 
-    /** Reads all devices in parallel, so that one that hangs hides no other. */
-    public static DeviceScan of(Paths paths) {
-        var probes = new TreeMap<Path, CompletableFuture<Optional<Found>>>();
-        for (var entry : list(paths.at(SYSFS))) {
-            // A path of a multipath device has that device as its holder, and must be used only through it.
-            if (list(entry.resolve("holders")).isEmpty()) {
-                var device = paths.at("dev").resolve(entry.getFileName().toString().replace('!', '/'));
-                probes.put(device, CompletableFuture
-                        .supplyAsync(() -> probe(device), Thread.ofPlatform().daemon().name("probe")::start)
-                        .orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS));
-            }
+    /** A series of scans, for one thread. A device is not asked again while an earlier read of it hangs. */
+    public static final class Scanner {
+        private final Paths paths;
+        private final Function<Path, Optional<Found>> prober;
+        private final Duration limit;
+        /** The latest read of each device. */
+        private final Map<Path, CompletableFuture<Optional<Found>>> reads = new HashMap<>();
+
+        /** Reads nothing yet. */
+        public Scanner(Paths paths) {
+            this(paths, DeviceScan::probe, LIMIT);
         }
-        var disks = new ArrayList<Found>();
-        var unanswered = new ArrayList<Path>();
-        probes.forEach((device, probe) -> {
-            try {
-                probe.join().ifPresent(disks::add);
-            } catch (CompletionException hangs) {
-                unanswered.add(device);
+
+        Scanner(Paths paths, Function<Path, Optional<Found>> prober, Duration limit) {
+            this.paths = paths;
+            this.prober = prober;
+            this.limit = limit;
+        }
+
+        /** Reads all devices in parallel, so that one that hangs hides no other. */
+        public DeviceScan scan() {
+            reads.values().removeIf(CompletableFuture::isDone);
+            var probes = new TreeMap<Path, CompletableFuture<Optional<Found>>>();
+            for (var entry : list(paths.at(SYSFS))) {
+                // A path of a multipath device has that device as its holder, and must be used only through it.
+                if (list(entry.resolve("holders")).isEmpty()) {
+                    var device = paths.at("dev").resolve(entry.getFileName().toString().replace('!', '/'));
+                    var read = reads.computeIfAbsent(device, _ -> CompletableFuture.supplyAsync(
+                            () -> prober.apply(device), Thread.ofPlatform().daemon().name("probe")::start));
+                    probes.put(device, read.copy().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS));
+                }
             }
-        });
-        return new DeviceScan(disks, unanswered);
+            var disks = new ArrayList<Found>();
+            var unanswered = new ArrayList<Path>();
+            probes.forEach((device, probe) -> {
+                try {
+                    probe.join().ifPresent(disks::add);
+                } catch (CompletionException hangs) {
+                    unanswered.add(device);
+                }
+            });
+            return new DeviceScan(disks, unanswered);
+        }
+    }
+
+    /** Scans once. */
+    public static DeviceScan of(Paths paths) {
+        return new Scanner(paths).scan();
     }
 
     /** The quorum disk on one device or file; empty if it has none or cannot be read, as many devices cannot. */
