@@ -43,6 +43,11 @@ final class DiskPeers {
         evictions.entrySet().removeIf(e -> peers.get(e.getKey()).block().incarnation() != e.getValue());
     }
 
+    /** Takes over the evictions of this node's previous qdiskd, whose block this one is about to overwrite. */
+    void inherit(StatusBlock previous) {
+        evictions.putAll(previous.evictions());
+    }
+
     private QdiskEffect describe(PeerRecord peer) {
         var node = "Node " + peer.block().node();
         long seconds = peer.block().timeout().toSeconds();

@@ -147,6 +147,9 @@ public final class QuorumDisk {
             peers.forgiveMisses();
         }
         cycles.succeeded(effects);
+        if (cycles.written().isEmpty() && blocks.containsKey(self)) {
+            peers.inherit(blocks.get(self));
+        }
         peers.observe(blocks, cycles.start(), now, effects);
         peers.checkSharedWith(partition.epoch());
         cycles.written().ifPresent(written -> {
@@ -196,7 +199,11 @@ public final class QuorumDisk {
 
     private void evicted(NodeId master, List<QdiskEffect> effects) {
         var why = "node " + master + " has evicted this node from the quorum disk";
-        if (live.reactions().reboot()) {
+        if (election.isMaster()) {
+            // Only a master evicts, so this write was held up until after that master's lease had ended.
+            effects.add(new QdiskEffect.Warn("ignoring a late eviction by node " + master + ", the former master"));
+            incarnation = random.nextLong() | 1;
+        } else if (live.reactions().reboot()) {
             end(new QdiskEffect.Reboot(why), effects);
         } else {
             effects.add(new QdiskEffect.Warn(why + "; initializing again"));

@@ -85,6 +85,44 @@ class QuorumDiskTest {
     }
 
     @Test
+    void anEvictionOutlivesARestartOfTheMaster() {
+        start("allow_kill='0'");
+        two.faults().add(ScriptedNode.Fault.PAUSED);
+        pass(10);
+        assertThat(one.history()).contains("Node 2 evicted");
+
+        one = new ScriptedNode(1, "allow_kill='0'", disk, now);
+        pass(5);
+        two.faults().clear();
+        pass(2);
+        assertThat(two.history()).contains("Reboot[why=node 1 has evicted this node");
+    }
+
+    @Test
+    void aMasterSurvivesTheLateWriteOfItsPredecessor() {
+        start("");
+        var second = new NodeId(2);
+        one.faults().add(ScriptedNode.Fault.PAUSED);
+        for (int i = 0; i < 30 && !two.history().contains("Node 1 evicted"); i++) {
+            pass(1);
+        }
+        var beforeEviction = disk.get(second);
+        pass(1);
+        // The write of the eviction is held up on its way to the disk.
+        var eviction = disk.put(second, beforeEviction);
+        assertThat(eviction.evictions()).isNotEmpty();
+        two.faults().add(ScriptedNode.Fault.DISK_HANGS);
+        one.faults().clear();
+        pass(20);
+        assertThat(one.hasVotes()).isTrue();
+
+        disk.put(second, eviction);
+        pass(20);
+        assertThat(one.hasVotes()).isTrue();
+        assertThat(one.history()).containsOnlyOnce("ignoring a late eviction by node 2").doesNotContain("Reboot");
+    }
+
+    @Test
     void aCleanStopHandsOverWithoutTimeoutOrEviction() {
         start("");
         one.on(new QdiskEvent.StopRequested());

@@ -36,8 +36,14 @@ final class ScriptedNode {
     enum Fault { DISK_FAILS, DISK_HANGS, WRITES_LOST, NO_SCORE, CMAND_HANGS, PAUSED }
 
     ScriptedNode(int id, String attributes, SortedMap<NodeId, StatusBlock> disk) {
+        this(id, attributes, disk, Moment.START);
+    }
+
+    ScriptedNode(int id, String attributes, SortedMap<NodeId, StatusBlock> disk, Moment start) {
         this.disk = disk;
-        core = new QuorumDisk(new NodeId(id), cluster(attributes), "disk", new Random(id), now);
+        now = start;
+        var random = new Random(id + Moment.START.until(start).toMillis());
+        core = new QuorumDisk(new NodeId(id), cluster(attributes), "disk", random, now);
         var members = BOTH.stream().map(node -> new Member(node, new NodeName("n" + node), 1, 1, 1,
                 new TreeMap<>(Map.of(CmanRequest.LeaseDevice.GROUP, 1L)), List.of(), 0)).toList();
         on(new QdiskEvent.PartitionChanged(new CmanReply.Partition(

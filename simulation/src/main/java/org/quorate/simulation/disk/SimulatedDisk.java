@@ -110,8 +110,8 @@ public final class SimulatedDisk {
                     var history = copies.get(copy).get(node);
                     history.addFirst(tears ? torn(node, content, history.getFirst()) : content);
                     history.removeLast();
-                    history.getFirst().block().ifPresent(block -> block.evictions().forEach((victim, incarnation) ->
-                            world.happened(new WorldEvent.Evicted(victim, incarnation))));
+                    history.getFirst().block().ifPresent(block -> block.evictions().values().forEach(incarnation ->
+                            world.happened(new WorldEvent.Evicted(node, incarnation, world.time().now()))));
                 }
                 if (tears || has(Defect.FAILING_WRITES)) {
                     then(() -> ended.accept(new QdiskEvent.DiskFailed("write error")));

@@ -19,8 +19,11 @@ public final class OneDiskMaster implements Invariant {
     public Optional<String> judge(WorldEvent event) {
         if (event instanceof WorldEvent.CmandEnded(var node)) {
             leases.remove(node);
-        } else if (event instanceof WorldEvent.Evicted(_, var incarnation)) {
-            evicted.add(incarnation);
+        } else if (event instanceof WorldEvent.Evicted(var by, var incarnation, var now)) {
+            // A write that hung until another node had become master does not depose that one.
+            if (leases.entrySet().stream().allMatch(one -> one.getKey().equals(by) || !now.isBefore(one.getValue()))) {
+                evicted.add(incarnation);
+            }
         } else if (event instanceof WorldEvent.DiskVotesLeased(var node, var incarnation, var now, var until)) {
             leases.put(node, until);
             leases.values().removeIf(end -> !now.isBefore(end));

@@ -75,5 +75,5 @@ public sealed interface WorldEvent {
     record DiskVotesLeased(NodeId node, long incarnation, Moment now, Moment until) implements Explaining {}
 
     /** A master's eviction of one incarnation of a qdiskd has reached the disk. */
-    record Evicted(NodeId node, long incarnation) implements Explaining {}
+    record Evicted(NodeId by, long incarnation, Moment now) implements Explaining {}
 }
