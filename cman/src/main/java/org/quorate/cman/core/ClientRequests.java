@@ -1,6 +1,5 @@
 package org.quorate.cman.core;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +27,6 @@ import org.quorate.cman.core.state.MembershipEffect.Multicast;
 import org.quorate.cman.core.state.MembershipEffect.Refuse;
 import org.quorate.cman.core.state.MembershipEffect.Reply;
 import org.quorate.cman.core.state.MembershipEffect.TellClient;
-import org.quorate.cman.core.state.MembershipEffect.WakeAt;
-import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.MembershipEvent.ClientAsked;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
@@ -37,21 +34,19 @@ import org.quorate.wire.Refused;
 /** The handler of local programs' requests, except those to leave. */
 final class ClientRequests {
     static final int MOST_VOTES = 255;
-    /** After which all nodes that find something wrong have said it, so that it is judged together. */
-    private static final Duration GATHERING = Duration.ofSeconds(1);
 
     private final LocalMember me;
     private final Ordering ordering;
+    private final GatheredComplaints complaints;
     /** Connected clients that get events, and whether each may veto this node's leaving. */
     private final TreeMap<Long, Boolean> subscribers = new TreeMap<>();
     /** Changes of votes that somebody waits for, with who waits. */
     private final LinkedHashMap<VoteChange, ClientAsked> awaited = new LinkedHashMap<>();
-    /** What programs found wrong with other members, until all such news has been gathered. */
-    private final List<Complaint> complaints = new ArrayList<>();
 
-    ClientRequests(LocalMember me, Ordering ordering) {
+    ClientRequests(LocalMember me, Ordering ordering, GatheredComplaints complaints) {
         this.me = me;
         this.ordering = ordering;
+        this.complaints = complaints;
     }
 
     /** Those that have a say before this node leaves. */
@@ -181,17 +176,10 @@ final class ClientRequests {
         if (why.isEmpty() || !me.allKnowTheRules()) {
             return List.of(done(asked), new Multicast(new CmanMessage.Kill(id.get(), me.self().id(), why)));
         }
-        complaints.add(new Complaint(ordering.peerOf(id.get()).orElseThrow(), me.self().name() + " says: " + why));
-        return complaints.size() > 1
-                ? List.of(done(asked))
-                : List.of(done(asked), new WakeAt(now.plus(GATHERING), new MembershipEvent.ComplaintsGathered()));
-    }
-
-    /** What has been found wrong with others, told once. */
-    List<Complaint> complaints() {
-        var gathered = List.copyOf(complaints);
-        complaints.clear();
-        return gathered;
+        var effects = new ArrayList<>(List.of(done(asked)));
+        effects.addAll(complaints.add(
+                new Complaint(ordering.peerOf(id.get()).orElseThrow(), me.self().name() + " says: " + why), now));
+        return effects;
     }
 
     List<MembershipEffect> setExpected(ClientAsked asked, int wanted) {

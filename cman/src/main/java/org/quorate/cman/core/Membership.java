@@ -56,6 +56,7 @@ public final class Membership {
     private final Rounds rounds;
     private final Ordering ordering = new Ordering();
     private final EpochConfirmation confirmation;
+    private final GatheredComplaints complaints = new GatheredComplaints();
     private final ClientRequests requests;
     private final LeaveProcedure departing;
     private final DeviceRequests device;
@@ -70,7 +71,7 @@ public final class Membership {
         diskWait = new DiskWait(me);
         rounds = new Rounds(me, waiting, disk);
         confirmation = new EpochConfirmation(me, ordering);
-        requests = new ClientRequests(me, ordering);
+        requests = new ClientRequests(me, ordering, complaints);
         departing = new LeaveProcedure(me, requests, ordering);
         device = new DeviceRequests(me, requests, disk);
     }
@@ -93,7 +94,7 @@ public final class Membership {
             case ConfigurationRead(var settings, var replaced) -> me.configure(settings, replaced);
             case ExchangeOverdue(var view, var round) -> rounds.overdue(view, round, now);
             case MembershipEvent.AdmissionOverdue() -> waiting.overdue(now, me.settings().silence());
-            case MembershipEvent.ComplaintsGathered() -> rounds.complain(requests.complaints(), now);
+            case MembershipEvent.ComplaintsGathered() -> complaints.overdue(rounds, now);
             case MembershipEvent.KillOverdue(var peer, var why) -> ordering.isMember(peer)
                     ? rounds.complain(List.of(new Complaint(peer, why)), now)
                     : List.of();
@@ -124,10 +125,7 @@ public final class Membership {
             return hearFromOutside(from, message, now);
         }
         return switch (message) {
-            case Info info -> {
-                confirmation.heard(from, info);
-                yield rounds.hear(from, info, now);
-            }
+            case Info info -> hearReport(from, info, now);
             case CmanMessage.AskInfo(var view, var round) -> rounds.tellAgain(from, view, round, now);
             case CmanMessage.Submit submit -> ordering.hear(from, submit).map(List::of).orElse(List.of());
             case Ordered ordered -> ordering.isNext(from, ordered) ? deliver(ordered) : List.of();
@@ -153,6 +151,15 @@ public final class Membership {
                     ? List.of(new ReadConfiguration(version))
                     : List.of();
         };
+    }
+
+    private List<MembershipEffect> hearReport(Peer from, Info info, Moment now) {
+        confirmation.heard(from, info);
+        var effects = new ArrayList<>(complaints.beforeAnswering(info, me.self().peer(), rounds, now));
+        if (effects.stream().noneMatch(effect -> effect instanceof Die)) {
+            effects.addAll(rounds.hear(from, info, now));
+        }
+        return effects;
     }
 
     /** What the members say to each other is nothing to a node that is not admitted. */
