@@ -101,6 +101,16 @@ class SeedsTest {
         assertThat(failure(Scenario.lasting(11_000_164))).isEmpty();
     }
 
+    @Test
+    void twoNodesWhoseLockPortsAreBlockedCostNoHealthyNode() {
+        assertThat(failure(Scenario.lasting(21_000_182))).isEmpty();
+    }
+
+    @Test
+    void aNodeThatResumesFromAPauseStartsNoFurtherFenceMethod() {
+        assertThat(failure(Scenario.central(21_000_824))).isEmpty();
+    }
+
     private static List<String> failures(int many, LongFunction<Simulation> scenario) {
         long only = Long.getLong("quorate.seed", -1);
         long first = only >= 0 ? only : Long.getLong("quorate.first", 0);

@@ -39,7 +39,7 @@ final class VictimProgress {
     long attempt;
     /** The epoch in which the successful or present attempt began. */
     long through;
-    /** The position of the method that runs or ran last, from 1; 0 before the first. */
+    /** The position of the method that runs or ran last in this {@link #round}, from 1; 0 before the first. */
     int level;
     /** The pass over all methods, from 1; grows with each failed pass, here or on another node. */
     int round = 1;
@@ -146,6 +146,7 @@ final class VictimProgress {
     Moment failed(Moment next, boolean begun) {
         stage = Stage.WAITING;
         round++;
+        level = 0;
         tried |= begun;
         workedOnSince = Optional.empty();
         var begin = next;
@@ -170,6 +171,7 @@ final class VictimProgress {
     /** It is cut off as far as failures up to this epoch go; one that failed later must be cut off again. */
     void cutOff(long throughEpoch) {
         through = throughEpoch;
+        level = 0;
         stage = throughEpoch >= victim.failedAt() ? Stage.CUT : Stage.WAITING;
         workedOnSince = Optional.empty();
     }

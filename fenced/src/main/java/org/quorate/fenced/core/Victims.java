@@ -163,9 +163,14 @@ final class Victims {
             sayHelpless(progress, todo);
         } else {
             progress.turn = turns.getAsLong();
-            progress.stage = Stage.CLAIMED;
-            todo.add(new FenceEffect.SayConfirmed(new Claim(progress.node(), progress.turn)));
+            sendClaim(progress, todo);
         }
+    }
+
+    /** The claim comes back only if a quorum is still in this epoch. Its holder may repeat it. */
+    private static void sendClaim(VictimProgress progress, List<FenceEffect> todo) {
+        progress.stage = Stage.CLAIMED;
+        todo.add(new FenceEffect.SayConfirmed(new Claim(progress.node(), progress.turn)));
     }
 
     private static void defer(DomainView view, VictimProgress progress, Optional<NodeId> to, List<FenceEffect> todo) {
@@ -190,15 +195,19 @@ final class Victims {
         if (progress == null || progress.stage != Stage.CLAIMED || progress.turn != turn) {
             return false;
         }
-        if (won) {
-            if (progress.power.isStranger() && progress.round == 1) {
-                heardNodes.cutting(todo);
-            }
-            progress.through = view.epoch().number();
-            run(progress, 1, progress.round == 1 ? progress.why : Reason.AGAIN, todo);
-        } else {
+        if (!won) {
             progress.stage = Stage.WAITING;
+            return true;
         }
+        progress.through = view.epoch().number();
+        if (progress.level > 0 && progress.level < view.policy().lastLevelOf(progress.victim.name())) {
+            run(progress, progress.level + 1, Reason.METHOD_FAILED, todo);
+            return true;
+        }
+        if (progress.power.isStranger() && progress.round == 1) {
+            heardNodes.cutting(todo);
+        }
+        run(progress, 1, progress.round == 1 ? progress.why : Reason.AGAIN, todo);
         return true;
     }
 
@@ -221,9 +230,9 @@ final class Victims {
         var progress = running.get();
         assert view.epoch().quorate() : "an agent runs without quorum";
         if (success) {
-            progress.cutOff(progress.through);
             todo.add(new ReportFenced(progress.node(), progress.victim.name(), progress.through, "agent",
                     Reason.BY_AGENT, Integer.toString(progress.level)));
+            progress.cutOff(progress.through);
             todo.add(new Say(new Release(progress.node(), progress.turn, progress.through, true)));
         } else {
             todo.add(new MethodFailed(progress.victim.name(), progress.level, result, progress.round));
@@ -234,12 +243,14 @@ final class Victims {
     private void nextAfterFailure(DomainView view, VictimProgress progress, Moment now, List<FenceEffect> todo) {
         int last = view.policy().lastLevelOf(progress.victim.name());
         if (progress.level < last) {
-            run(progress, progress.level + 1, Reason.METHOD_FAILED, todo);
+            // This node may have been paused while the agent ran, and the victim may be a member again elsewhere.
+            sendClaim(progress, todo);
             return;
         }
         int round = progress.round;
+        int level = progress.level;
         var next = progress.failed(now.plus(view.policy().retryDelay()), true);
-        todo.add(new AllFailed(progress.victim.name(), progress.level, round, now.until(next)));
+        todo.add(new AllFailed(progress.victim.name(), level, round, now.until(next)));
         todo.add(new Say(new Release(progress.node(), progress.turn, progress.through, false)));
         todo.add(new WakeAt(next));
     }

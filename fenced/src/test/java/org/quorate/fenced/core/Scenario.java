@@ -38,6 +38,7 @@ import org.quorate.time.Moment;
  * A course of events as a plain text: at the margin what is fed in, indented what must come out.
  *
  * <p>This node's own words come back to it at once, unless {@code given echo=off}: then with {@code own words come}.
+ * {@code own words wait} holds them back again, and {@code own words vanish} drops those held.
  * Wake-ups, and words that belong to every epoch, are not written down.
  */
 final class Scenario {
@@ -152,7 +153,10 @@ final class Scenario {
             case "all" -> epoch.groupMembers(DomainView.GROUP).stream().filter(id -> id.number() != self)
                     .map(id -> said(id, new Present(0, 0, List.of(), List.of()))).toList();
             case "own" -> {
-                echo = true;
+                if (w[2].equals("vanish")) {
+                    ownWords.clear();
+                }
+                echo = !w[2].equals("wait");
                 yield List.of(new FenceEvent.TimePassed());
             }
             case "time" -> List.of(new FenceEvent.TimePassed());
