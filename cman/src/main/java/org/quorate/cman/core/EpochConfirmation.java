@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
@@ -23,6 +24,8 @@ final class EpochConfirmation {
     private final List<CmanRequest.SendConfirmed> held = new ArrayList<>();
     /** The votes of members that have not confirmed since the last message arrived; empty while none waits. */
     private final SortedMap<Peer, Integer> unconfirmed = new TreeMap<>();
+    /** The quorum disk's votes, by the members that reported them for the current epoch. */
+    private final SortedMap<Peer, Integer> diskVotes = new TreeMap<>();
     /** Whether a ConfirmationOverdue timer is pending; there is at most one. */
     private boolean timing;
 
@@ -72,8 +75,7 @@ final class EpochConfirmation {
 
     /** Sends the waiting messages if enough members have confirmed. */
     List<MembershipEffect> release() {
-        int missing = unconfirmed.values().stream().mapToInt(Integer::intValue).sum();
-        if (held.isEmpty() || me.epoch().votes() - missing < me.epoch().quorum()) {
+        if (held.isEmpty() || me.epoch().votes() - unconfirmedVotes() < me.epoch().quorum()) {
             return List.of();
         }
         var sent = held.stream().map(one -> ordering.send(me.self().id(), one.group(), 0, one.payload())).toList();
@@ -81,7 +83,21 @@ final class EpochConfirmation {
         return sent;
     }
 
-    void clear() {
+    /** The disk's votes count only with their master, which may have given them to another partition by now. */
+    private int unconfirmedVotes() {
+        int members = unconfirmed.values().stream().mapToInt(Integer::intValue).sum();
+        return unconfirmed.keySet().containsAll(diskVotes.keySet())
+                ? members + diskVotes.values().stream().reduce(0, Math::max) : members;
+    }
+
+    void install(List<NodeReport> members) {
+        clear();
+        diskVotes.clear();
+        members.stream().filter(member -> member.deviceVotes() > 0)
+                .forEach(member -> diskVotes.put(member.peer(), member.deviceVotes()));
+    }
+
+    private void clear() {
         held.clear();
         unconfirmed.clear();
     }

@@ -198,7 +198,7 @@ public final class Membership {
 
     /** Brings into force what the members have agreed on, and hears again what came too early for it. */
     private List<MembershipEffect> install(Agreement agreement, Moment now) {
-        confirmation.clear();
+        confirmation.install(agreement.nodes());
         ordering.install(rounds.epochOf(agreement), agreement.nodes(), me.self().id());
         var effects = new ArrayList<>(me.install(agreement));
         effects.addAll(diskWait.epochInstalled());

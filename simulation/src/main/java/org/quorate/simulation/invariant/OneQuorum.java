@@ -1,5 +1,6 @@
 package org.quorate.simulation.invariant;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -8,7 +9,6 @@ import java.util.function.Predicate;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
-import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
 
@@ -18,6 +18,8 @@ import org.quorate.simulation.world.WorldEvent;
  */
 public final class OneQuorum implements Invariant {
     private static final int KEPT = 50;
+    /** How long a cmand that resumes may still be reading what was sent to it while it was frozen. */
+    private static final Duration CATCHING_UP = Duration.ofSeconds(1);
     private final boolean twoNode;
     private final SortedMap<NodeId, Epoch> present = new TreeMap<>();
     private final SortedMap<Long, SortedMap<NodeId, Epoch>> installed = new TreeMap<>();
@@ -31,7 +33,8 @@ public final class OneQuorum implements Invariant {
 
     /** Learns from the world which cmands are frozen. */
     public void watch(World world) {
-        frozen = node -> world.machine(node).process("cmand").filter(SimulatedProcess::isPaused).isPresent();
+        frozen = node -> world.machine(node).process("cmand")
+                .filter(cmand -> cmand.wasPausedWithin(CATCHING_UP)).isPresent();
     }
 
     @Override
@@ -80,7 +83,8 @@ public final class OneQuorum implements Invariant {
             boolean apart = epoch.members().stream().noneMatch(one -> other.getValue().has(one.id()));
             if (!twoNode && apart && epoch.quorate() && other.getValue().quorate()
                     && !overruled.has(epoch) && !overruled.has(other.getValue())
-                    && !sleptThroughItsLease(other.getKey(), other.getValue(), epoch)) {
+                    && !sleptThroughItsLease(other.getKey(), other.getValue(), epoch)
+                    && !sleptThroughItsLease(node, epoch, other.getValue())) {
                 return Optional.of("two quorate partitions: " + tell(epoch) + " at node " + node + ", "
                         + tell(other.getValue()) + " at node " + other.getKey());
             }

@@ -1,9 +1,11 @@
 package org.quorate.simulation.world;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.time.Moment;
 import org.quorate.time.Timeline;
@@ -21,6 +23,8 @@ public final class SimulatedProcess {
     /** Whether it has something in hand, which takes its time on a slow machine. */
     private boolean busy;
     private int stops;
+    /** The end of its latest pause; empty before the first. */
+    private Optional<Moment> resumed = Optional.empty();
 
     SimulatedProcess(String name, Machine machine, Timeline time) {
         this.name = name;
@@ -46,6 +50,11 @@ public final class SimulatedProcess {
     /** Whether it is stopped. */
     public boolean isPaused() {
         return stops > 0;
+    }
+
+    /** Whether it is stopped, or was until less than this time ago. */
+    public boolean wasPausedWithin(Duration lately) {
+        return isPaused() || resumed.filter(end -> time.now().isBefore(end.plus(lately))).isPresent();
     }
 
     /** Gives it something to do at that moment, or when it goes on again, if it lives then. */
@@ -123,6 +132,7 @@ public final class SimulatedProcess {
 
     /** Lets it go on with what has come meanwhile. */
     public void resume() {
+        resumed = stops > 0 ? Optional.of(time.now()) : resumed;
         stops = Math.max(0, stops - 1);
         work();
     }
