@@ -35,6 +35,8 @@ public final class Cmand implements GroupMember.Listener {
     /** File that says that this node held state; only a reboot removes it when cmand ends uncleanly. */
     static final String STATE = "cmand.state";
     private static final String EPOCH = "epoch";
+    /** Many times the rounds that faults cause within one view. */
+    private static final int MOST_ROUNDS = 2000;
 
     private final SimulatedNode node;
     private final SimulatedProcess process;
@@ -174,6 +176,8 @@ public final class Cmand implements GroupMember.Listener {
 
     private void carryOut(MembershipEffect effect) {
         switch (effect) {
+            case MembershipEffect.Multicast(CmanMessage.Info info) when info.round() > MOST_ROUNDS ->
+                throw new AssertionError("the exchanges of " + node.machine() + " do not come to rest");
             case MembershipEffect.Multicast(var message) -> member.multicast(message);
             case MembershipEffect.SendTo(var peer, var message) -> member.send(peer.address(), message);
             case MembershipEffect.TellSubscribers(var event, _) -> {

@@ -12,6 +12,8 @@ public final class LocalVotes {
 
     /** The latest changes in force, at most {@link #KEPT}, then those requested since the last epoch. */
     private final List<VoteChange> changes = new ArrayList<>();
+    /** Whether {@link #changes} has grown since it was last reported. */
+    private boolean unreported;
     /** As cluster.conf or an administrator last said; they count from the next epoch that may decide so. */
     private int votes;
     /** As they counted in the last epoch; below 0 before the first. */
@@ -38,6 +40,7 @@ public final class LocalVotes {
     public void change(VoteChange change) {
         if (!changes.contains(change)) {
             changes.add(change);
+            unreported = true;
         }
     }
 
@@ -86,12 +89,17 @@ public final class LocalVotes {
         return agreedVersion;
     }
 
-    /** Whether there is a change that the others must hear, made in the present epoch. */
+    /**
+     * Whether a change of the present epoch has not been reported yet. Once is enough: an exchange may end without a
+     * new epoch, and would then be repeated without end.
+     */
     public boolean hasNews(long epoch) {
-        return changes.stream().anyMatch(change -> change.epoch() == epoch);
+        return unreported && changes.stream().anyMatch(change -> change.epoch() == epoch);
     }
 
-    public List<VoteChange> changes() {
+    /** The changes for this node's next report. */
+    public List<VoteChange> reportChanges() {
+        unreported = false;
         return List.copyOf(changes);
     }
 }

@@ -150,11 +150,11 @@ public final class LocalMember {
         return new NodeReport(self.peer(), self.id(), self.name(), self.incarnation(), self.cluster(),
                 settings.version(), localVotes.agreedVersion(), localVotes.votes(), localVotes.expected(),
                 settings.twoNode(),
-                device.votes(), localVotes.ratchet(), localVotes.changes(), formed, groups.stateful(), epoch.quorate(),
-                seen, lastQuorate, informed, epoch.number(), starts, lastTold, since(self.name()), groups.joinings(),
-                self.addresses(), self.joinedAtMillis(), knowledge.all(), NodeReport.RULES, whole, waitForAll,
-                localVotes.counted(), epoch.members().stream().map(Member::votes).toList(), localVotes.out(),
-                commanded);
+                device.votes(), localVotes.ratchet(), localVotes.reportChanges(), formed, groups.stateful(),
+                epoch.quorate(), seen, lastQuorate, informed, epoch.number(), starts, lastTold, since(self.name()),
+                groups.joinings(), self.addresses(), self.joinedAtMillis(), knowledge.all(), NodeReport.RULES, whole,
+                waitForAll, localVotes.counted(), epoch.members().stream().map(Member::votes).toList(),
+                localVotes.out(), commanded);
     }
 
     /** Tells the shell when this node begins or ceases to hold state. */
