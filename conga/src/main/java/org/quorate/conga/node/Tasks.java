@@ -20,6 +20,7 @@ import org.quorate.conga.http.Json;
 import org.quorate.conga.security.FileTail;
 import org.quorate.system.ChildProcess;
 import org.quorate.system.Paths;
+import org.quorate.time.Clock;
 
 /**
  * Runs operations as processes that outlive ricci. Each writes its output and exit status to files, where a restarted
@@ -29,6 +30,8 @@ public final class Tasks {
     private static final int MOST_RUNNING = 16;
     private static final int KEPT = 100;
     private static final int SHOWN = 10;
+    /** A page shows the result of a task, such as a stopped daemon, shortly before the task has ended. */
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
     /** --foreground: at the limit, daemons and services that the command has started must not be signalled. */
     private static final String WRAPPER =
             "timeout --foreground -k 10 900 \"$@\"; echo $? > \"$0.new\" && mv \"$0.new\" \"$0\"";
@@ -58,7 +61,21 @@ public final class Tasks {
         return installs ? PackageSet.names() : List.of();
     }
 
-    public synchronized Task start(Task.Order order) throws IOException {
+    /** Starts a task, or returns the one with this id. It waits briefly for tasks that are in its way. */
+    public Task start(Task.Order order) throws IOException, InterruptedException {
+        var end = Clock.MONOTONIC.now().plus(PATIENCE);
+        for (long seen = changes.count(); mustWait(order) && Clock.MONOTONIC.now().isBefore(end);
+                seen = changes.count()) {
+            changes.await(seen, Duration.ofMillis(250));
+        }
+        return startNow(order);
+    }
+
+    private synchronized boolean mustWait(Task.Order order) throws IOException {
+        return !tasks.containsKey(order.id()) && !obstacles(order.operation()).isEmpty();
+    }
+
+    private synchronized Task startNow(Task.Order order) throws IOException {
         if (tasks.containsKey(order.id())) {
             return find(order.id());
         }
@@ -86,14 +103,20 @@ public final class Tasks {
         return task;
     }
 
+    /** The running operations that keep this one from starting. */
+    private List<Operation> obstacles(Operation next) throws IOException {
+        var running = all().stream().filter(Task::running).map(Task::operation).toList();
+        return running.size() >= MOST_RUNNING ? running
+                : running.stream().filter(one -> next.exclusive() && one.exclusive()).toList();
+    }
+
     private void makeRoom(Operation next) throws IOException {
-        var all = all();
-        var running = all.stream().filter(Task::running).map(Task::operation).toList();
-        if (running.size() >= MOST_RUNNING || next.exclusive() && running.stream().anyMatch(Operation::exclusive)) {
-            throw ApiException.conflict("this node is busy with "
-                    + running.stream().map(Operation::action).distinct().toList() + "; try again afterwards");
+        var obstacles = obstacles(next).stream().map(Operation::action).distinct().toList();
+        if (!obstacles.isEmpty()) {
+            throw ApiException.conflict("this node is busy with " + String.join(", ", obstacles)
+                    + "; try again afterwards");
         }
-        for (var old : all.reversed().stream().filter(task -> !task.running()).skip(KEPT).toList()) {
+        for (var old : all().reversed().stream().filter(task -> !task.running()).skip(KEPT).toList()) {
             tasks.remove(old.id());
             for (String suffix : List.of("out", "exit", "json")) {
                 Files.deleteIfExists(file(old.id(), suffix));

@@ -127,7 +127,7 @@ final class AgentApi implements Router.Endpoint {
         return client(call).readOnly() ? mask.hide(config.wellFormed()) : config;
     }
 
-    private Task startTask(Exchange call) throws IOException {
+    private Task startTask(Exchange call) throws IOException, InterruptedException {
         var order = call.body(Task.Order.class);
         call.describe(order.operation().line() + " for " + order.by() + ", task " + order.id());
         return node.tasks().start(order);

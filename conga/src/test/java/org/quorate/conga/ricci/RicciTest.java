@@ -127,6 +127,26 @@ class RicciTest {
     }
 
     @Test
+    void taskWaitsBrieflyForOneThatIsInItsWay() throws Exception {
+        var script = Files.createDirectories(paths.at("etc/init.d")).resolve("fenced");
+        AtomicFile.write(script, """
+                #!/bin/sh
+                while [ "$1" = stop ] && [ ! -e "$0.stopped" ]; do sleep 0.05; done
+                """.getBytes(UTF_8), 0755);
+        var tasks = ManagedNode.open(paths, folder, false).tasks();
+        var start = new Task.Order("second", new Operation("daemon-start", "fenced", ""), "ann");
+        var stopping = tasks.start(new Task.Order("first", new Operation("daemon-stop", "fenced", ""), "ann"));
+        try {
+            assertThatThrownBy(() -> tasks.start(start)).hasMessageContaining("busy with daemon-stop;");
+        } finally {
+            Files.createFile(script.resolveSibling("fenced.stopped"));
+        }
+        var starting = tasks.start(start);
+        assertThat(tasks.poll(stopping.id()).state()).isEqualTo("succeeded");
+        await().until(() -> tasks.poll(starting.id()).state().equals("succeeded"));
+    }
+
+    @Test
     void speaksTheDialogueOfVersionOne() throws IOException {
         try (var old = new OldClient()) {
             assertThat(old.read()).isEqualTo("<ricci version=\"1.0\" authenticated=\"false\"/>");
