@@ -15,6 +15,7 @@ import { Management } from './pages/management';
 import { Nodes } from './pages/nodes';
 import { Overview, problems } from './pages/overview';
 import { Review } from './pages/review';
+import { SearchButton } from './pages/search';
 import { Services } from './pages/services';
 import { Source } from './pages/source';
 import { Topology } from './pages/topology';
@@ -109,6 +110,11 @@ export function App() {
   return (
     <div class="app">
       <Bar
+        search={
+          clusterName.value && (
+            <SearchButton pages={groups.flat().map((one) => ({ name: one.label, kind: '', page: [one.path] }))} />
+          )
+        }
         band={
           alarm &&
           current.path && (
@@ -157,7 +163,7 @@ async function logOut() {
   session.value = banner.value = undefined;
 }
 
-function Bar({ band, children }: Parent & { band?: ComponentChildren }) {
+function Bar({ band, search, children }: Parent & { band?: ComponentChildren; search?: ComponentChildren }) {
   const quorum = live.value?.status.quorum;
   const changed = !!draft.value?.difference.length;
   const quit = (
@@ -192,6 +198,7 @@ function Bar({ band, children }: Parent & { band?: ComponentChildren }) {
             {t('Review draft')}
           </a>
         )}
+        {search}
         <Button kind="plain" onClick={() => setLanguage(language.value === 'zh' ? 'en' : 'zh')}>
           {language.value === 'zh' ? 'English' : '中文'}
         </Button>

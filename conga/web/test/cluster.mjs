@@ -59,6 +59,18 @@ async function addsFencingAndAService() {
   await open('Overview');
   await see('Services running: 1 of 1');
   await heading('All is well');
+  await row(/^Fencing AMM answered/);
+}
+
+async function searchesByKeyboard() {
+  await page.keyboard.press('Control+k');
+  await dialog.waitFor();
+  await page.keyboard.type('WE');
+  await see('web service', dialog);
+  await inspect('search');
+  await page.keyboard.press('Enter');
+  await heading('web');
+  await page.locator('main:focus').waitFor();
 }
 
 async function showsTheEffectOfAnUpdateAndRollsItBack() {
@@ -122,6 +134,12 @@ async function showsAPowerCutAndTheRecovery() {
   await heading('amcluster3 is silent and not fenced yet');
   await see(/fenced (INFO|WARN|ERROR)/, page.locator('.alarm'));
   await inspect('alarm');
+  await press('Test connection', page.locator('.alarm'));
+  await dialog.getByRole('row', { name: /^amcluster3 unknown/ }).waitFor();
+  await press('Close');
+  await press('It is off…', page.locator('.alarm'));
+  await see('Type amcluster3 to confirm', dialog);
+  await press('Cancel');
   for (const number of [1, 2]) await sh(number, 'ip route del unreachable 192.168.110.47');
   await see('Services running: 1 of 1');
   assert.match(await request('owners'), /^\[am[12]\]$/);
@@ -319,6 +337,7 @@ await scenario(
   createsTheUsers,
   createsAClusterOfThree,
   addsFencingAndAService,
+  searchesByKeyboard,
   showsTheEffectOfAnUpdateAndRollsItBack,
   movesTheService,
   showsAPowerCutAndTheRecovery,

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { buildSync } from 'esbuild';
 
-const contents = ['tree', 'votes', 'conversions', 'moves', 'resources', 'diff', 'events']
+const contents = ['tree', 'votes', 'conversions', 'moves', 'resources', 'diff', 'events', 'places']
   .map((name) => `export * from './${name}';`)
   .join('');
 const [bundle] = buildSync({
@@ -169,4 +169,13 @@ test('counts an outage, but not the time while disabled or before the period', (
     .map(([at, state, owner]) => ({ atMs: Number(at), kind: 'service', subject: 's', state, node: owner }));
   assert.equal(model.availability(model.clipEvents(events, 40), 200), 0.8);
   assert.deepEqual(model.failuresAndMoves(events), [events[1]]);
+});
+
+test('finds whole names first, whatever their case', () => {
+  const services = ['old-web', 'web2', 'Web', 'mail'].map((name) => element('service', { name }));
+  const places = model.placesIn(cluster(nodes(node({ name: 'webhost' })), element('rm', {}, ...services)));
+  assert.deepEqual(
+    model.bestMatches(places, ' WEB').map((place) => place.page.join('/')),
+    ['services/service:Web', 'nodes/clusternode:webhost', 'services/service:web2', 'services/service:old-web'],
+  );
 });

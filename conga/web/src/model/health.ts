@@ -9,6 +9,8 @@ export interface Problem {
   advice: string;
   page: string[];
   sinceMs?: number;
+  /** The node that waits to be fenced, if that is the problem. */
+  lostNode?: string;
 }
 
 const TONES: Attributes = {
@@ -111,11 +113,12 @@ function* nodeProblems(state: ClusterState, root?: Tree): Iterable<Problem> {
         ...warn(
           t('{0} is silent and not fenced yet', name),
           t(
-            'Its services start elsewhere once it is known to be off. Do not start them by hand: they could run twice. If fencing keeps failing, cut its power and confirm that on its page.',
+            'Its services start elsewhere once it is known to be off. Do not start them by hand: they could run twice. If fencing keeps failing, cut its power and confirm that it is off.',
           ),
         ),
         tone: 'error',
         sinceMs: since(state, name, 'lost'),
+        lostNode: name,
       };
     } else if (node.state === 'offline') {
       yield warn(t('{0} is not in the cluster', name), t('Switch it on and let it join.'));

@@ -3,11 +3,12 @@ import { type ComponentChildren } from 'preact';
 import { t } from '../i18n';
 import { serviceState, toneOf, worstFirst } from '../model/health';
 import { domainOf, fullName, preferredNodes, rankIn, servicesOf, shortName } from '../model/tree';
-import { activeRoot } from '../state/draft';
+import { activeRoot, draft } from '../state/draft';
 import { link } from '../state/router';
 import { type ClusterNode, type Service, type Status } from '../types';
 import { ask, Dialog } from '../ui/dialog';
 import { Button, NodeGrid, State, usePaging } from '../ui/parts';
+import { FencingCells } from './fencing';
 import { askToPlace, effectOfLosing, isMovable, NodeActions, ServiceActions, takesServices } from './operations';
 
 export function Board({ status }: { status: Status }) {
@@ -68,6 +69,10 @@ export function Board({ status }: { status: Status }) {
             {status.nodes.map((node) => (
               <td class={shade(node)}>{node.state === 'member' && effectOfLosing(node)}</td>
             ))}
+          </tr>
+          <tr>
+            <th scope="row">{t('Fencing')}</th>
+            {draft.value ? <FencingCells nodes={status.nodes} shade={shade} /> : status.nodes.map(() => <td />)}
           </tr>
         </tbody>
       </NodeGrid>

@@ -16,13 +16,13 @@ import {
   usersOf,
 } from '../model/tree';
 import { api, inCluster, isFile, may } from '../state/api';
-import { draft, draftRoot, loadDraft } from '../state/draft';
+import { activeRoot, draft, draftRoot, loadDraft } from '../state/draft';
 import { link } from '../state/router';
-import { type Attributes, type Tree } from '../types';
+import { type Attributes, type ClusterNode, type Tree } from '../types';
 import { ask, Dialog } from '../ui/dialog';
 import { Age, Button, Loaded, Section, State, Table, useOptional } from '../ui/parts';
 import { Collection, Detail } from './collection';
-import { FenceDrill } from './operations';
+import { ConfirmOff, FenceDrill } from './operations';
 
 interface Proof {
   node: string;
@@ -35,6 +35,8 @@ interface Proof {
 const PROOF_MS = 30 * 86_400_000;
 
 const testsDone = signal(0);
+
+const devicesUsedBy = (node?: Tree) => [...new Set(fenceUses(node).map(nameOf))];
 
 /** The latest tests of the draft's settings. Only luci keeps them. */
 export const useProofs = () =>
@@ -71,7 +73,7 @@ export function ProofAge({ proofs, uses }: { proofs?: Proof[]; uses: Tree[] }) {
 }
 
 export function FenceMethods({ node, proofs }: { node: Tree; proofs?: Proof[] }) {
-  const devices = [...new Set(fenceUses(node).map(nameOf))];
+  const devices = devicesUsedBy(node);
   return devices.length ? (
     <Section
       title={t('Fencing')}
@@ -162,10 +164,42 @@ function Coverage({ proofs }: { proofs?: Proof[] }) {
   );
 }
 
-function FenceTest({ devices }: { devices: string[] }) {
-  const ofDraft = may('APPLY');
+/** What a person can do about a lost node, safest first. fenced works with the applied settings, so those are tested. */
+export function LostNodeActions({ name }: { name: string }) {
+  const devices = devicesUsedBy(named(nodesOf(activeRoot()), name));
+  return (
+    <div class="actions">
+      {devices.length > 0 && <FenceTest devices={devices} applied />}
+      <ConfirmOff name={name} />
+    </div>
+  );
+}
+
+/** A cell for each node: its fence devices, and when they last answered. Needs the draft, whose tests luci reports. */
+export function FencingCells({
+  nodes,
+  shade,
+}: {
+  nodes: ClusterNode[];
+  shade: (node: ClusterNode) => string | undefined;
+}) {
+  const proofs = useProofs();
+  const unchanged = !draft.value!.difference.length;
+  return nodes.map((node) => {
+    const element = named(nodesOf(activeRoot()), node.name);
+    return (
+      <td class={shade(node)}>
+        {devicesUsedBy(element).join(', ') || t('none')}{' '}
+        {unchanged && <ProofAge proofs={proofs} uses={fenceUses(element)} />}
+      </td>
+    );
+  });
+}
+
+function FenceTest({ devices, applied }: { devices: string[]; applied?: boolean }) {
+  const ofDraft = !applied && may('APPLY');
   async function test() {
-    await loadDraft();
+    if (!applied) await loadDraft();
     const answers: Attributes[] = [];
     for (const device of devices) {
       const some = await api<Attributes[]>('POST', inCluster(ofDraft ? '/draft/fence-test' : '/fence-test'), {

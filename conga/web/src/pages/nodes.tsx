@@ -119,12 +119,13 @@ function liveCells(name: string) {
 function NodeDetail({ element, children }: Parent & { element: Tree }) {
   const name = nameOf(element);
   const node = nodeStatus(name);
+  const problem = problems.value.find((one) => one.page[1] === name);
   const applied = live.value && named(nodesOf(activeRoot()), name);
   return (
     <Detail
       element={element}
       state={stateOf(name)}
-      lead={problems.value.find((problem) => problem.page[1] === name)?.advice ?? ''}
+      lead={problem ? t('{0}. {1}', problem.title, problem.advice) : ''}
       actions={applied && <NodeActions name={name} />}
       tools={
         <Button needs="EDIT" onClick={() => ask(<AddMethod node={element} />)}>

@@ -191,6 +191,18 @@ export function FenceDrill({ name }: { name: string }) {
   return <OperationButton group="fence" action="fence" leavesFirst subjects={[name]} {...{ verb, outcome }} />;
 }
 
+export const ConfirmOff = ({ name }: { name: string }) => (
+  <OperationButton
+    group="fence"
+    action="confirm-off"
+    subjects={[name]}
+    verb={t('It is off')}
+    outcome={t(
+      'Its services start elsewhere at once. If it still runs, they run twice and shared data can be destroyed.',
+    )}
+  />
+);
+
 export function NodeActions({ name }: { name: string }) {
   const node = nodeStatus(name);
   const offer = (group: Operation['group'], action: string, verb: string, outcome: string) => (
@@ -220,13 +232,7 @@ export function NodeActions({ name }: { name: string }) {
           t('Fence'),
           t('It is cut off at once, without a shutdown.') + (member ? ' ' + loss : ''),
         )}
-      {node?.state === 'lost' &&
-        offer(
-          'fence',
-          'confirm-off',
-          t('It is off'),
-          t('Its services start elsewhere at once. If it still runs, they run twice and shared data can be destroyed.'),
-        )}
+      {node?.state === 'lost' && <ConfirmOff name={name} />}
     </>
   );
 }

@@ -10,6 +10,7 @@ import { type Status } from '../types';
 import { Age, Facts, Icon, Loaded, Note, Section, useOptional, Waiting } from '../ui/parts';
 import { EventTable } from './activity';
 import { Board } from './board';
+import { LostNodeActions } from './fencing';
 import { loadVersions } from './history';
 import { loadLogs } from './logs';
 
@@ -142,6 +143,7 @@ function Alarm({ worst }: { worst: Problem }) {
             {problems.value.slice(0, MOST_PROBLEMS).map((problem) => (
               <li>
                 <Advice {...problem} />
+                {problem.lostNode && <LostNodeActions name={problem.lostNode} />}
               </li>
             ))}
           </ol>
