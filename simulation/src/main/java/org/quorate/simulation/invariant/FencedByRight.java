@@ -54,7 +54,9 @@ public final class FencedByRight implements Invariant {
         epoch.members().forEach(member -> {
             gone.remove(member.id(), member.incarnation());
             others.put(member.id(), member.incarnation());
-            without.computeIfPresent(member.id(), (_, before) -> Math.min(before, member.incarnation()));
+            // A delayed report can bring a start back into an epoch after it was fenced, which undoes no fencing.
+            long firstSpared = Math.max(member.incarnation(), ended.getOrDefault(member.id(), 0L) + 1);
+            without.computeIfPresent(member.id(), (_, before) -> Math.min(before, firstSpared));
         });
         lost.computeIfAbsent(node, _ -> new TreeMap<>()).putAll(gone);
         if (epoch.quorate()) {

@@ -59,6 +59,19 @@ class FencedByRightTest {
     }
 
     @Test
+    void aStartThatReappearsAfterItsFencingWasFencedByRight() {
+        lose(true);
+        assertThat(judge(new WorldEvent.PoweredOff(TWO), installed(ONE, true, List.of(), 1, 2), fenced())).isEmpty();
+    }
+
+    @Test
+    void aStartThatHasRejoinedMustNotBeFenced() {
+        lose(true);
+        assertThat(judge(installed(ONE, true, List.of(), 1, 2), new WorldEvent.PoweredOff(TWO), fenced()))
+                .hasValueSatisfying(what -> assertThat(what).contains("without having been quorate"));
+    }
+
+    @Test
     void aMinorityMustNotFence() {
         lose(false);
         assertThat(judge(new WorldEvent.PoweredOff(TWO), fenced()))
