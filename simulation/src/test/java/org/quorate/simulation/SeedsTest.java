@@ -111,6 +111,11 @@ class SeedsTest {
         assertThat(failure(Scenario.central(21_000_824))).isEmpty();
     }
 
+    @Test
+    void aRestartedMasterFreesNoLockThatItGrantedInAnotherPartition() {
+        assertThat(failure(Scenario.central(23_000_180))).isEmpty();
+    }
+
     private static List<String> failures(int many, LongFunction<Simulation> scenario) {
         long only = Long.getLong("quorate.seed", -1);
         long first = only >= 0 ? only : Long.getLong("quorate.first", 0);

@@ -61,6 +61,8 @@ final class Masters {
     private static final class Mastered extends LockQueues {
         /** Victims that may hold unknown locks on it; its queues are closed while there are any. */
         SortedSet<NodeId> frozenUntil = NOBODY;
+        /** Whether it was taken over from a lost master and has not been open since; true while it is frozen. */
+        boolean inherited;
         /** The id of the node that sent the last request. */
         int lastUser;
         /** How many requests in a row came from {@link #lastUser} and found the resource unused. */
@@ -223,6 +225,7 @@ final class Masters {
     private void adjust(LockResource resource, Mastered mastered) {
         mastered.frozenUntil = victims.among(mastered.frozenUntil);
         mastered.open(granting && mastered.frozenUntil.isEmpty());
+        mastered.inherited &= !mastered.isOpen();
         entries += mastered.size();
         if (mastered.isUnused() && !mastered.listed) {
             list(resource, mastered);
@@ -263,7 +266,7 @@ final class Masters {
      * @param elsewhere whether a resource of this node's part of the directory has a living master. Who tells a lock on
      *                  it as one of a lost master has not heard yet that the lock ended there: that master had let go
      *                  of the resource, or it would have no other
-     * @param more      whether whatever waits for a victim has to wait for all of them now
+     * @param more      whether another partition may have acted, so that any victim may hold what a lost master had
      * @param lostTo    whom the resources that come to this node have to wait for
      */
     void rebuild(EpochMembers before, EpochMembers now, Map<NodeId, List<HeldLock>> held,
@@ -271,6 +274,7 @@ final class Masters {
         assert !granting : "queues are rebuilt while they grant";
         var told = byResource(held);
         var unfenced = victims.among(lostTo);
+        var allVictims = victims.all();
         boolean selfStays = now.hasStill(outbox.self(), before) && !victims.has(outbox.self());
         if (!selfStays) {
             closeAll();
@@ -278,7 +282,10 @@ final class Masters {
         told.keySet().stream().filter(this::has).forEach(resource -> close(resource, resources.get(resource)));
         affected.forEach(entry -> {
             var mastered = entry.getValue();
-            mastered.frozenUntil = victims.carried(mastered.frozenUntil, more);
+            if (more && mastered.inherited) {
+                // Even if the lost master is settled by now: it may have granted locks in another partition first.
+                mastered.frozenUntil = allVictims;
+            }
             var locks = told.getOrDefault(entry.getKey(), Collections.emptyMap());
             if (!selfStays || !locks.isEmpty() || !mastered.isPrivateTo(outbox.self())) {
                 align(mastered, before, now, locks);
@@ -290,6 +297,7 @@ final class Masters {
                 var mastered = create(resource);
                 affected.add(Map.entry(resource, mastered));
                 mastered.frozenUntil = unfenced;
+                mastered.inherited = true;
                 restoreInOrder(mastered, locks);
                 judgeValue(mastered, locks.values());
             }

@@ -51,6 +51,8 @@ final class Recovery {
     private EpochMembers roster = EpochMembers.NONE;
     /** Whether another partition may have acted since the last recovery: what is frozen then awaits all victims. */
     private boolean more;
+    /** Whether quorum was missing at any time since the last quorate recovery; implies {@link #more}. */
+    private boolean wasInquorate;
     /** The Here messages of this epoch; only from members of {@link #roster}. */
     private final SortedMap<NodeId, PeerMessage.Here> here = new TreeMap<>();
     /** Each member's report so far; empty in OUT and OPEN. Never cleared in place: {@link #prepared} shares it. */
@@ -182,6 +184,7 @@ final class Recovery {
         // Without quorum, or with a newcomer who may have helped another partition to its quorum, others may have
         // gone on where we did not.
         more |= !installed.quorate() || !installed.joined().isEmpty();
+        wasInquorate |= !installed.quorate();
         here.clear();
         told = new TreeMap<>();
         ready.clear();
@@ -238,6 +241,7 @@ final class Recovery {
             phase = Phase.OPEN;
             // While we cannot act, others perhaps can.
             more = !epoch.quorate();
+            wasInquorate = more;
             told = new TreeMap<>();
             masters.allowMoves(here.values().stream().allMatch(PeerMessage.Here::extended));
             masters.resume(epoch.quorate());
@@ -297,7 +301,9 @@ final class Recovery {
         if (victims.isEmpty()) {
             return List.of();
         }
-        if (common.isMixed() || common.basis().equals(BaseEpoch.NONE)) {
+        // Without quorum, some victims are not known yet, and what waited for the others may have been forgotten.
+        boolean outdated = wasInquorate && !opened.equals(EpochMembers.NONE);
+        if (common.isMixed() || common.basis().equals(BaseEpoch.NONE) || outdated) {
             return List.of(Region.everything(victims.all()));
         }
         var regions = new ArrayList<Region>();

@@ -11,6 +11,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Victim;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.DlmRequest;
 import org.quorate.api.dlm.LockFlag;
@@ -32,6 +33,8 @@ final class ScriptedCluster {
     private final ArrayDeque<Runnable> underWay = new ArrayDeque<>();
     private final Timeline timeline = new Timeline();
     private final List<LockEffect> effects = new ArrayList<>();
+    /** The epoch in which each restarted node joined. */
+    private final Map<Integer, Long> starts = new TreeMap<>();
     private long epoch;
 
     ScriptedCluster(Tuning tuning) {
@@ -43,10 +46,23 @@ final class ScriptedCluster {
 
     /** Tells all nodes of a new epoch. Their messages stay under way. */
     void beginEpoch(boolean quorate) {
-        var members = daemons.keySet().stream().map(node -> new Member(new NodeId(node), new NodeName("node" + node), 1,
-                1, 1, new TreeMap<>(Map.of(EpochMembers.GROUP, 1L)), List.of(), 0)).toList();
-        var next = new Epoch(++epoch, members, quorate, 2, 3, List.of(), List.of(), List.of());
-        daemons.keySet().forEach(node -> handle(node, new LockEvent.EpochInstalled(next)));
+        beginEpoch(quorate, List.copyOf(daemons.keySet()), List.of(), List.of());
+    }
+
+    /** The same for some members. Those that join have restarted. */
+    void beginEpoch(boolean quorate, List<Integer> nodes, List<Integer> joined, List<Integer> victims) {
+        epoch++;
+        for (int node : joined) {
+            daemons.put(node, new LockDaemon(new NodeId(node), USUAL));
+            starts.put(node, epoch);
+        }
+        var members = nodes.stream().map(node -> new Member(new NodeId(node), new NodeName("node" + node),
+                starts.getOrDefault(node, 1L), 1, 1,
+                new TreeMap<>(Map.of(EpochMembers.GROUP, starts.getOrDefault(node, 1L))), List.of(), 0)).toList();
+        var next = new Epoch(epoch, members, quorate, 2, 3, joined.stream().map(NodeId::new).toList(), List.of(),
+                victims.stream().map(node -> new Victim(new NodeId(node), new NodeName("node" + node), epoch))
+                        .toList());
+        nodes.forEach(node -> handle(node, new LockEvent.EpochInstalled(next)));
     }
 
     void restartDaemons() {

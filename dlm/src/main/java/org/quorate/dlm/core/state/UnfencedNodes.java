@@ -54,11 +54,11 @@ public final class UnfencedNodes {
     /**
      * Whom something that waits for these nodes has to wait for in a new epoch.
      *
-     * @param more whether other partitions may have acted meanwhile, so that any victim may have got it from there
+     * @param more whether other partitions may have acted meanwhile, so that any victim may have got it from there;
+     *             also from a node that is settled by now
      */
     public SortedSet<NodeId> carried(SortedSet<NodeId> until, boolean more) {
-        var still = among(until);
-        return still.isEmpty() || !more ? still : all();
+        return more ? all() : among(until);
     }
 
     /** A copy, to compare with later. */
