@@ -12,6 +12,7 @@ import org.quorate.simulation.fault.Degradations;
 import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.FaultContext;
 import org.quorate.simulation.fault.Faults;
+import org.quorate.simulation.fault.MovingNodes;
 import org.quorate.simulation.invariant.CutOffByMore;
 import org.quorate.simulation.invariant.FencedBeforeRecovered;
 import org.quorate.simulation.invariant.FencedByRight;
@@ -106,6 +107,14 @@ public final class Scenario {
         var fixture = fixture(seed);
         return complete(Simulation.of(seed, fixture).replayedBy(seed + " --commanded"), fixture.startsWith("two"))
                 .faults(Commands.all());
+    }
+
+    /** Quorum moves from one partition to another with nodes that reboot, while fencing mostly fails. */
+    public static Simulation shifting(long seed) {
+        var fixture = seed % 4 == 0 ? "five-nodes.conf" : "three-nodes.conf";
+        return always(Simulation.of(seed, fixture).replayedBy(seed + " --shifting"), false)
+                .faults(Faults.noFencing(), MovingNodes.fault(), Faults.shutDowns().oftener(6), Faults.pauses())
+                .eventually(new EveryServiceRuns());
     }
 
     /** ccsd runs beside all other daemons and distributes changes of nodes, votes and services during the faults. */

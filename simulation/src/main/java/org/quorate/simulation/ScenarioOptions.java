@@ -39,6 +39,11 @@ final class ScenarioOptions {
         select(given, Scenario::commanded);
     }
 
+    @Option(names = "--shifting", description = "Quorum moves between partitions while fencing fails.")
+    void shifting(boolean given) {
+        select(given, Scenario::shifting);
+    }
+
     @Option(names = "--rearranged", description = "Services are renamed, split, frozen and removed.")
     void rearranged(boolean given) {
         select(given, Rearranged::of);

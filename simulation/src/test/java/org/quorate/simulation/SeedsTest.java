@@ -54,6 +54,11 @@ class SeedsTest {
     }
 
     @Test
+    void quorumMovesBetweenPartitionsWithoutBreakingAnInvariant() {
+        assertThat(failures(100, Scenario::shifting)).as("seeds that fail with --shifting").isEmpty();
+    }
+
+    @Test
     void theFirstNodeToMissTwoOthersStaysAMember() {
         assertThat(failure(Scenario.lasting(5_000_066))).isEmpty();
     }
@@ -114,6 +119,7 @@ class SeedsTest {
     @Test
     void aRestartedMasterFreesNoLockThatItGrantedInAnotherPartition() {
         assertThat(failure(Scenario.central(23_000_180))).isEmpty();
+        assertThat(failure(Scenario.shifting(2172))).isEmpty();
     }
 
     private static List<String> failures(int many, LongFunction<Simulation> scenario) {

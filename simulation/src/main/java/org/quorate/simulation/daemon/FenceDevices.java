@@ -37,6 +37,8 @@ public final class FenceDevices {
     private Duration late = Duration.ZERO;
     private int failurePermille;
     private boolean lying;
+    /** The outages of the devices' network that have not ended yet. */
+    private int outages;
 
     FenceDevices(World world) {
         this.world = world;
@@ -73,8 +75,14 @@ public final class FenceDevices {
         cutOffFrom.computeIfAbsent(from, _ -> new TreeSet<>()).add(victim);
     }
 
+    /** Takes all devices off the network, and returns the action that brings them back. */
+    public Runnable disconnect() {
+        outages++;
+        return () -> outages--;
+    }
+
     private boolean answers(NodeId from, NodeId victim) {
-        return !cutOffFrom.getOrDefault(from, new TreeSet<>()).contains(victim)
+        return outages == 0 && !cutOffFrom.getOrDefault(from, new TreeSet<>()).contains(victim)
                 && (world.machine(victim).isOn() || !fedByTheirNode.contains(victim));
     }
 

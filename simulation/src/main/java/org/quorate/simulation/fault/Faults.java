@@ -144,6 +144,15 @@ public final class Faults {
         });
     }
 
+    /** No node reaches any fence device, so victims keep their power and their state. */
+    public static Fault noFencing() {
+        return new Fault("no fencing", Duration.ofSeconds(20), scene -> {
+            var lasting = scene.chance().between(Duration.ofSeconds(20), Duration.ofSeconds(60));
+            scene.say("no fence device answers for " + lasting.toMillis() + " ms");
+            scene.undoAfter(lasting, scene.site().fences().disconnect());
+        });
+    }
+
     /** Agents of services fail or take long. */
     public static Fault badServiceAgents() {
         return new Fault("bad service agents", Duration.ofSeconds(50), scene -> {
