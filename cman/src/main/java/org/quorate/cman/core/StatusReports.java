@@ -58,8 +58,8 @@ final class StatusReports {
         }
         int own = me.localVotes().votes();
         return "the quorum disk gives this node no votes ("
-                + (me.device().registered() ? "qdiskd.log says why" : "qdiskd is not running") + "): on its own it has "
-                + votes(own) + " and needs " + epoch.quorum()
+                + (me.device().registered() ? "qdiskd.log says why" : "qdiskd is not running, or waits for the disk")
+                + "): on its own it has " + votes(own) + " and needs " + epoch.quorum()
                 + (own < epoch.quorum() ? ", so as the last survivor it runs no services" : "");
     }
 

@@ -100,7 +100,7 @@ class QuorumDiskClusterTest {
         cluster.until("the end of the lease", () -> !cluster.runsService(host));
         host.signal("qdiskd", "CONT");
         DiskCluster.service(host, "qdiskd", "stop").well();
-        var consequence = "(qdiskd is not running): on its own it has 1 vote and needs 4";
+        var consequence = "(qdiskd is not running, or waits for the disk): on its own it has 1 vote and needs 4";
         assertThat(host.run("cman_tool", "status").out()).contains("Activity blocked", consequence);
         cluster.until("the warning", () -> host.logs().contains(consequence));
         assertThat(host.run("ccs_config_validate").toString()).contains("qdisk-absent");
