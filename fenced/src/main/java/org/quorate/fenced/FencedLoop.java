@@ -151,6 +151,9 @@ final class FencedLoop implements Closeable {
         decisions.add(line);
         if (event instanceof FenceEvent.EpochInstalled(var installed)) {
             epoch = installed.number();
+            if (installed.victims().isEmpty()) {
+                checks.resume();
+            }
         }
         return domain.on(event, now);
     }

@@ -5,15 +5,23 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceClient;
+import org.quorate.config.ClusterConfig;
 import org.quorate.daemon.Context;
+import org.quorate.fenced.agent.DeviceChecks;
+import org.quorate.fenced.core.state.FenceEvent.DevicesChecked;
+import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
 
 /** Whether fencing would work is found out when the node enters the fence domain, and nobody is cut off by that. */
@@ -34,6 +42,30 @@ class DeviceChecksTest {
         var folder = Files.createDirectories(paths.at("usr/share/quorate/fence"));
         var agent = Files.writeString(folder.resolve(name), text);
         Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @Test
+    void aCheckThatGaveWayToFencingIsResumed() throws Exception {
+        var paths = new Paths(root);
+        agent(paths, "fence_good", SAYS_WHAT_IT_IS + "cat > /dev/null\n");
+        var config = ClusterConfig.read("""
+                <cluster name="test" config_version="1">
+                  <clusternodes>
+                    <clusternode name="node1" nodeid="1"/>
+                    <clusternode name="node2" nodeid="2"><fence>
+                      <method name="1"><device name="good" port="7"/></method>
+                    </fence></clusternode>
+                  </clusternodes>
+                  <fencedevices><fencedevice name="good" agent="fence_good"/></fencedevices>
+                </cluster>
+                """.getBytes(StandardCharsets.UTF_8)).config().orElseThrow();
+        var checked = new CompletableFuture<DevicesChecked>();
+        try (var checks = new DeviceChecks(AgentCatalogue.of(paths), () -> config, 1, checked::complete, _ -> { })) {
+            checks.begin();
+            checks.giveWay();
+            checks.resume();
+            assertThat(checked.get(60, TimeUnit.SECONDS).cutsWithin()).containsOnlyKeys(new NodeName("node2"));
+        }
     }
 
     @Test

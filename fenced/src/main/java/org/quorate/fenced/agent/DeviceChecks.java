@@ -43,6 +43,10 @@ public final class DeviceChecks implements Closeable {
     private final AtomicReference<Thread> running = new AtomicReference<>();
     /** What was last said of each device, so that it is said once; touched by one round at a time. */
     private final Map<String, String> said = new HashMap<>();
+    /** Whether the round of the latest {@link #begin()} has not been completed yet. */
+    private volatile boolean owed;
+    /** Whether that round had to give way, and waits for {@link #resume}. */
+    private volatile boolean postponed;
 
     /**
      * Checks nothing yet.
@@ -62,13 +66,23 @@ public final class DeviceChecks implements Closeable {
 
     /** Begins a round now, and others after it. */
     public void begin() {
+        owed = true;
+        postponed = false;
         begin(APART.multipliedBy(Math.min(self, 64)));
     }
 
     /** Ends a round at once, since a device is needed; the next one comes in its time. */
     public void giveWay() {
         if (running.get() != null) {
+            postponed = owed;
             begin(EVERY);
+        }
+    }
+
+    /** No device is needed any more. Without its first round, a node of two could not shorten the fence race. */
+    public void resume() {
+        if (postponed && owed && running.get() != null) {
+            begin();
         }
     }
 
@@ -111,6 +125,7 @@ public final class DeviceChecks implements Closeable {
         synchronized (said) {
             said.keySet().retainAll(seen);
         }
+        owed = false;
         then.accept(new DevicesChecked(cutsWithin));
     }
 
