@@ -139,7 +139,13 @@ all_there() {
     host=$(owner "$1")
     [ -n "$host" ] || return 1
     case $1 in
-        quorate) [ "$(site enter "$host" clustat 2>/dev/null | grep -c 'Online.*rgmanager')" = "$nodes" ] ;;
+        quorate)
+            [ "$(site enter "$host" clustat 2>/dev/null | grep -c 'Online.*rgmanager')" = "$nodes" ] || return 1
+            # For a few seconds after its start, a node has not timed the fence devices, and assumes slow ones.
+            [ "$nodes" != 2 ] || for host in q1 q2; do
+                site enter "$host" fence_tool dump | grep -q 'can fence it within' || return 1
+            done
+            ;;
         pacemaker)
             site enter "$host" crm_mon -1 2>/dev/null > "$work/crm_mon" || return 1
             [ "$(sed -n 's/.*Online: \[\(.*\)\].*/\1/p' "$work/crm_mon" | wc -w)" = "$nodes" ]
