@@ -111,7 +111,7 @@ class LauncherTest {
 
     @Test
     void aDaemonIsReadyWhenItSaysSoAndLivesOn() throws Exception {
-        java("25.0.1", "echo $$ > " + folder + "/pid; sleep 0.2; echo ready > " + ready() + "; exec sleep 60");
+        java("25.0.1", publishPid() + "sleep 0.2; echo ready > " + ready() + "; exec sleep 60");
         Ended ended = run("calm");
         assertThat(ended.status()).isZero();
         assertThat(ended.err()).isEmpty();
@@ -154,7 +154,7 @@ class LauncherTest {
     void supervisorRestartsAfterACrashButNotAfterAnExit() throws Exception {
         Path hungSyslog = Files.writeString(sbin.resolve("logger"), "#!/bin/sh\nexec sleep 20\n");
         assertThat(hungSyslog.toFile().setExecutable(true)).isTrue();
-        java("25.0.1", "echo $$ >> " + folder + "/starts; echo $$ > " + folder + "/pid; trap 'exit 0' TERM;"
+        java("25.0.1", "echo $$ >> " + folder + "/starts; trap 'exit 0' TERM;" + publishPid()
                 + "echo ready > " + ready() + " 2>/dev/null; while :; do sleep 0.1; done");
         assertThat(run("wild").status()).isZero();
         ProcessHandle first = daemon().orElseThrow();
@@ -169,7 +169,7 @@ class LauncherTest {
     /** As after an update that brings another folder and removes the first. */
     @Test
     void supervisorLooksForJavaAgainOnRestart() throws Exception {
-        java("25.0.1", "echo $$ > " + folder + "/pid; echo $0 >> " + folder + "/starts; echo ready > " + ready()
+        java("25.0.1", "echo $0 >> " + folder + "/starts;" + publishPid() + "echo ready > " + ready()
                 + " 2>/dev/null; exec sleep 60");
         Path usual = folder.resolve("jdk");
         Files.writeString(folder.resolve("usr/lib/quorate/jdk"), folder.resolve("second") + "\n");
@@ -184,13 +184,28 @@ class LauncherTest {
 
     @Test
     void supervisorForwardsTermination() throws Exception {
-        java("25.0.1", "echo $$ > " + folder + "/pid; trap 'sleep 0.2; echo orderly > " + folder + "/end; exit 0' TERM;"
+        java("25.0.1", "trap 'sleep 0.2; echo orderly > " + folder + "/end; exit 0' TERM;" + publishPid()
                 + "echo ready > " + ready() + "; while :; do sleep 0.1; done");
         assertThat(run("wild").status()).isZero();
         ProcessHandle supervisor = daemon().orElseThrow().parent().orElseThrow();
         supervisor.destroy();
         Awaitility.await().until(() -> !supervisor.isAlive());
         assertThat(folder.resolve("end")).hasContent("orderly");
+    }
+
+    @Test
+    void supervisorTerminatedWhileItLooksForJavaStartsNoDaemon() throws Exception {
+        java("25.0.1", publishPid() + "echo ready > " + ready() + "; exec sleep 60");
+        Files.writeString(folder.resolve("usr/lib/quorate/jdk"), folder.resolve("second") + "\n");
+        assertThat(run("wild").status()).isZero();
+        ProcessHandle first = daemon().orElseThrow();
+        ProcessHandle supervisor = first.parent().orElseThrow();
+        // The search blocks on a pipe in place of the first JDK's release file, then finds the second JDK.
+        assertThat(run(List.of("sh", "-c", "cd $0; cp -a jdk second; rm jdk/release; mkfifo jdk/release; kill -KILL "
+                + first.pid() + "; exec 3> jdk/release; kill -TERM " + supervisor.pid(), folder.toString())).status())
+                .isZero();
+        Awaitility.await().until(() -> !supervisor.isAlive());
+        assertThat(daemon()).isEmpty();
     }
 
     /** Only the next daemon can stop what the one before left running. */
@@ -275,6 +290,11 @@ class LauncherTest {
     private java.util.Optional<ProcessHandle> daemon() throws IOException {
         return ProcessHandle.of(Long.parseLong(Files.readString(folder.resolve("pid")).strip()))
                 .filter(ProcessHandle::isAlive);
+    }
+
+    /** Tests act as soon as they see the pid, so it appears whole, and after the stand-in has set its traps. */
+    private String publishPid() {
+        return "echo $$ > " + folder + "/pid.new; mv " + folder + "/pid.new " + folder + "/pid;";
     }
 
     // How the stand-in finds the file of the system property.
