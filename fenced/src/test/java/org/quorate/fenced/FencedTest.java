@@ -44,7 +44,7 @@ class FencedTest {
         configure(1, "fence_ok");
         agent("fence_ok", "cat > \"$0.told\"; exit 0");
         agent("fence_bad", "echo no power >&2; exit 1");
-        agent("fence_slow", "echo $$ > \"$0.pid\"; sleep 300");
+        agent("fence_slow", "echo $$ > \"$0.new\"; mv \"$0.new\" \"$0.pid\"; sleep 300");
         cmand = new FakeCmand(paths);
     }
 

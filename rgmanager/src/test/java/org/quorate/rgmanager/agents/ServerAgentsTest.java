@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -390,10 +391,12 @@ class ServerAgentsTest {
 
     @Test
     void aServerThatDoesNotListenToRequestsIsKilledWithAllItsProcesses() throws IOException {
-        node.program("deaf", "trap '' TERM\nsleep 60 &\nwhile :; do sleep 1; done\n");
+        var deaf = folder.resolve("ignores-term");
+        node.program("deaf", "trap '' TERM\nsleep 60 &\n: > " + deaf + "\nwhile :; do sleep 1; done\n");
         shell("make_folder && launch '' deaf", "web");
         var pid = node.processOf("stand-in");
-        var outcome = shell("sleep 0.2; end_process 1 TERM && echo ended", "web");
+        await().until(() -> Files.exists(deaf));
+        var outcome = shell("end_process 1 TERM && echo ended", "web");
         assertThat(outcome).contains("is still running 1 s after SIGTERM", "ended");
         assertThat(node.sh("ps -eo pgid,stat | awk '$1 == " + pid + " && $2 !~ /^Z/'")).isEmpty();
     }
@@ -426,10 +429,12 @@ class ServerAgentsTest {
 
     @Test
     void killsLeftoverProcessesBeforeAStart() throws IOException {
-        node.program("parent", "sleep 60 &\nexec sleep 61\n");
+        var forked = folder.resolve("forked");
+        node.program("parent", "sleep 60 &\n: > " + forked + "\nexec sleep 61\n");
         shell("make_folder && launch '' parent", "web");
         var first = node.processOf("stand-in");
-        node.sh("sleep 0.2; kill -KILL " + first);
+        await().until(() -> Files.exists(forked));
+        node.sh("kill -KILL " + first);
         shell("launch '' parent", "web");
         assertThat(node.sh("ps -eo pgid,stat | awk '$1 == " + first + " && $2 !~ /^Z/'")).isEmpty();
         assertThat(node.processOf("stand-in")).isNotEqualTo(first);

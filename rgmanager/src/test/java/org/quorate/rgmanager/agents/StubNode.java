@@ -21,6 +21,8 @@ final class StubNode implements AutoCloseable {
         pid_file=$QUORATE_ROOT/run/cluster/$name.pid
         if [ "$1" = -f ]; then
             trap 'rm -f "$pid_file"; exit 0' TERM
+            echo $$ > "$pid_file"
+            echo ready
             while :; do sleep 0.02; done
         fi
         echo "$name $*" >> "$QUORATE_ROOT/calls"
@@ -29,8 +31,7 @@ final class StubNode implements AutoCloseable {
             echo "$name: told to fail" >&2
             exit "$code"
         fi
-        "$0" -f < /dev/null > /dev/null 2>&1 &
-        echo $! > "$pid_file"
+        { "$0" -f < /dev/null 2> /dev/null & } | read -r ready
         """;
     private static final String CMAN_TOOL = """
         #!/bin/sh
