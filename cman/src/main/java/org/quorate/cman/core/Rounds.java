@@ -160,7 +160,7 @@ final class Rounds {
     /** What was said of this node in an exchange that goes on is wrong as soon as it holds state. */
     List<MembershipEffect> stateTaken(Moment now) {
         boolean wrong = exchange.mine() != null && !exchange.completed()
-                && me.groups().stateful() && !exchange.mine().node().stateful();
+                && me.holdsState() && !exchange.mine().node().stateful();
         return wrong ? next(now) : List.of();
     }
 

@@ -125,6 +125,28 @@ class NetworkTroubleTest {
     }
 
     @Test
+    void aNodeThatOpensALockspaceBeforeItsSwitchPortForwardsJoins() throws Exception {
+        var late = hosts.getLast();
+        start("");
+        late.run("nft", "add table inet port; add chain inet port in { type filter hook input priority 0; };"
+                + "add chain inet port out { type filter hook output priority 0; };"
+                + "add rule inet port in ip saddr { 10.77.0.1, 10.77.0.2 } drop;"
+                + "add rule inet port out oifname eth0 drop").well();
+        for (var host : hosts) {
+            host.run("cman_tool", "join", "-w", "-t", "50").well();
+            host.run("dlmd").well();
+            host.run("dlm_tool", "join", "early").well();
+        }
+        hosts.getFirst().run("cman_tool", "wait", "-q", "-t", "50").well();
+        assertThat(members(late)).isOne();
+
+        late.run("nft", "delete table inet port").well();
+
+        awaitMembers(3);
+        assertThat(late.run("dlm_tool", "ls").out()).contains("early");
+    }
+
+    @Test
     void ignoresStrayConnectionsToTheRingPort() throws Exception {
         joinAll("");
         var stranger = "exec 3<>/dev/tcp/10.77.0.2/5505; env printf 'GET / HTTP/1.0\\r\\n\\r\\n' >&3; exec 3>&-";

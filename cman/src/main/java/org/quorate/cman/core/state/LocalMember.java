@@ -145,12 +145,20 @@ public final class LocalMember {
         return newsToTell || localVotes.hasNews(epoch.number());
     }
 
+    /**
+     * Whether this node may hold what another one must not be given. Nothing is granted without quorum, so a lockspace
+     * that was opened before the node found its cluster is no reason to fence it on arrival.
+     */
+    public boolean holdsState() {
+        return formed && groups.stateful();
+    }
+
     public NodeReport describe() {
         newsToTell = false;
         return new NodeReport(self.peer(), self.id(), self.name(), self.incarnation(), self.cluster(),
                 settings.version(), localVotes.agreedVersion(), localVotes.votes(), localVotes.expected(),
                 settings.twoNode(),
-                device.votes(), localVotes.ratchet(), localVotes.reportChanges(), formed, groups.stateful(),
+                device.votes(), localVotes.ratchet(), localVotes.reportChanges(), formed, holdsState(),
                 epoch.quorate(), seen, lastQuorate, informed, epoch.number(), starts, lastTold, since(self.name()),
                 groups.joinings(), self.addresses(), self.joinedAtMillis(), knowledge.all(), NodeReport.RULES, whole,
                 waitForAll, localVotes.counted(), epoch.members().stream().map(Member::votes).toList(),
