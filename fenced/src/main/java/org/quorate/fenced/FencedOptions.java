@@ -64,6 +64,7 @@ record FencedOptions(Optional<Duration> postJoinDelay, Optional<Duration> postFa
                 pause.compareTo(LEAST_PAUSE) < 0 ? LEAST_PAUSE : pause,
                 written ? Optional.of(fence.raceDelay()) : Optional.empty(),
                 config.totem().token().multipliedBy(NOTICING_PERCENT).dividedBy(100),
+                config.totem().token(),
                 config.cman().twoNode(),
                 config.nodes().stream().map(FencedOptions::node).toList(),
                 List.of());

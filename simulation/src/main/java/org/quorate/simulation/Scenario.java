@@ -109,6 +109,13 @@ public final class Scenario {
                 .faults(Commands.all());
     }
 
+    /** Administrators run {@code fence_node} in the middle of all other faults. */
+    public static Simulation manual(long seed) {
+        var fixture = fixture(seed);
+        return complete(Simulation.of(seed, fixture).replayedBy(seed + " --manual"), fixture.startsWith("two"))
+                .faults(Commands.fenceNode());
+    }
+
     /** Quorum moves from one partition to another with nodes that reboot, while fencing mostly fails. */
     public static Simulation shifting(long seed) {
         var fixture = seed % 4 == 0 ? "five-nodes.conf" : "three-nodes.conf";

@@ -39,6 +39,11 @@ final class ScenarioOptions {
         select(given, Scenario::commanded);
     }
 
+    @Option(names = "--manual", description = "Administrators run fence_node at bad moments.")
+    void manual(boolean given) {
+        select(given, Scenario::manual);
+    }
+
     @Option(names = "--shifting", description = "Quorum moves between partitions while fencing fails.")
     void shifting(boolean given) {
         select(given, Scenario::shifting);

@@ -49,6 +49,11 @@ class SeedsTest {
     }
 
     @Test
+    void manualFencingBreaksNoInvariant() {
+        assertThat(failures(60, Scenario::manual)).as("seeds that fail with --manual").isEmpty();
+    }
+
+    @Test
     void noSeedBreaksAnInvariantWhileCcsdDistributesChangesOfNodesAndServices() {
         assertThat(failures(60, Scenario::updated)).as("seeds that fail with --updated").isEmpty();
     }

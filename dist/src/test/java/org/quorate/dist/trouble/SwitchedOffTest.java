@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.dist.kit.Host;
 import org.quorate.dist.kit.NamespaceHosts;
 
-/** A node without power is not waited for once its fence device says so, however long the token timeout is. */
+/** A member that loses its power, by itself or by fence_node, is not power-cycled again. */
 class SwitchedOffTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     /** Far longer than all that has to be done. */
@@ -27,6 +27,7 @@ class SwitchedOffTest {
             folder=$(dirname "$0")
             [ "$1" != -o ] || set -- "action=$2"
             [ $# -gt 0 ] || while read -r line; do case $line in action=*) set -- "$line" ;; esac; done
+            [ $# -gt 0 ] || set -- action=reboot
             echo "${1#action=}" >> "$folder/told"
             case $1 in
                 action=metadata)
@@ -75,7 +76,7 @@ class SwitchedOffTest {
             assertThat(host.run("fence_tool", "join", "-w", "-t", "30").status()).isZero();
         }
         await().atMost(LIMIT).until(() -> hosts.getFirst().run("fence_tool", "ls").out()
-                .matches("(?s).*members +1 2.*"));
+                .matches("(?s).*wait state +none.*members +1 2.*"));
     }
 
     @AfterEach
@@ -92,12 +93,46 @@ class SwitchedOffTest {
         long began = System.nanoTime();
         hosts.getLast().signal("cmand", "STOP");
         await().atMost(LIMIT).until(() -> hosts.getFirst().logs().contains("its fence device says that it is off"));
-        await().atMost(LIMIT).until(() -> hosts.getFirst().run("fence_tool", "ls").out()
-                .matches("(?s).*victim count +0.*members +1 *\n.*"));
+        awaitSettled();
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(TOKEN.dividedBy(4).multipliedBy(3));
         await("its power comes back").atMost(LIMIT)
                 .until(() -> Files.readString(folder.resolve("power")).equals("on\n"));
         assertThat(Files.readAllLines(folder.resolve("told")).stream().skip(told)).doesNotContain("off", "reboot");
+    }
+
+    @Test
+    void fenceNodeOnAMemberIsItsOnlyFencing() throws Exception {
+        hosts.getLast().signal("fenced", "STOP");
+        assertThat(hosts.getFirst().run("fence_node", "10.77.0.2").status()).isZero();
+        var cycles = powerCycles();
+
+        hosts.getLast().signal("cmand", "KILL");
+
+        awaitSettled();
+        assertThat(hosts.getFirst().logs()).contains("fenced manually while it was a member");
+        assertThat(powerCycles()).isEqualTo(cycles).isPositive();
+    }
+
+    @Test
+    void aMemberThatOutlivesFenceNodeIsFencedWhenItFails() throws Exception {
+        assertThat(hosts.getFirst().run("fence_node", "10.77.0.2").status()).isZero();
+        // The member's own claim is ordered after the end of the first, and its answer before the end of its own.
+        assertThat(hosts.getLast().run("fence_node", "10.77.0.1").status()).isZero();
+        var cycles = powerCycles();
+
+        hosts.getLast().signal("cmand", "KILL");
+
+        awaitSettled();
+        assertThat(powerCycles()).isGreaterThan(cycles);
+    }
+
+    private void awaitSettled() {
+        await().atMost(LIMIT).until(() -> hosts.getFirst().run("fence_tool", "ls").out()
+                .matches("(?s).*victim count +0.*members +1 *\n.*"));
+    }
+
+    private long powerCycles() throws IOException {
+        return Files.readAllLines(folder.resolve("told")).stream().filter(List.of("off", "reboot")::contains).count();
     }
 
     private void power(String state) throws IOException {

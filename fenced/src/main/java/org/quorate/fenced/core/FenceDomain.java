@@ -17,6 +17,7 @@ import org.quorate.fenced.core.state.FenceEffect.AnswerShutdown;
 import org.quorate.fenced.core.state.FenceEffect.JoinGroup;
 import org.quorate.fenced.core.state.FenceEffect.LeaveGroup;
 import org.quorate.fenced.core.state.FenceEffect.Refuse;
+import org.quorate.fenced.core.state.FenceEffect.ReportFenced;
 import org.quorate.fenced.core.state.FenceEffect.Say;
 import org.quorate.fenced.core.state.FenceEffect.Silent;
 import org.quorate.fenced.core.state.FenceEffect.WakeAt;
@@ -67,6 +68,7 @@ public final class FenceDomain {
     private final FenceHistory history = new FenceHistory();
     private final HeardNodes heardNodes;
     private final SilentMembers silentMembers = new SilentMembers(this::nextAttempt);
+    private final FencedMembers fencedMembers = new FencedMembers();
     private final Victims victims;
     private final ManualFencing manual;
     private final Overrides overrides = new Overrides();
@@ -86,7 +88,7 @@ public final class FenceDomain {
         view = new DomainView(self, policy, Epoch.NONE);
         heardNodes = new HeardNodes(self);
         victims = new Victims(() -> ++lastTurn, this::nextAttempt, heardNodes, silentMembers);
-        manual = new ManualFencing(() -> ++lastTurn);
+        manual = new ManualFencing(() -> ++lastTurn, fencedMembers);
         race = new Race(self);
     }
 
@@ -117,7 +119,7 @@ public final class FenceDomain {
             case Acknowledged word -> overrides.said(view, victims, word, now, todo);
             case AskerGone(var ask) -> overrides.gone(ask);
             case OperationAsked(var ask, var node) -> begin(ask, node, todo);
-            case OperationOver(var ask, var success) -> manual.over(view, ask, success, todo);
+            case OperationOver(var ask, var success) -> manual.over(view, ask, success, now, todo);
             case JoinAsked(var ask) -> join(ask, todo);
             case LeaveAsked(var ask) -> leave(ask, todo);
             case DomainAsked(var ask) -> describe(ask, todo);
@@ -142,6 +144,11 @@ public final class FenceDomain {
         silentMembers.install(epoch);
         claims.clear();
         manual.install();
+        for (var fenced : fencedMembers.install(previous, view, now)) {
+            todo.add(new ReportFenced(
+                    fenced.id(), fenced.name(), fenced.failedAt(), "external", Reason.BY_HAND_AS_MEMBER, ""));
+            view = view.settled(fenced.id(), fenced.failedAt());
+        }
         var failed = epoch.left().stream().filter(d -> !d.clean()).map(Departure::id).toList();
         victims.install(view, delayReason(previous, epoch), failed, race, now, todo);
         if (view.inDomain()) {
@@ -194,7 +201,9 @@ public final class FenceDomain {
         if (epoch != view.epoch().number() || !view.inDomain()) {
             return;
         }
-        hangDetector.heard(from, word instanceof Present present && present.repeated());
+        boolean repeats = word instanceof Present present && present.repeated();
+        hangDetector.heard(from, repeats);
+        fencedMembers.heard(from, repeats);
         switch (word) {
             case Present present -> meet(from, present, now, todo);
             case Services(var services, var revision) -> hearServices(from, services, revision, todo);
@@ -204,17 +213,23 @@ public final class FenceDomain {
                 }
             }
             case Claim(var node, var turn) -> hearClaim(from, node, turn, now, todo);
-            case Release release -> {
-                claims.release(from, release.node(), release.turn());
-                if (from.equals(view.self())) {
-                    victims.releasedByHand(release);
-                } else {
-                    victims.releasedElsewhere(view, from, release, now, todo);
-                }
-                if (release.success()) {
-                    manual.settled(release.node(), "agent", todo);
-                }
-            }
+            case Release release -> hearRelease(from, release, now, todo);
+        }
+    }
+
+    private void hearRelease(NodeId from, Release release, Moment now, List<FenceEffect> todo) {
+        claims.release(from, release.node(), release.turn());
+        if (from.equals(view.self())) {
+            victims.releasedByHand(release);
+        } else {
+            victims.releasedElsewhere(view, from, release, now, todo);
+        }
+        if (release.success()) {
+            manual.settled(release.node(), "agent", todo);
+        }
+        if (release.success() && release.node().equals(view.self())) {
+            // This node lives on, so that fencing must not count for its next failure.
+            sayPresent(todo);
         }
     }
 

@@ -17,6 +17,7 @@ import org.quorate.fenced.core.state.FenceMessage.Claim;
 import org.quorate.fenced.core.state.FenceMessage.Operation;
 import org.quorate.fenced.core.state.FenceMessage.Release;
 import org.quorate.fenced.core.state.Reason;
+import org.quorate.time.Moment;
 
 /**
  * Requests of fence_node(8) on this node: they wait for their turn like everybody, and do
@@ -26,6 +27,7 @@ final class ManualFencing {
     /** Open requests by number, in arrival order; CLAIMED ones were claimed in this epoch. */
     private final Map<Long, Request> requests = new LinkedHashMap<>();
     private final LongSupplier turns;
+    private final FencedMembers members;
 
     private enum Stage { QUEUED, CLAIMED, GRANTED }
 
@@ -35,8 +37,9 @@ final class ManualFencing {
         }
     }
 
-    ManualFencing(LongSupplier turns) {
+    ManualFencing(LongSupplier turns, FencedMembers members) {
         this.turns = turns;
+        this.members = members;
     }
 
     void asked(long ask, NodeId node) {
@@ -83,6 +86,7 @@ final class ManualFencing {
         var claimed = withTurn(turn);
         claimed.ifPresent(request -> {
             if (won) {
+                members.begin(request.node());
                 requests.put(request.ask(), request.at(Stage.GRANTED, turn, view.epoch().number()));
                 todo.add(new Answer(request.ask(), new FenceReply.Granted()));
             } else {
@@ -97,17 +101,18 @@ final class ManualFencing {
     }
 
     /** A person is done; false when nothing was granted to that ask. */
-    boolean over(DomainView view, long ask, boolean success, List<FenceEffect> todo) {
+    boolean over(DomainView view, long ask, boolean success, Moment now, List<FenceEffect> todo) {
         var request = requests.remove(ask);
         if (request == null || request.stage() != Stage.GRANTED) {
             return false;
         }
+        long through = Math.max(request.through(), members.end(request.node(), success, now));
         if (success) {
-            todo.add(new ReportFenced(request.node(), view.nameOf(request.node()), request.through(), "external",
+            todo.add(new ReportFenced(request.node(), view.nameOf(request.node()), through, "external",
                     Reason.BY_HAND, ""));
         }
         if (view.inDomain()) {
-            todo.add(new Say(new Release(request.node(), request.turn(), request.through(), success)));
+            todo.add(new Say(new Release(request.node(), request.turn(), through, success)));
         }
         return true;
     }

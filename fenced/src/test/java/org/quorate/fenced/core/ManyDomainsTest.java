@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -115,7 +116,8 @@ class ManyDomainsTest {
     private void boot(NodeId node) {
         var nodes = ids().stream().map(id -> new FencePolicy.Node(id, name(id), 1 + id.number() % 2)).toList();
         domains.put(node, new FenceDomain(node, new FencePolicy(Duration.ofSeconds(3), Duration.ZERO,
-                Duration.ofSeconds(3), Duration.ofSeconds(5), false, nodes)));
+                Duration.ofSeconds(3), Optional.of(Duration.ofSeconds(5)), Duration.ZERO, Duration.ofSeconds(10),
+                false, nodes, List.of())));
         joinings.put(node, epoch.number());
     }
 

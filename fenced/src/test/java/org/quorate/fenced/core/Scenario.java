@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.quorate.api.cman.Departure;
@@ -75,6 +76,15 @@ final class Scenario {
     }
 
     void play() {
+        play((step, came) -> assertThat(came).as(step.event()).isEqualTo(step.expected()));
+    }
+
+    /** Feeds the events only; the spy sees the effects. */
+    void playUnchecked() {
+        play((_, _) -> { });
+    }
+
+    private void play(BiConsumer<Step, List<String>> check) {
         var words = words(String.join(" ", given));
         self = Integer.parseInt(words.getOrDefault("self", "1"));
         echo = !words.getOrDefault("echo", "on").equals("off");
@@ -86,7 +96,7 @@ final class Scenario {
             for (var event : events(step.event())) {
                 feed(event, step.at(), came);
             }
-            assertThat(came).as(step.event()).isEqualTo(step.expected());
+            check.accept(step, came);
         }
     }
 
@@ -104,7 +114,8 @@ final class Scenario {
                 }
                 case Say(var word) -> {
                     ownWords.add(word);
-                    if (!(word instanceof Present || word instanceof Confirmed)) {
+                    boolean answer = event instanceof FenceEvent.Heard;
+                    if (!(word instanceof Present && !answer || word instanceof Confirmed)) {
                         came.add(effect.line());
                     }
                 }
@@ -137,7 +148,8 @@ final class Scenario {
         return new FencePolicy(millis(words, "post_join_delay", "6000"), millis(words, "post_fail_delay", "0"),
                 millis(words, "retry", "5000"),
                 written.equals("none") ? Optional.empty() : Optional.of(millis(words, "race_delay", "5000")),
-                millis(words, "noticing", "0"), words.containsKey("two_node"), nodes, List.of());
+                millis(words, "noticing", "0"), millis(words, "token", "10000"),
+                words.containsKey("two_node"), nodes, List.of());
     }
 
     private static Duration millis(Map<String, String> words, String key, String otherwise) {

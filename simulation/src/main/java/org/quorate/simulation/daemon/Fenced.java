@@ -12,6 +12,7 @@ import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.fence.FenceReply;
 import org.quorate.config.ClusterConfig;
 import org.quorate.fenced.core.FenceDomain;
 import org.quorate.fenced.core.state.DomainView;
@@ -20,6 +21,7 @@ import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FenceMessage;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Power;
+import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
 
 /** fenced: the fence domain core with agents that use simulated power switches. */
@@ -34,6 +36,8 @@ final class Fenced {
     private final CmanLink cman;
     private final Map<Long, SimulatedProcess> agents = new TreeMap<>();
     private final SortedMap<NodeName, Duration> measured = new TreeMap<>();
+    /** The node that each waiting fence_node is about, by the number of its request. */
+    private final Map<Long, NodeId> manual = new TreeMap<>();
     private Epoch epoch = Epoch.NONE;
     private long asks;
     private boolean leaving;
@@ -86,7 +90,7 @@ final class Fenced {
         boolean written = config.root().child("fence_daemon").flatMap(f -> f.attribute("race_delay")).isPresent();
         return new FencePolicy(fence.postJoinDelay(), fence.postFailDelay(), fence.overrideTime(),
                 written ? Optional.of(fence.raceDelay()) : Optional.empty(), config.totem().token().dividedBy(2),
-                config.cman().twoNode(), nodes, List.of());
+                config.totem().token(), config.cman().twoNode(), nodes, List.of());
     }
 
     SimulatedProcess process() {
@@ -101,6 +105,20 @@ final class Fenced {
     /** {@code fence_ack_manual}. */
     void acknowledge(NodeName victim) {
         on(new FenceEvent.Acknowledged(++asks, victim, "caretaker"));
+    }
+
+    /** {@code fence_node}. */
+    void fenceManually(Machine target) {
+        manual.put(++asks, target.id());
+        on(new FenceEvent.OperationAsked(asks, target.name()));
+    }
+
+    private void answered(long ask, FenceReply reply) {
+        var target = manual.remove(ask);
+        if (target != null && reply instanceof FenceReply.Granted) {
+            node.site().fences().run(process, target, 1,
+                    (success, _) -> on(new FenceEvent.OperationOver(ask, success)));
+        }
     }
 
     /** {@code fence_tool leave}, then the daemon's end. */
@@ -188,7 +206,8 @@ final class Fenced {
             case FenceEffect.LeaveGroup _ -> cman.tell(new CmanRequest.LeaveGroup(DomainView.GROUP));
             case FenceEffect.AnswerShutdown(var attempt, var yes) ->
                     cman.tell(new CmanRequest.AnswerShutdown(attempt, yes));
-            case FenceEffect.Answer _, FenceEffect.Refuse _, FenceEffect.Waiting _, FenceEffect.Deferred _,
+            case FenceEffect.Answer(var ask, var reply) -> answered(ask, reply);
+            case FenceEffect.Refuse _, FenceEffect.Waiting _, FenceEffect.Deferred _,
                     FenceEffect.Helpless _, FenceEffect.MethodFailed _, FenceEffect.AllFailed _,
                     FenceEffect.Silent _ -> { }
         }

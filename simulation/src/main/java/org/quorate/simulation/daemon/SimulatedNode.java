@@ -199,6 +199,11 @@ public final class SimulatedNode {
         fenced().filter(one -> !one.process().isPaused()).ifPresent(one -> one.acknowledge(other.machine().name()));
     }
 
+    /** Somebody runs {@code fence_node} here, unless fenced does not listen just now. */
+    public void fenceManually(SimulatedNode other) {
+        fenced().filter(one -> !one.process().isPaused()).ifPresent(one -> one.fenceManually(other.machine()));
+    }
+
     /** Cuts its power off and on again: the node does so itself, or somebody who stands beside it. */
     public void reboot() {
         machine.powerOff();

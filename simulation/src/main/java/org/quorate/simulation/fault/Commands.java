@@ -5,11 +5,11 @@ import java.util.List;
 import org.quorate.simulation.daemon.CmanTool;
 import org.quorate.simulation.daemon.SimulatedNode;
 
-/** People who use {@code cman_tool}, also at the wrong moment. */
+/** People who use {@code cman_tool} and {@code fence_node}, also at the wrong moment. */
 public final class Commands {
     private Commands() {}
 
-    /** All kinds. */
+    /** All uses of {@code cman_tool}. */
     public static List<Fault> all() {
         return List.of(leaves(false), leaves(true), expected(), votes(), kills());
     }
@@ -47,6 +47,15 @@ public final class Commands {
             SimulatedNode whose = scene.node();
             scene.say("cman_tool votes -v " + votes + " -n " + whose.machine() + " on " + node.machine());
             CmanTool.vote(node, whose, votes);
+        }));
+    }
+
+    /** Somebody fences a node, whether it is a member or not. */
+    public static Fault fenceNode() {
+        return new Fault("fence_node", Duration.ofSeconds(25), scene -> scene.nodeThatIsOn().ifPresent(node -> {
+            SimulatedNode whom = scene.node();
+            scene.say("fence_node " + whom.machine() + " on " + node.machine());
+            node.fenceManually(whom);
         }));
     }
 

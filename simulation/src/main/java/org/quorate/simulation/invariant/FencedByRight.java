@@ -9,6 +9,7 @@ import org.quorate.simulation.world.WorldEvent;
 
 /**
  * A node reported as fenced has lost power since it failed, and was fenced by a node that was quorate without it.
+ * An administrator's {@code fence_node} needs no quorum.
  */
 public final class FencedByRight implements Invariant {
     /** The start of each cmand that its machine's power has ended last. */
@@ -40,7 +41,7 @@ public final class FencedByRight implements Invariant {
                 yield Optional.empty();
             }
             case WorldEvent.ReportedFenced(var at, var node, _, var how, var by) ->
-                    how.equals("member") ? Optional.empty() : fenced(at, node, by);
+                    how.equals("member") ? Optional.empty() : fenced(at, node, by, how.equals("external"));
             case WorldEvent.PoweredOn _, WorldEvent.ResourceStarted _, WorldEvent.ResourceStopped _,
                     WorldEvent.LockHeld _, WorldEvent.LockReleased _, WorldEvent.ProcessEnded _,
                     WorldEvent.CmandEnded _, WorldEvent.ServiceMoved _, WorldEvent.Explaining _ -> Optional.empty();
@@ -64,13 +65,13 @@ public final class FencedByRight implements Invariant {
         }
     }
 
-    private Optional<String> fenced(NodeId at, NodeId node, NodeId by) {
+    private Optional<String> fenced(NodeId at, NodeId node, NodeId by, boolean manually) {
         long start = lost.getOrDefault(at, new TreeMap<>()).getOrDefault(node, 0L);
         if (start > ended.getOrDefault(node, 0L)) {
             return Optional.of("node " + at + " is told that node " + node + " is fenced, which has had power ever "
                     + "since it was lost");
         }
-        return start < mayFence.getOrDefault(by, new TreeMap<>()).getOrDefault(node, 0L)
+        return manually || start < mayFence.getOrDefault(by, new TreeMap<>()).getOrDefault(node, 0L)
                 ? Optional.empty()
                 : Optional.of("node " + by + " has fenced node " + node + " without having been quorate without it");
     }

@@ -17,6 +17,7 @@ import org.quorate.api.cman.NodeName;
  * @param raceDelay     how much later the second of two nodes may fence, where both may be alive; nothing where the
  *                      fence devices' speed decides
  * @param noticing      how much later than the other one of two nodes may notice that they have lost each other
+ * @param token         how long a member may be silent before it counts as failed
  * @param twoNode       whether both halves of a split cluster are quorate (cman(5) two_node)
  * @param nodes         all configured nodes
  * @param former        nodes that were configured before, with what was known of them then
@@ -27,6 +28,7 @@ public record FencePolicy(
         Duration retryDelay,
         Optional<Duration> raceDelay,
         Duration noticing,
+        Duration token,
         boolean twoNode,
         List<Node> nodes,
         List<Node> former) {
@@ -36,13 +38,6 @@ public record FencePolicy(
         if (retryDelay.isNegative() || retryDelay.isZero() || raceDelay.filter(Duration::isNegative).isPresent()) {
             throw new IllegalArgumentException("retry delay " + retryDelay + ", race delay " + raceDelay);
         }
-    }
-
-    /** A policy whose race delay is written. */
-    public FencePolicy(Duration postJoinDelay, Duration postFailDelay, Duration retryDelay, Duration raceDelay,
-            boolean twoNode, List<Node> nodes) {
-        this(postJoinDelay, postFailDelay, retryDelay, Optional.of(raceDelay), Duration.ZERO, twoNode, nodes,
-                List.of());
     }
 
     /**
@@ -59,7 +54,7 @@ public record FencePolicy(
         earlier.former.stream().filter(node -> find(nodes, node.name()).isEmpty() && find(gone, node.name()).isEmpty())
                 .forEach(gone::add);
         return new FencePolicy(
-                postJoinDelay, postFailDelay, retryDelay, raceDelay, noticing, twoNode, nodes, gone);
+                postJoinDelay, postFailDelay, retryDelay, raceDelay, noticing, token, twoNode, nodes, gone);
     }
 
     /** How many methods there are against a node; by its name, as its number may be another's by now. */

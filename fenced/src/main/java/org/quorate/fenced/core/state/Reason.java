@@ -44,6 +44,8 @@ public enum Reason {
     BY_OVERRIDE("overridden by administrator intervention"),
     /** An administrator did it. */
     BY_HAND("fenced manually"),
+    /** An administrator began before the node failed. */
+    BY_HAND_AS_MEMBER("fenced manually while it was a member, so it is not fenced again"),
     /** Known already, said again in a new epoch. */
     STILL_LISTED("already fenced, but still listed as a victim");
 
