@@ -134,10 +134,9 @@ public record Agreement(
         if (nodes.stream().anyMatch(node -> node.rules() == 0)) {
             return;
         }
-        var present = names(nodes);
         nodes.stream().filter(node -> !node.formed())
                 .flatMap(node -> node.standings().stream())
-                .filter(seen -> seen.victim() && !present.contains(seen.name()) && !knowledge.isVictim(seen.name()))
+                .filter(seen -> seen.victim() && !knowledge.isVictim(seen.name()))
                 .filter(seen -> nodes.stream().flatMap(node -> node.standings().stream()).noneMatch(known ->
                         known.name().equals(seen.name()) && !known.victim()
                                 && Math.max(known.lost(), known.left()) >= seen.lost()))
