@@ -68,13 +68,23 @@ final class Installed implements AutoCloseable {
      * @param more names and values of further variables, alternating
      */
     Outcome agent(String type, String action, Map<String, String> attributes, String... more) {
+        return node.run(environment(attributes, more), List.of(Program.agent(type), action));
+    }
+
+    /** Runs an agent whose output can be read from a file while it runs. */
+    Outcome agentWritingTo(Path file, String type, String action, Map<String, String> attributes) {
+        return node.run(environment(attributes),
+                List.of("sh", "-c", "\"$@\" >> \"$0\" 2>&1", file.toString(), Program.agent(type), action));
+    }
+
+    private Map<String, String> environment(Map<String, String> attributes, String... more) {
         var environment = new HashMap<>(Map.of("QUORATE_ROOT", root.toString(), "OCF_RESKEY_service_name", "web",
                 "OCF_RESKEY_name", "test"));
         attributes.forEach((name, value) -> environment.put("OCF_RESKEY_" + name, value));
         for (int at = 0; at < more.length; at += 2) {
             environment.put(more[at], more[at + 1]);
         }
-        return node.run(environment, List.of(Program.agent(type), action));
+        return environment;
     }
 
     /** The process that an agent of a server has started. */

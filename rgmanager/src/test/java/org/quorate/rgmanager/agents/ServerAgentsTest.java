@@ -181,18 +181,20 @@ class ServerAgentsTest {
         node.sh("kill $(cat " + folder + "/other)");
     }
 
-    /** Its recovery takes as long as the command that is asked for each missing piece of its log. */
+    /** Its restore command holds up the recovery until the agent has run out of time once. */
     @Test
     void postgresMayRecoverForLongerThanItMayTakeToStart() throws IOException {
         var data = folder + "/data";
         initialize(data);
-        node.sh("echo \"restore_command = 'sleep 1; false'\" >> " + data + "/postgresql.conf; touch " + data
-                + "/recovery.signal; chown postgres " + data + "/recovery.signal");
+        var said = Path.of(data, "agent-output");
+        node.sh("cd " + data + "; touch recovery.signal agent-output; chown postgres recovery.signal agent-output; "
+                + "echo \"restore_command = 'until grep -q recovering agent-output; do sleep 0.05; done; false'\""
+                + " >> postgresql.conf");
         var attributes = Map.of("config_file", data + "/postgresql.conf", "postmaster_options", "-D " + data,
                 "startup_wait", "1");
         try {
-            var started = node.agent("postgres-8", "start", attributes);
-            assertThat(started.output()).contains("is not ready after 1 s", "is still recovering");
+            var started = node.agentWritingTo(said, "postgres-8", "start", attributes);
+            assertThat(node.sh("cat " + said)).contains("is not ready after 1 s", "is still recovering");
             assertThat(started.status()).isZero();
             assertThat(node.agent("postgres-8", "status", attributes, "OCF_CHECK_LEVEL", "10").status()).isZero();
         } finally {
