@@ -116,6 +116,12 @@ public record NodeReport(
         return rules == 0 ? votes : counted;
     }
 
+    /** Whether it was a member of its last epoch without any vote. */
+    public boolean hadNoVotes() {
+        int place = placeOf(this);
+        return place >= 0 && place < lastVotes.size() && lastVotes.get(place) == 0;
+    }
+
     /** Whether that start of that node was a member of its last epoch. */
     public boolean lastHad(NodeReport other) {
         return placeOf(other) >= 0;

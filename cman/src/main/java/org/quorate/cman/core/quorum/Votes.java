@@ -35,11 +35,12 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
         if (nodes.stream().allMatch(n -> n.rules() > 0)) {
             latest(nodes).forEach(n -> out.addAll(n.out()));
         }
-        var gone = new Gone(nodes, knowledge, settings);
-        if (VoteChange.anyOrder(VoteChange.counting(nodes, gone.unclean), nodes)) {
+        boolean lost = new Gone(nodes, nodes, knowledge, settings).unclean;
+        if (VoteChange.anyOrder(VoteChange.counting(nodes, lost), nodes)) {
             nodes.forEach(n -> out.remove(n.name()));
         }
         var voters = nodes.stream().filter(n -> !out.contains(n.name())).toList();
+        var gone = new Gone(nodes, voters.isEmpty() ? nodes : voters, knowledge, settings);
         if (voters.size() == nodes.size() || voters.isEmpty()) {
             var votes = of(nodes, deciding(nodes), 0, gone, settings, out);
             if (votes.quorum.reached() || !missesForgottenVotes(nodes, settings)) {
@@ -147,9 +148,11 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
         return latest(nodes).stream().mapToInt(NodeReport::ratchet).max().orElse(0);
     }
 
+    /** A node whose votes were not expected in its last epoch has kept nothing of it, so it does not know better. */
     private static List<NodeReport> latest(List<NodeReport> nodes) {
         return nodes.stream()
-                .filter(n -> nodes.stream().noneMatch(z -> z.last() > n.last() && z.lastHad(n)))
+                .filter(n -> nodes.stream().noneMatch(z -> z.last() > n.last() && z.lastHad(n)
+                        && !(n.out().contains(z.name()) && z.hadNoVotes())))
                 .toList();
     }
 
@@ -179,10 +182,11 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
         /** Whether a member of the latest epoch is missing without a clean leave; fixed after construction. */
         private boolean unclean;
 
-        Gone(List<NodeReport> nodes, FailureRecords knowledge, Settings settings) {
+        /** The voters decide by their own latest epoch, also when a node without votes has installed a later one. */
+        Gone(List<NodeReport> nodes, List<NodeReport> voters, FailureRecords knowledge, Settings settings) {
             var present = new TreeSet<NodeName>();
             nodes.forEach(n -> present.add(n.name()));
-            long last = nodes.stream().mapToLong(NodeReport::last).max().orElse(0);
+            long last = voters.stream().mapToLong(NodeReport::last).max().orElse(0);
             for (var node : nodes) {
                 for (int i = 0; i < node.lastMembers().size(); i++) {
                     var start = node.lastMembers().get(i);
@@ -190,7 +194,7 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
                         continue;
                     }
                     if (!knowledge.knowsCleanLeave(start)) {
-                        unclean |= node.last() == last;
+                        unclean |= node.last() >= last;
                     } else if (knowledge.of(start.name()).orElseThrow().removed()) {
                         removed.putIfAbsent(start.name(), node.lastVotes().size() > i ? node.lastVotes().get(i)
                                 : configured(settings, start));
