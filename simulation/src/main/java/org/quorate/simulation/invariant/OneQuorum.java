@@ -92,9 +92,13 @@ public final class OneQuorum implements Invariant {
         return Optional.empty();
     }
 
-    /** A frozen cmand cannot notice that the quorum disk has moved on. Its successor must then fence it. */
+    /**
+     * A frozen cmand cannot notice that the quorum disk has moved on. Its successor must then fence it, unless it could
+     * take nothing over, because it had yet to fence the successor.
+     */
     private boolean sleptThroughItsLease(NodeId node, Epoch its, Epoch successor) {
-        return frozen.test(node) && its.votes() - diskVotes(its) < its.quorum() && successor.isVictim(node);
+        return frozen.test(node) && its.votes() - diskVotes(its) < its.quorum()
+                && (successor.isVictim(node) || successor.members().stream().anyMatch(one -> its.isVictim(one.id())));
     }
 
     static int diskVotes(Epoch epoch) {

@@ -13,9 +13,11 @@ public final class QuorumKept implements Invariant {
     private final SortedMap<NodeId, Epoch> present = new TreeMap<>();
     /** The epoch that each node had before its present one. */
     private final SortedMap<NodeId, Epoch> previous = new TreeMap<>();
+    private final Overruled overruled = new Overruled();
 
     @Override
     public Optional<String> judge(WorldEvent happening) {
+        overruled.on(happening);
         if (happening instanceof WorldEvent.CmandEnded(var node)) {
             present.remove(node);
         }
@@ -24,7 +26,8 @@ public final class QuorumKept implements Invariant {
         }
         var before = Optional.ofNullable(present.put(node, epoch)).orElse(Epoch.NONE);
         previous.put(node, before);
-        boolean failed = epoch.victims().stream().anyMatch(victim -> before.has(victim.id()));
+        boolean failed = epoch.victims().stream().anyMatch(victim -> before.has(victim.id())
+                && !wasKnownToAdministrator(victim.id(), epoch));
         // The same epoch may bring a cluster.conf that gives the survivors fewer votes.
         int had = before.members().stream().filter(one -> epoch.has(one.id()))
                 .mapToInt(one -> Math.max(one.votes(), ownVotesBefore(one.id(), epoch))).sum();
@@ -39,6 +42,12 @@ public final class QuorumKept implements Invariant {
                 ? Optional.of("quorum sinks from " + before.quorum() + " to " + epoch.quorum() + " as " + epoch.names()
                         + " with " + epoch.votes() + " votes lose " + epoch.victims())
                 : Optional.empty();
+    }
+
+    /** Another member may have seen the loss first, and an administrator there have lowered quorum since. */
+    private boolean wasKnownToAdministrator(NodeId victim, Epoch epoch) {
+        return overruled.has(epoch) && epoch.members().stream().map(one -> lastBefore(one.id(), epoch))
+                .anyMatch(last -> last.isVictim(victim) && last.names().containsAll(epoch.names()));
     }
 
     /** A survivor may have skipped the epoch that lowered its votes, so that change is part of this epoch for it. */
