@@ -41,8 +41,8 @@ class IpAgentTest {
     }
 
     private static void awaitLink() {
-        var ready = "until ip -6 addr show scope link | grep -q 'inet6 fe80' && ! ip addr | grep -q tentative;"
-                + "do sleep 0.02; done";
+        var ready = "until ip -6 addr show scope link | grep -q 'inet6 fe80' && ! ip addr | grep -q tentative"
+                + " && ip link | grep -q 'state UP'; do sleep 0.02; done";
         node.sh(ready);
         neighbour.sh(ready);
     }
@@ -50,7 +50,8 @@ class IpAgentTest {
     @AfterEach
     void leaveOnlyWhatWasThere() {
         for (var program : List.of("ip", "sleep", "arping")) {
-            node.sh("while umount $(readlink -f $(command -v " + program + ")) 2> /dev/null; do :; done");
+            // Lazily: an earlier start may still be announcing in the background, with the stand-in open.
+            node.sh("while umount -l $(readlink -f $(command -v " + program + ")) 2> /dev/null; do :; done");
         }
         node.sh("ip link del wide 2> /dev/null || :; ip -o addr show dev here | while read -r _ _ _ address _; do "
                 + "case $address in 10.7.0.1/24 | fd07::1/64 | fe80*) ;; *) ip addr del $address dev here ;; esac;"
