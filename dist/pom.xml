@@ -190,8 +190,6 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <!-- Real processes share few cores: what fails once is tried again, and named as a flake. -->
-              <rerunFailingTestsCount>1</rerunFailingTestsCount>
               <excludes>
                 <exclude>org/quorate/dist/tree/**</exclude>
                 <exclude>org/quorate/dist/console/**</exclude>

@@ -22,17 +22,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Real agents and servers share few cores: what fails once is tried again, and named as a flake. -->
-          <rerunFailingTestsCount>1</rerunFailingTestsCount>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>
