@@ -57,6 +57,56 @@ validate() {
         ocf_log err "$file is not executable"
         return "$OCF_ERR_PERM"
     fi
+    # A shell would run it, and report success for every action.
+    if [ ! -s "$file" ]; then
+        ocf_log err "$file is empty"
+        return "$OCF_ERR_INSTALLED"
+    fi
+    check_first_line || return "$OCF_ERR_INSTALLED"
+}
+
+# check_first_line: fails if the script cannot be interpreted. The shell would only say "not found".
+check_first_line() {
+    first=''
+    IFS= read -r first 2> /dev/null < "$file"
+    case $first in
+        # A binary has no lines, and Perl ignores a carriage return after an option.
+        ?ELF* | '#!'*perl\ -*) return 0 ;;
+        "$(printf '\377\376')"* | "$(printf '\376\377')"*)
+            ocf_log err "$file begins with a UTF-16 byte order mark; convert the file with dos2unix"
+            return 1
+            ;;
+        *"$(printf '\r')")
+            ocf_log err "$file: the first line ends with a carriage return; convert the file with dos2unix"
+            return 1
+            ;;
+        "$(printf '\357\273\277')"*)
+            # The mark hides the #! line, so sh runs the script. That works if it is written for sh.
+            sh -n "$file" 2> /dev/null && level=warning || level=err
+            ocf_log "$level" "$file begins with a byte order mark; remove it with dos2unix"
+            [ "$level" = warning ]
+            return
+            ;;
+        '#!'*) ;;
+        *) return 0 ;;
+    esac
+    # shellcheck disable=SC2086 # the interpreter and its argument
+    set -- ${first#??}
+    case ${1:-}:${2:-} in
+        :) return 0 ;;
+        */env:[!-]*) shift ;;
+    esac
+    command -v "$1" > /dev/null && return
+    ocf_log err "$file: its interpreter $1 is not installed"
+    return 1
+}
+
+# runnable: validate for start and stop. "Not installed" tells rgmanager that the script did not run. rgmanager accepts
+# that from a stop only if the resource was never started on this node.
+runnable() {
+    validate && return
+    [ $? -ne "$OCF_ERR_ARGS" ] || return "$OCF_ERR_ARGS"
+    return "$OCF_ERR_INSTALLED"
 }
 
 # The script must not read what is meant for the daemon, hence no standard input.
@@ -64,27 +114,27 @@ run() {
     "$file" "$1" < /dev/null
 }
 
-start() {
-    validate || return
-    run start && return
-    code=$?
-    ocf_log err "$file start failed with exit status $code"
+# failed ACTION CODE: the agent's exit status for a failed start or stop. LSB's 5, too, means "not installed".
+failed() {
+    ocf_log err "$file $1 failed with exit status $2"
+    [ "$2" -ne 5 ] || return "$OCF_ERR_INSTALLED"
     return "$OCF_ERR_GENERIC"
 }
 
-# A script that is not there was never started by us, or lay on a file system that is already gone.
+start() {
+    runnable || return
+    run start || failed start $?
+}
+
 stop() {
-    if [ ! -e "$file" ]; then
-        ocf_log warning "$file does not exist: nothing to stop"
-        return "$OCF_SUCCESS"
-    fi
-    validate || return
+    runnable || {
+        stop_refused $?
+        return
+    }
     run stop && return
     code=$?
-    # LSB: 7 says that it was not running, which is what we want. With any other number nobody knows what still runs.
-    [ "$code" -ne 7 ] || return "$OCF_SUCCESS"
-    ocf_log err "$file stop failed with exit status $code"
-    return "$OCF_ERR_GENERIC"
+    # LSB: 7 says that it was not running. With any other number nobody knows what still runs.
+    [ "$code" -eq 7 ] || failed stop "$code"
 }
 
 status() {

@@ -24,6 +24,8 @@ class ScriptAgentTest {
           start  | 0               | 0       | it runs
           start  | 1               | 1       | it does not
           start  | 7               | 1       | no failure of a start is good
+          start  | 5               | 5       | LSB: the program is not installed
+          stop   | 5               | 5       | rgmanager knows whether it was started here
           stop   | 0               | 0       | it is stopped
           stop   | 7               | 0       | LSB's 'not running' is what was wanted
           stop   | 1               | 1       | nobody knows what still runs
@@ -43,20 +45,49 @@ class ScriptAgentTest {
         assertThat(outcome.output()).contains("called " + (action.equals("monitor") ? "status" : action));
     }
 
-    @Test
-    void aMissingScriptHasNothingToStopButCannotBeStarted() {
-        var missing = Map.of("OCF_RESKEY_file", folder.resolve("none").toString());
-        assertThat(agent("stop", missing).status()).isZero();
-        assertThat(agent("start", missing).status()).isEqualTo(5);
-        assertThat(agent("status", missing).status()).isEqualTo(5);
-        assertThat(agent("validate-all", missing).output()).contains("does not exist");
+    /** rgmanager accepts 5 from a stop only where the resource was never started, or its start ended with 5. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        # what happens to the script                   | status | the message
+          rm $f                                        | 5      | does not exist
+          rm $f; ln -s gone $f                         | 5      | does not exist
+          rm $f; mkdir $f                              | 5      | is not a file
+          chmod -x $f                                  | 4      | is not executable
+          : > $f                                       | 5      | is empty
+          sed -i '1s,sh,gone,' $f                      | 5      | its interpreter /bin/gone is not installed
+          sed -i '1s,/bin/sh, /usr/bin/env gone,' $f   | 5      | its interpreter gone is not installed
+          sed -i 's/$/\\r/' $f                         | 5      | the first line ends with a carriage return
+          sed -i '1s/^/\\xef\\xbb\\xbf/; 2s/^/a=(1);/' $f | 5   | begins with a byte order mark
+          sed -i '1s/^/\\xff\\xfe/' $f                 | 5      | begins with a UTF-16 byte order mark
+        """)
+    void aScriptThatCannotRunIsNotTakenForStopped(String damage, int status, String message) throws IOException {
+        var file = script("exit 0").toString();
+        assertThat(Program.run(List.of("/bin/sh", "-ec", damage), Map.of("f", file)).status()).isZero();
+        Map.of("start", 5, "stop", 5, "status", status, "validate-all", status).forEach((action, expected) -> {
+            var outcome = agent(action, Map.of("OCF_RESKEY_file", file));
+            assertThat(outcome.status()).as(action).isEqualTo(expected);
+            assertThat(outcome.output()).contains(message);
+        });
     }
 
     @Test
-    void aScriptThatCannotBeRunIsNotTakenForStopped() throws IOException {
-        var file = Files.writeString(folder.resolve("service"), "#!/bin/sh\n");
-        assertThat(agent("stop", Map.of("OCF_RESKEY_file", file.toString())).status()).isEqualTo(4);
+    void runsAShellScriptDespiteItsByteOrderMark() throws IOException {
+        var file = script("echo called $1");
+        Files.writeString(file, "\uFEFF" + Files.readString(file));
+        var outcome = agent("start", Map.of("OCF_RESKEY_file", file.toString()));
+        assertThat(outcome.status()).isZero();
+        assertThat(outcome.output()).contains("begins with a byte order mark", "called start");
+    }
+
+    @Test
+    void runsABinary() {
+        assertThat(agent("start", Map.of("OCF_RESKEY_file", "/bin/true"))).isEqualTo(new Outcome(0, ""));
+    }
+
+    @Test
+    void aRelativePathNeverStartsAndHasNothingToStop() {
         assertThat(agent("start", Map.of("OCF_RESKEY_file", "service")).status()).isEqualTo(2);
+        assertThat(agent("stop", Map.of("OCF_RESKEY_file", "service")).status()).isZero();
     }
 
     @Test
