@@ -72,6 +72,16 @@ public record Host(NamespaceHosts network, String name, Path root) {
         run("sh", "-c", "kill -" + signal + " " + pid(daemon).orElseThrow()).well();
     }
 
+    /** Kills a daemon together with its supervisor, as a power cut does, and waits until it is gone. */
+    public void killWithSupervisor(String daemon) throws Exception {
+        run("sh", "-ec", """
+                read -r _ _ _ parent _ < /proc/$0/stat
+                if grep -qae --guard /proc/$parent/cmdline; then kill -KILL $parent; fi
+                kill -KILL $0
+                while [ -d /proc/$0 ]; do sleep 0.02; done
+                """, pid(daemon).orElseThrow()).well();
+    }
+
     /** The process that a daemon's pid file names, if there is a file. */
     public Optional<String> pid(String daemon) throws IOException {
         var file = inRun(daemon + ".pid");

@@ -180,9 +180,6 @@ class StormTest {
         }
         if (takesPart) {
             alive[node - 1] = System.nanoTime();
-            if (blade.pidOf("ccsd").isEmpty() || !blade.run("ccs_tool", "status").success()) {
-                blade.run("/etc/init.d/ccsd", "start");
-            }
         } else if (System.nanoTime() - alive[node - 1] > BOOT.toNanos()) {
             tell(blade + " is booted again");
             blade.powerOff();

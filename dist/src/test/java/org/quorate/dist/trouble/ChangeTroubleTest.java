@@ -159,7 +159,7 @@ class ChangeTroubleTest {
         one.run("ccs_tool", "update", write(file(2, "", 3))).well();
         for (var host : List.of(one, two)) {
             host.signal("cmand", "KILL");
-            host.signal("ccsd", "KILL");
+            host.killWithSupervisor("ccsd");
             await().atMost(LIMIT).until(() -> !host.lives("cmand") && !host.lives("ccsd"));
         }
         assertThat(awaitStatus(three, "Nodes: 1")).contains("Config Version: 1");
@@ -204,7 +204,7 @@ class ChangeTroubleTest {
         assertThat(one.run("ccs_tool", "status").well().out()).contains("10.77.0.3");
         for (var host : hosts) {
             host.signal("cmand", "KILL");
-            host.signal("ccsd", "KILL");
+            host.killWithSupervisor("ccsd");
         }
         for (var host : hosts) {
             await().atMost(LIMIT).until(() -> !host.lives("cmand") && !host.lives("ccsd"));

@@ -12,8 +12,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.dist.kit.Build;
 import org.quorate.dist.kit.Host;
 import org.quorate.dist.kit.NamespaceHosts;
+import org.quorate.dist.kit.Needs;
 
 /** Daemons that are started twice, told to end, killed, and started again. */
 class DaemonTroubleTest {
@@ -62,14 +64,14 @@ class DaemonTroubleTest {
         host.run("cman_tool", "-t", "30", "-w", "-q", "join").well();
         host.run("fenced").well();
         host.run("dlmd").well();
-        for (String daemon : List.of("ccsd", "dlmd")) {
-            killed(daemon);
-            host.run(daemon).well();
-            assertThat(host.lives(daemon)).as(daemon).isTrue();
-        }
+        killed("dlmd");
+        host.run("dlmd").well();
+        assertThat(host.lives("dlmd")).isTrue();
+        // The others have supervisors.
+        var ccsd = killed("ccsd");
+        await().atMost(LIMIT).until(() -> isAnother("ccsd", ccsd) && host.run("ccs_tool", "status").status() == 0);
         assertThat(host.lives("cmand")).isTrue();
-        // Their supervisors do it; and fenced joins where it was.
-        // It says so where it has to wait.
+        // fenced rejoins the domain. fence_tool may print that it has to wait.
         assertThat(host.run("fence_tool", "join", "-w", "-t", "30").status()).isZero();
         var fenced = killed("fenced");
         await().atMost(LIMIT).until(() -> isAnother("fenced", fenced)
@@ -78,6 +80,21 @@ class DaemonTroubleTest {
         var rgmanager = killed("rgmanager");
         await().atMost(LIMIT).until(() -> isAnother("rgmanager", rgmanager) && host.run("clustat").status() == 0);
         held();
+    }
+
+    @Test
+    void initScriptStopsCcsdRightAfterItWasKilled() throws Exception {
+        Needs.root();
+        Files.createSymbolicLink(host.root().resolve("etc/init.d"), Build.TREE.resolve("etc/init.d"));
+        Files.createSymbolicLink(host.root().resolve("usr"), Build.TREE.resolve("usr"));
+        String script = host.root().resolve("etc/init.d/ccsd").toString();
+        assertThat(host.run(script, "start").status()).isZero();
+
+        var stop = host.run("sh", "-c", "kill -KILL $0; $1 stop", host.pid("ccsd").orElseThrow(), script);
+
+        assertThat(stop.status()).as("%s", stop).isZero();
+        await().atMost(LIMIT).until(() -> host.run("pgrep", "-f", "sbin/[c]csd").status() == 1);
+        assertThat(host.leftovers()).isEmpty();
     }
 
     @Test

@@ -75,7 +75,7 @@ class PeerTroubleTest {
         ours.signal("ccsd", "TERM");
         await().atMost(LIMIT).until(() -> !Files.exists(ours.inRun("ccsd.sock")));
         // What was in force here is known, whoever is there.
-        theirs.signal("ccsd", "KILL");
+        theirs.killWithSupervisor("ccsd");
         Files.delete(ours.conf());
         ours.run("ccsd").well();
         assertThat(ours.conf()).hasContent(Host.good("trouble", 7));

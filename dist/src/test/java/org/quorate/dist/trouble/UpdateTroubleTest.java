@@ -123,25 +123,19 @@ class UpdateTroubleTest {
         return host.conf().resolveSibling("cluster.conf-update");
     }
 
-    private static void kill(Host host, String daemon) throws Exception {
-        var pid = host.pid(daemon).orElseThrow();
-        host.signal(daemon, "KILL");
-        await().atMost(LIMIT).until(() -> host.run("test", "-d", "/proc/" + pid).status() != 0);
-    }
-
     @Test
     void updateIsAtomicWhenADaemonIsKilled() throws Exception {
         start();
         // The member that is waited for.
         var update = updateThatWaitsFor(three, 2);
-        kill(three, "ccsd");
+        three.killWithSupervisor("ccsd");
         update.end().refusedInLines(2, 1);
         three.run("ccsd").well();
         allHave(1);
 
         // Who makes it.
         update = updateThatWaitsFor(three, 2);
-        kill(one, "ccsd");
+        one.killWithSupervisor("ccsd");
         assertThat(update.end().plain().status()).isEqualTo(1);
         three.signal("ccsd", "CONT");
         one.run("ccsd").well();
@@ -159,8 +153,8 @@ class UpdateTroubleTest {
         two.signal("ccsd", "CONT");
         await().atMost(LIMIT).until(() -> Files.readString(two.conf()).equals(file(3)));
         assertThat(three.conf()).hasContent(file(2));
-        kill(three, "ccsd");
-        kill(three, "cmand");
+        three.killWithSupervisor("ccsd");
+        three.killWithSupervisor("cmand");
         three.run("ccsd").well();
         three.run("cman_tool", "-t", "30", "-w", "-q", "join").well();
         update.end().well();
