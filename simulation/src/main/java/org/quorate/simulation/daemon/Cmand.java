@@ -112,9 +112,6 @@ public final class Cmand implements GroupMember.Listener {
             client.asked.put(request, answer);
             client.connection.toServer(() -> {
                 client.subscribed |= what instanceof CmanRequest.Subscribe;
-                if (isAboutVotes(what) && !core.epoch().quorate()) {
-                    node.site().world().happened(new WorldEvent.QuorumOverruled(node.machine().id()));
-                }
                 switch (what) {
                     case CmanRequest.AwaitQuiet() -> {
                         awaitsQuiet = Optional.of(reply -> client.connection.toClient(() -> answer.accept(reply)));
@@ -126,10 +123,6 @@ public final class Cmand implements GroupMember.Listener {
                 }
             });
         };
-    }
-
-    private static boolean isAboutVotes(CmanRequest what) {
-        return what instanceof CmanRequest.SetExpectedVotes || what instanceof CmanRequest.SetVotes;
     }
 
     /** {@code cman_tool leave}. */
@@ -178,7 +171,7 @@ public final class Cmand implements GroupMember.Listener {
         switch (effect) {
             case MembershipEffect.Multicast(CmanMessage.Info info) when info.round() > MOST_ROUNDS ->
                 throw new AssertionError("the exchanges of " + node.machine() + " do not come to rest");
-            case MembershipEffect.Multicast(var message) -> member.multicast(message);
+            case MembershipEffect.Multicast(var message) -> multicast(message);
             case MembershipEffect.SendTo(var peer, var message) -> member.send(peer.address(), message);
             case MembershipEffect.TellSubscribers(var event, _) -> {
                 tellWorld(event);
@@ -214,6 +207,14 @@ public final class Cmand implements GroupMember.Listener {
             }
             case MembershipEffect.Warn _ -> { }
         }
+    }
+
+    private void multicast(CmanMessage message) {
+        boolean command = message instanceof CmanMessage.ExpectedChanged || message instanceof CmanMessage.VotesChanged;
+        if (command && !core.epoch().quorate()) {
+            node.site().world().happened(new WorldEvent.QuorumOverruled(node.machine().id()));
+        }
+        member.multicast(message);
     }
 
     private void tell(Client client, CmanEvent event) {

@@ -62,7 +62,7 @@ public sealed interface WorldEvent {
     /** A cmand started, under the number that others know this start by. */
     record CmandStarted(NodeId node, long incarnation) implements Explaining {}
 
-    /** Members that are not quorate get an administrator's word about votes, which may make them so. */
+    /** An inquorate cmand accepted {@code cman_tool expected} or {@code votes}, which may make it quorate. */
     record QuorumOverruled(NodeId node) implements Explaining {}
 
     /** The administrator locked or unlocked starts. */
