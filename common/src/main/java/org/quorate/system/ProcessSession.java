@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -30,7 +32,8 @@ public final class ProcessSession {
     private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
 
     private final ProcessHandle leader;
-    private final SortedSet<Long> killed = new TreeSet<>();
+    /** By process id. A handle also knows the start time, so a reused id is not mistaken for a survivor. */
+    private final SortedMap<Long, ProcessHandle> killed = new TreeMap<>();
 
     private ProcessSession(ProcessHandle leader) {
         this.leader = leader;
@@ -47,12 +50,12 @@ public final class ProcessSession {
     }
 
     /** Kills all of it, the leader first: it must not go on because what it waited for has ended. */
-    public void kill() {
+    public synchronized void kill() {
         boolean more = true;
         for (int round = 0; more && round < ROUNDS; round++) {
             more = false;
             for (ProcessHandle member : members()) {
-                if (killed.add(member.pid())) {
+                if (killed.putIfAbsent(member.pid(), member) == null) {
                     more = true;
                     member.destroyForcibly();
                 }
@@ -69,13 +72,23 @@ public final class ProcessSession {
      * @throws InterruptedException if the caller is
      */
     public boolean awaitEnd(Duration limit) throws InterruptedException {
-        for (long tries = limit.dividedBy(LOOK_AGAIN); killed.stream().anyMatch(ProcessSession::lives); tries--) {
+        for (long tries = limit.dividedBy(LOOK_AGAIN); !survivors().isEmpty(); tries--) {
             if (tries <= 0) {
                 return false;
             }
             Thread.sleep(LOOK_AGAIN);
         }
         return true;
+    }
+
+    /** The processes that were killed and have not ended yet. */
+    public synchronized List<ProcessHandle> survivors() {
+        return killed.values().stream().filter(ProcessSession::lives).toList();
+    }
+
+    /** Like {@link #lives(long)}, and not fooled by a reused process id. */
+    public static boolean lives(ProcessHandle process) {
+        return process.isAlive() && lives(process.pid());
     }
 
     /**
@@ -93,7 +106,7 @@ public final class ProcessSession {
 
     private List<ProcessHandle> members() {
         // They are looked for while they still have their parents.
-        SortedSet<Long> pids = new TreeSet<>(killed);
+        SortedSet<Long> pids = new TreeSet<>(killed.keySet());
         leader.descendants().forEach(process -> pids.add(process.pid()));
         pids.add(leader.pid());
         pids.addAll(sessionsOf(pids));

@@ -103,8 +103,8 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.TakeArrival(var vm, long number) -> links.locks().takeArrival(vm, number);
             case ServicesEffect.DropArrival(var vm, _) -> links.locks().dropArrival(vm);
             case ServicesEffect.TryArrival(var vm, long number) -> links.locks().tryArrival(vm, number);
-            case ServicesEffect.RunTheAgent(var service, var agent) -> links.agents().start(service.text(), agent,
-                    (code, output) -> tell(new ServicesEvent.AgentEnded(service, agent.node(), code, output)));
+            case ServicesEffect.RunTheAgent(var service, var agent) -> links.agents().start(service, agent, this::tell);
+            case ServicesEffect.EndTheAgent(var service) -> links.agents().end(service);
             case ServicesEffect.Remember(var services, int version, var others) -> {
                 var kept = others.entrySet().stream().map(k -> new RunningFile.Kept(k.getKey(),
                         links.documents().of(k.getValue()))).toList();

@@ -1,16 +1,19 @@
 package org.quorate.rgmanager.agent;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
+import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded.Cause;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,14 +21,18 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs resource agents, each as leader of a process group of its own, with the environment that it is given and nothing
  * else. One virtual thread waits for each.
+ *
+ * <p>A call ends at its time limit even if its processes cannot be killed. {@link Survivors} remembers those, because a
+ * {@code mount} among them may still succeed: the resource does not count as stopped until they are gone.
  */
 public final class AgentRuns {
     private static final Logger LOG = LoggerFactory.getLogger(AgentRuns.class);
-    /** How long output is waited for once the agent has ended: a child that it left may keep the pipe open. */
-    private static final Duration LAST_WORDS = Duration.ofMillis(200);
 
     private final Path folder;
     private final Path logs;
+    private final Survivors survivors = new Survivors();
+    /** The thread of each service's running call. It is interrupted only while it is in here. Guarded by this. */
+    private final Map<ServiceName, Thread> running = new HashMap<>();
 
     /**
      * Nothing runs.
@@ -41,33 +48,89 @@ public final class AgentRuns {
     /**
      * Runs an agent.
      *
-     * @param service for the log
-     * @param ended   given the exit code and the last lines of output, by a thread of its own
+     * @param ended called once, by a thread of its own
      */
-    public void start(String service, RunAgent run, BiConsumer<Integer, String> ended) {
-        var tail = new OutputTail();
-        Thread.ofVirtual().name("agent-" + run.type() + "-" + run.name() + "-" + run.operation())
-                .start(() -> ended.accept(exitCodeOf(service, run, tail), tail.text()));
+    public synchronized void start(ServiceName service, RunAgent run, Consumer<AgentEnded> ended) {
+        running.put(service, Thread.ofVirtual().name("agent-" + run.type() + "-" + run.name() + "-" + run.operation())
+                .start(() -> {
+                    var result = resultOf(service, run);
+                    leave(service);
+                    ended.accept(result);
+                }));
     }
 
-    private int exitCodeOf(String service, RunAgent run, OutputTail tail) {
-        String what = service + ": " + run.type() + ":" + run.name() + " " + run.operation();
+    /** Kills the running call of a service, which then ends as cancelled. Does nothing if it has ended already. */
+    public synchronized void end(ServiceName service) {
+        Optional.ofNullable(running.get(service)).ifPresent(Thread::interrupt);
+    }
+
+    private synchronized void leave(ServiceName service) {
+        running.remove(service, Thread.currentThread());
+        // A cancellation that came too late must not keep the result from being delivered.
+        Thread.interrupted();
+    }
+
+    private AgentEnded resultOf(ServiceName service, RunAgent run) {
+        String what = service.text() + ": " + run.type() + ":" + run.name() + " " + run.operation();
+        var tail = new OutputTail();
         Consumer<String> log = line -> {
             LOG.info("{}: {}", what, line);
             tail.add(line);
         };
+        var cause = Cause.EXITED;
+        int code = ResourceAgentProcess.FAILED;
         try {
-            return leavesChildren(run) ? runIntoFile(what, run, log) : runIntoPipe(what, run, log);
+            OptionalInt exit = runDespiteSurvivors(run, log);
+            if (exit.isPresent()) {
+                code = exit.getAsInt();
+            } else {
+                cause = Cause.TIMED_OUT;
+                LOG.warn("{} timed out after {} s: killed", what, run.timeout().toSeconds());
+            }
         } catch (NoSuchFileException missing) {
             LOG.error("{}: there is no agent {}", what, missing.getMessage());
-            return ResourceAgentProcess.NOT_INSTALLED;
+            code = ResourceAgentProcess.NOT_INSTALLED;
         } catch (IOException failed) {
             LOG.error("{}: cannot be run: {}", what, failed.getMessage());
-            return ResourceAgentProcess.CANNOT_RUN;
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            return ResourceAgentProcess.FAILED;
+            code = ResourceAgentProcess.CANNOT_RUN;
+        } catch (InterruptedException cancelled) {
+            LOG.info("{} is cancelled: killed", what);
+            cause = Cause.CANCELLED;
         }
+        return new AgentEnded(service, run.node(), code, tail.text(), cause);
+    }
+
+    /** The exit code, as far as it can be believed; empty if the limit passed. */
+    private OptionalInt runDespiteSurvivors(RunAgent run, Consumer<String> log)
+            throws IOException, InterruptedException {
+        var limit = TimeLimit.of(run.timeout());
+        if (!survivors.awaitRoomFor(run, limit, log)) {
+            return OptionalInt.empty();
+        }
+        boolean unsettled = survivors.mayChange(run);
+        OptionalInt exit = runOnce(run, limit, log);
+        if (!unsettled || exit.isEmpty()) {
+            return exit;
+        }
+        if (run.operation().equals("stop")) {
+            // The first stop may be what frees them. Only one that begins after their end proves anything.
+            return survivors.awaitSettled(run, limit, log) ? runOnce(run, limit, log) : OptionalInt.empty();
+        }
+        // Other codes, such as "not running", would be taken as proof that nothing of the resource is here.
+        return exit.getAsInt() == 0 ? exit : OptionalInt.of(ResourceAgentProcess.FAILED);
+    }
+
+    private OptionalInt runOnce(RunAgent run, TimeLimit limit, Consumer<String> log)
+            throws IOException, InterruptedException {
+        if (!leavesChildren(run)) {
+            var process = ResourceAgentProcess.start(folder, run, ProcessBuilder.Redirect.PIPE);
+            process.logOutput(log);
+            return await(run, process, limit);
+        }
+        Path file = logs.resolve("agent-" + run.type() + "-" + run.name().replaceAll("[^A-Za-z0-9._-]", "_") + ".log");
+        var exit = await(run, ResourceAgentProcess.start(folder, run, emptied(file)), limit);
+        firstLines(file).forEach(log);
+        return exit;
     }
 
     /** What these start lives on with their standard output: a pipe would break under it with this daemon. */
@@ -75,30 +138,13 @@ public final class AgentRuns {
         return run.operation().equals("start") || run.operation().equals("recover");
     }
 
-    private int runIntoPipe(String what, RunAgent run, Consumer<String> log) throws IOException, InterruptedException {
-        var process = ResourceAgentProcess.start(folder, run, ProcessBuilder.Redirect.PIPE);
-        try (BufferedReader output = process.output()) {
-            var reader = Thread.ofVirtual().name("agent-output").start(() -> logLines(what, output, log));
-            int code = await(what, process, run.timeout());
-            reader.join(LAST_WORDS);
-            return code;
-        }
-    }
-
-    private static void logLines(String what, BufferedReader lines, Consumer<String> log) {
+    private OptionalInt await(RunAgent run, ResourceAgentProcess process, TimeLimit limit)
+            throws InterruptedException {
         try {
-            OutputExcerpt.of(lines, log);
-        } catch (IOException closed) {
-            LOG.trace("{}: output ended: {}", what, closed.getMessage());
+            return process.await(limit.left());
+        } finally {
+            survivors.add(run, process.survivors());
         }
-    }
-
-    private int runIntoFile(String what, RunAgent run, Consumer<String> log) throws IOException, InterruptedException {
-        Path file = logs.resolve("agent-" + run.type() + "-" + run.name().replaceAll("[^A-Za-z0-9._-]", "_") + ".log");
-        var process = ResourceAgentProcess.start(folder, run, emptied(file));
-        int code = await(what, process, run.timeout());
-        firstLines(file).forEach(log);
-        return code;
     }
 
     /** What the last run of the service said is of no use any more, and nobody else would ever cut the file. */
@@ -124,13 +170,5 @@ public final class AgentRuns {
             LOG.info("{} cannot be read: {}", file, unreadable.toString());
             return List.of();
         }
-    }
-
-    private static int await(String what, ResourceAgentProcess process, Duration limit) throws InterruptedException {
-        OptionalInt code = process.await(limit);
-        if (code.isEmpty()) {
-            LOG.warn("{} timed out after {} s: killed", what, limit.toSeconds());
-        }
-        return code.orElse(ResourceAgentProcess.FAILED);
     }
 }

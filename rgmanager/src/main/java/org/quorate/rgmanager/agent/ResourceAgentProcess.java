@@ -1,8 +1,8 @@
 package org.quorate.rgmanager.agent;
 
-import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -12,6 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.system.ChildProcess;
 
@@ -68,9 +69,14 @@ public final class ResourceAgentProcess {
         return new ResourceAgentProcess(ChildProcess.start(builder));
     }
 
-    /** What it writes, if that goes to a pipe. */
-    BufferedReader output() {
-        return child.process().inputReader(StandardCharsets.UTF_8);
+    /** Passes on the first lines that it writes, if its output is a pipe. */
+    void logOutput(Consumer<String> log) {
+        child.readOutput(output -> OutputExcerpt.of(new InputStreamReader(output, StandardCharsets.UTF_8), log));
+    }
+
+    /** Its processes that were killed and still exist. */
+    List<ProcessHandle> survivors() {
+        return child.survivors();
     }
 
     /**

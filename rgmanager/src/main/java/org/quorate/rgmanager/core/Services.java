@@ -174,7 +174,7 @@ public final class Services {
     }
 
     private void agentEnded(ServicesEvent.AgentEnded ended) {
-        workers.of(ended.service()).agentEnded(ended.node(), ended.exitCode(), ended.output());
+        workers.of(ended.service()).agentEnded(ended);
         // It may have been what another service's walk waits for.
         workers.each(Worker::resume);
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.OptionalInt;
 import org.quorate.rgmanager.agent.ResourceAgentProcess;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
@@ -24,24 +25,26 @@ interface AgentCalls {
     /** Runs the agent of a folder; failures are told. */
     static AgentCalls really(Path folder, PrintStream err) {
         return call -> {
-            int exitCode = exitCode(folder, call, err);
-            if (exitCode != 0) {
-                err.println(call.failure(exitCode));
+            OptionalInt exitCode = exitCode(folder, call, err);
+            if (exitCode.isEmpty()) {
+                err.println(call.timedOut());
+            } else if (exitCode.getAsInt() != 0) {
+                err.println(call.failure(exitCode.getAsInt()));
             }
-            return exitCode;
+            return exitCode.orElse(ResourceAgentProcess.FAILED);
         };
     }
 
-    private static int exitCode(Path folder, RunAgent call, PrintStream err) throws InterruptedException {
+    private static OptionalInt exitCode(Path folder, RunAgent call, PrintStream err) throws InterruptedException {
         try {
             var process = ResourceAgentProcess.start(folder, call, ProcessBuilder.Redirect.INHERIT);
-            return process.await(call.timeout()).orElse(ResourceAgentProcess.FAILED);
+            return process.await(call.timeout());
         } catch (NoSuchFileException missing) {
             err.println("There is no agent " + missing.getMessage());
-            return ResourceAgentProcess.NOT_INSTALLED;
+            return OptionalInt.of(ResourceAgentProcess.NOT_INSTALLED);
         } catch (IOException notRunnable) {
             err.println(notRunnable.getMessage());
-            return ResourceAgentProcess.CANNOT_RUN;
+            return OptionalInt.of(ResourceAgentProcess.CANNOT_RUN);
         }
     }
 }

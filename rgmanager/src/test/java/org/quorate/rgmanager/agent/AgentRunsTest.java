@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
 class AgentRunsTest {
@@ -29,7 +30,8 @@ class AgentRunsTest {
         var ended = new CompletableFuture<Integer>();
         var run = new RunAgent("service:web/test:a", "test.sh", "test", "a", operation, List.of(arguments), 0,
                 Map.of("OCF_RESKEY_name", "a b"), timeout);
-        new AgentRuns(folder, folder.resolve("log")).start("service:web", run, (code, _) -> ended.complete(code));
+        new AgentRuns(folder, folder.resolve("log")).start(ServiceName.parse("service:web"), run,
+                end -> ended.complete(end.exitCode()));
         return ended.get(20, TimeUnit.SECONDS);
     }
 

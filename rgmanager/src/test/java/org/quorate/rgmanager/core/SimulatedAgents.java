@@ -1,6 +1,8 @@
 package org.quorate.rgmanager.core;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -18,6 +20,9 @@ final class SimulatedAgents {
     private final World world;
     private final VirtualTime time;
     private final RandomGenerator chance;
+    private final List<Call> underWay = new ArrayList<>();
+
+    private record Call(Node node, long life, ServicesEffect.RunTheAgent run) {}
 
     SimulatedAgents(World world, VirtualTime time, RandomGenerator chance) {
         this.world = world;
@@ -38,7 +43,12 @@ final class SimulatedAgents {
         }
         long life = node.life;
         long boots = node.boots;
+        var call = new Call(node, life, run);
+        underWay.add(call);
         time.at(time.soon(30), () -> {
+            if (!underWay.removeIf(one -> one == call)) {
+                return;
+            }
             if (!node.up && !node.victim || node.life != life && node.manager.isPresent()) {
                 return;
             }
@@ -49,6 +59,16 @@ final class SimulatedAgents {
                 node.tell(new ServicesEvent.AgentEnded(service, run.agent().node(), code));
             }
         });
+    }
+
+    /** Kills the running call of a service, if there is one. */
+    void cancel(Node node, ServiceName service) {
+        underWay.stream().filter(call -> call.node() == node && call.life() == node.life
+                && call.run().service().equals(service)).findFirst().ifPresent(call -> {
+                    underWay.remove(call);
+                    node.at(Duration.ZERO, () -> node.tell(ServicesEvent.AgentEnded.killed(service,
+                            call.run().agent().node(), ServicesEvent.AgentEnded.Cause.CANCELLED)));
+                });
     }
 
     /** What the agent answers. */

@@ -172,6 +172,7 @@ public final class World {
             case ServicesEffect.DropArrival(var vm, _) -> locks.dropArrival(node, vm);
             case ServicesEffect.TryArrival(var vm, long number) -> locks.tryArrival(node, vm, number);
             case ServicesEffect.RunTheAgent run -> agents.run(node, run);
+            case ServicesEffect.EndTheAgent(var service) -> agents.cancel(node, service);
             case ServicesEffect.Remember(var running, int version, var kept) -> {
                 node.rememberedKept = kept;
                 node.remembered = running;

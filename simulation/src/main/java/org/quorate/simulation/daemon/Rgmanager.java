@@ -194,9 +194,9 @@ public final class Rgmanager {
                     throw new AssertionError(node.machine() + " goes on with " + service + " without quorum: ["
                             + call.operation() + "] " + call.name());
                 }
-                node.site().agents().run(process, service.text(), call,
-                        code -> on(new ServicesEvent.AgentEnded(service, call.node(), code)));
+                node.site().agents().run(process, service, call, this::on);
             }
+            case ServicesEffect.EndTheAgent(var service) -> node.site().agents().cancel(process, service);
             case ServicesEffect.Remember remember -> {
                 node.machine().runDirectory().put(REMEMBERED, remember);
                 node.fenced().ifPresent(one -> one.servicesRunning(remember.running().size()));

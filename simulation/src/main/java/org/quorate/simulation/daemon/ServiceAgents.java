@@ -7,8 +7,10 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.RunningResources;
@@ -31,6 +33,7 @@ public final class ServiceAgents {
     private final Chance chance;
     private final SortedMap<String, SortedSet<NodeId>> broken = new TreeMap<>();
     private final List<SimulatedProcess> changing = new ArrayList<>();
+    private final List<Running> calls = new ArrayList<>();
     private Duration longest = Duration.ofMillis(300);
     private final List<Watcher> watchers = new ArrayList<>();
     private boolean lying;
@@ -48,6 +51,9 @@ public final class ServiceAgents {
 
     /** What an agent does to what. */
     private record Use(NodeId node, String service, String resource, String operation, boolean real) {}
+
+    /** A call that has not ended. */
+    private record Running(SimulatedProcess by, ServiceName service, Runnable cancel) {}
 
     ServiceAgents(World world, RunningResources resources) {
         this.world = world;
@@ -100,15 +106,23 @@ public final class ServiceAgents {
      * Runs an agent.
      *
      * @param by   whose child it is; it goes on when that ends, and ends with the machine
-     * @param exit is given its exit status, if the process lives to see it
+     * @param exit is told how it ended, if the process lives to see it
      */
-    void run(SimulatedProcess by, String service, RunAgent call, IntConsumer exit) {
+    void run(SimulatedProcess by, ServiceName name, RunAgent call, Consumer<AgentEnded> exit) {
+        String service = name.text();
         boolean check = call.operation().equals("status") || call.operation().equals("monitor");
         var agent = by.machine().start(AGENT);
         if (!check) {
             changing.add(agent);
             agent.whenEnded(() -> changing.remove(agent));
         }
+        var running = new Running(by, name, () -> {
+            agent.end();
+            by.at(world.time().now(),
+                    () -> exit.accept(AgentEnded.killed(name, call.node(), AgentEnded.Cause.CANCELLED)));
+        });
+        calls.add(running);
+        agent.whenEnded(() -> calls.remove(running));
         var use = new Use(by.machine().id(), service, call.type() + ":" + call.name(), call.operation(),
                 // The agent of a service as a whole starts nothing.
                 !call.type().equals("service"));
@@ -121,17 +135,23 @@ public final class ServiceAgents {
         agent.at(world.time().now().plus(takes), () -> {
             int code = end(use, call, fails);
             agent.end();
-            by.at(world.time().now(), () -> exit.accept(code));
+            by.at(world.time().now(), () -> exit.accept(new AgentEnded(name, call.node(), code)));
         });
         if (!call.timeout().isZero()) {
             by.at(world.time().now().plus(call.timeout()), () -> {
                 if (agent.isAlive()) {
                     agent.end();
                     failed(use);
-                    exit.accept(FAILED);
+                    exit.accept(AgentEnded.killed(name, call.node(), AgentEnded.Cause.TIMED_OUT));
                 }
             });
         }
+    }
+
+    /** Kills the call that a process runs for a service, if there is one. */
+    void cancel(SimulatedProcess by, ServiceName service) {
+        calls.stream().filter(call -> call.by().equals(by) && call.service().equals(service)).findFirst()
+                .ifPresent(call -> call.cancel().run());
     }
 
     private Duration duration() {

@@ -128,6 +128,17 @@ public sealed interface ServicesEffect {
     }
 
     /**
+     * The running agent call of a service is to be killed. It still ends with exactly one
+     * {@link ServicesEvent.AgentEnded}: a cancelled one at once, or its own if that was under way already.
+     */
+    record EndTheAgent(ServiceName service) implements ServicesEffect {
+        @Override
+        public String line() {
+            return service + ": ending the running agent";
+        }
+    }
+
+    /**
      * An event script is to be run; its calls come as {@link ServicesEvent.ScriptSaid}, each of which waits for its
      * {@link TellScript}, and its end as {@link ServicesEvent.ScriptEnded}.
      *

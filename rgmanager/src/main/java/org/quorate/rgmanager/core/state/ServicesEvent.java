@@ -63,11 +63,33 @@ public sealed interface ServicesEvent {
      */
     record ReportsLate(long epoch, int round) implements ServicesEvent {}
 
-    /** An agent ended; {@code node} is its place in the tree. */
-    record AgentEnded(ServiceName service, String node, int exitCode, String output) implements ServicesEvent {
-        /** The agent printed nothing. */
+    /**
+     * An agent call ended.
+     *
+     * @param node     its place in the tree
+     * @param exitCode 1 unless the agent exited by itself
+     * @param output   its last lines
+     */
+    record AgentEnded(ServiceName service, String node, int exitCode, String output, Cause cause)
+            implements ServicesEvent {
+        /** Why a call ended. */
+        public enum Cause {
+            /** The agent exited, or could not be run. */
+            EXITED,
+            /** Its time limit passed. */
+            TIMED_OUT,
+            /** {@link ServicesEffect.EndTheAgent} ended it, so it says nothing about the resource. */
+            CANCELLED
+        }
+
+        /** The agent exited and printed nothing. */
         public AgentEnded(ServiceName service, String node, int exitCode) {
-            this(service, node, exitCode, "");
+            this(service, node, exitCode, "", Cause.EXITED);
+        }
+
+        /** The agent was killed and printed nothing. */
+        public static AgentEnded killed(ServiceName service, String node, Cause cause) {
+            return new AgentEnded(service, node, 1, "", cause);
         }
     }
 

@@ -52,10 +52,20 @@ public sealed interface WalkStep {
             return "[" + operation + "] " + type + ":" + name;
         }
 
+        /** The call as log lines name it. */
+        public String subject() {
+            return operation + " on " + type + " \"" + name + "\"";
+        }
+
         /** What is logged where the agent ends with something other than 0. */
         public String failure(int exitCode) {
-            return operation + " on " + type + " \"" + name + "\" returned " + exitCode + " ("
-                    + AgentExit.text(type, exitCode) + ")";
+            return subject() + " returned " + exitCode + " (" + AgentExit.text(type, exitCode) + ")";
+        }
+
+        /** What is logged where the time limit passes, with the setting that changes it. */
+        public String timedOut() {
+            return subject() + " timed out after " + timeout.toSeconds() + " s (to allow more, set <action name=\""
+                    + operation + (depth == 0 ? "" : "\" depth=\"" + depth) + "\" timeout=\"...\"/>)";
         }
     }
 

@@ -10,6 +10,7 @@ import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.rgmanager.core.walk.TreeWalk;
 import org.quorate.rgmanager.core.walk.WalkStep;
@@ -55,11 +56,20 @@ final class TreeRun {
     }
 
     /** Goes on after an agent; the result if that was all. */
-    Optional<Outcome> agentEnded(String node, int exitCode, String output) {
-        if (exitCode != 0) {
-            running.ifPresent(agent -> failures.add(agent.failure(exitCode) + (output.isEmpty() ? "" : ": " + output)));
+    Optional<Outcome> agentEnded(AgentEnded ended) {
+        if (ended.exitCode() != 0) {
+            running.ifPresent(agent -> failures.add(failure(agent, ended)));
         }
-        return advance(walk.on(new OperationEnded(node, exitCode), context.now()));
+        return advance(walk.on(new OperationEnded(ended.node(), ended.exitCode()), context.now()));
+    }
+
+    private static String failure(RunAgent agent, AgentEnded ended) {
+        String output = ended.output();
+        return switch (ended.cause()) {
+            case EXITED -> agent.failure(ended.exitCode()) + (output.isEmpty() ? "" : ": " + output);
+            case TIMED_OUT -> agent.timedOut() + (output.isEmpty() ? "" : "; last output: " + output);
+            case CANCELLED -> agent.subject() + " was cancelled";
+        };
     }
 
     /** Whether another walk has to end something first. */

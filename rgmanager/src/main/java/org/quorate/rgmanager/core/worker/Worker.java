@@ -25,6 +25,7 @@ import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 
 /** Carries out the requests for one service on this member, one after the other. */
 public final class Worker {
@@ -416,13 +417,13 @@ public final class Worker {
         }
     }
 
-    public void agentEnded(String node, int exitCode, String output) {
+    public void agentEnded(AgentEnded ended) {
         switch (runner.waiting()) {
             case WaitCondition.Tree(var run, var then) ->
-                    run.agentEnded(node, exitCode, output).ifPresent(r -> runner.go(then.apply(r)));
-            case WaitCondition.Agent(var then) -> runner.go(then.apply(exitCode));
-            case WaitCondition.AgentToDiscard(var run) -> emergency.discarded(run, node, exitCode);
-            case WaitCondition.AllStopped(var run) -> run.agentEnded(node, exitCode, output).ifPresent(emergency::over);
+                    run.agentEnded(ended).ifPresent(r -> runner.go(then.apply(r)));
+            case WaitCondition.Agent(var then) -> runner.go(then.apply(ended.exitCode()));
+            case WaitCondition.AgentToDiscard(var run) -> emergency.discarded(run, ended.node(), ended.exitCode());
+            case WaitCondition.AllStopped(var run) -> run.agentEnded(ended).ifPresent(emergency::over);
             case WaitCondition.Nothing _, WaitCondition.Synced _, WaitCondition.Lock _, WaitCondition.Alone _,
                     WaitCondition.Written _, WaitCondition.Reply _, WaitCondition.Pause _,
                     WaitCondition.BetweenJobs _ ->
