@@ -11,6 +11,7 @@ import org.quorate.config.fence.FenceDeviceConfig;
 import org.quorate.config.logging.LoggingConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Problems;
 
 /**
  * cluster.conf as the daemons see it: typed, every default applied, immutable.
@@ -44,6 +45,14 @@ public record ClusterConfig(String name, String alias, int version, CmanConfig c
     /** Reads a file. */
     public static ClusterReading read(Path file) {
         return ClusterReading.of(ClusterFile.read(file));
+    }
+
+    /**
+     * Reads a file that may have errors, with defaults in place of what is wrong. For programs that show or try a file;
+     * a daemon never acts on such a one.
+     */
+    public static ClusterConfig despiteErrors(Element root) {
+        return new ClusterReader(root, new Problems()).sections();
     }
 
     /** The names of all machines, in document order. */

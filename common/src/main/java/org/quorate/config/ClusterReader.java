@@ -35,6 +35,11 @@ public final class ClusterReader {
             problems.error(root, "root", "root element is " + root.name(), "expected cluster");
             return Optional.empty();
         }
+        return Optional.of(sections());
+    }
+
+    /** All sections, with defaults in place of what is wrong. */
+    ClusterConfig sections() {
         String name = name();
         int version = version();
         String alias = alias(name);
@@ -57,11 +62,11 @@ public final class ClusterReader {
             VoteRules.check(cman, cmanConfig, nodes, clusternodes, quorumDisk);
         }
         RingRules.check(cman, clusternodes, cmanConfig);
-        return Optional.of(new ClusterConfig(name, alias, version, cmanConfig, totem, nodes,
+        return new ClusterConfig(name, alias, version, cmanConfig, totem, nodes,
                 FenceConfig.of(cluster.child("fence_daemon")), fencing.devices(),
                 DlmConfig.of(cluster.child("dlm"), cluster.child("gfs_controld"), nodes),
                 LoggingConfig.of(cluster.child("logging"), cluster.child("rm")), RmConfig.of(cluster.child("rm")),
-                root));
+                root);
     }
 
     private String name() {

@@ -3,37 +3,28 @@ package org.quorate.config;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
 import java.time.Duration;
-import java.util.Optional;
-import org.quorate.config.xml.Element;
-import org.quorate.config.xml.Range;
+import java.util.OptionalInt;
 import org.quorate.config.xml.Section;
 
 /**
- * The resource manager: the section {@code rm}. What it runs stays as it is written, since the agents installed on
- * a node say how to read that.
+ * The settings of the section {@code rm}. Its resources are read by rgmanager, since the agents installed on a node
+ * define them.
  *
- * @param statusPollInterval    how often due status checks are looked for; 10 s
- * @param statusChildMax        status checks at once; 5, but rgmanager sets no limit unless it is written
- * @param transitionThrottling  how long events are gathered after a change; 5 s
- * @param centralProcessing     whether one node decides by event scripts
- * @param disabled              whether rgmanager does not run
- * @param rebootOnPidExhaustion whether a node that can make no process reboots
- * @param element               all of the section, if there is one
- * @param failoverDomains       its {@code failoverdomains}, if there are any
+ * @param statusPollInterval how often due status checks are looked for; 10 s
+ * @param statusChildMax     status checks at once; empty for no limit
+ * @param centralProcessing  whether one node decides by event scripts
+ * @param disabled           whether rgmanager does not run
  */
-public record RmConfig(Duration statusPollInterval, int statusChildMax, Duration transitionThrottling,
-        boolean centralProcessing, boolean disabled, boolean rebootOnPidExhaustion, Optional<Element> element,
-        Optional<Element> failoverDomains) {
+public record RmConfig(Duration statusPollInterval, OptionalInt statusChildMax, boolean centralProcessing,
+        boolean disabled) {
     static RmConfig of(Section written) {
         Section rm = written.lenient();
-        return new RmConfig(
-                Duration.ofSeconds(rm.number("status_poll_interval", 10, Range.POSITIVE)),
-                rm.number("status_child_max", 5, Range.POSITIVE),
-                rm.time("transition_throttling", Duration.ofSeconds(5), SECONDS),
-                rm.flag("central_processing", false),
-                rm.flag("disabled", false),
-                rm.flag("reboot_on_pid_exhaustion", false),
-                rm.element(),
-                rm.child("failoverdomains").element());
+        // These have no effect, but a wrong value is reported.
+        rm.time("transition_throttling", Duration.ZERO, SECONDS);
+        rm.flag("reboot_on_pid_exhaustion", false);
+        rm.child("failoverdomains");
+        return new RmConfig(Duration.ofSeconds(rm.leadingNumber("status_poll_interval").orElse(10)),
+                rm.leadingNumber("status_child_max"), rm.leadingFlag("central_processing"),
+                rm.flag("disabled", false));
     }
 }

@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,8 +93,7 @@ class ClusterConfigDefaultsTest {
 
     @Test
     void theResourceManagerHasItsDefaults() {
-        assertThat(config.rm()).isEqualTo(new RmConfig(Duration.ofSeconds(10), 5, Duration.ofSeconds(5), false, false,
-                false, Optional.empty(), Optional.empty()));
+        assertThat(config.rm()).isEqualTo(new RmConfig(Duration.ofSeconds(10), OptionalInt.empty(), false, false));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -124,14 +124,27 @@ class ClusterConfigTest {
     }
 
     @Test
-    void theResourceManagerIsReadAndItsServicesAreKeptAsWritten() {
-        RmConfig rm = full.rm();
-        assertThat(rm.statusPollInterval()).isEqualTo(Duration.ofSeconds(1));
-        assertThat(rm.statusChildMax()).isEqualTo(6);
-        assertThat(rm.transitionThrottling()).isZero();
-        assertThat(List.of(rm.centralProcessing(), rm.disabled(), rm.rebootOnPidExhaustion())).containsOnly(true);
-        assertThat(rm.element().orElseThrow().child("service").orElseThrow().attribute("name")).contains("web");
-        assertThat(rm.failoverDomains().orElseThrow().children()).hasSize(1);
+    void readsTheSettingsOfTheResourceManager() {
+        assertThat(full.rm()).isEqualTo(new RmConfig(Duration.ofSeconds(1), OptionalInt.of(6), true, true));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # setting                  | poll | central | remedy
+        status_poll_interval='5s'  | 5    | false   | it is read as 5
+        status_poll_interval='0'   | 10   | false   | it is ignored
+        status_poll_interval='now' | 10   | false   | it is ignored
+        central_processing='2'     | 10   | true    | it is read as 1
+        central_processing='yes'   | 10   | false   | it is ignored
+        """)
+    void saysHowAnOddNumberOfTheResourceManagerIsRead(String setting, int poll, boolean central, String remedy) {
+        var reading = ClusterConfig.read(("<cluster name='c' config_version='1'><clusternodes>"
+                + "<clusternode name='a' nodeid='1'/></clusternodes><rm " + setting + "/></cluster>")
+                .getBytes(StandardCharsets.UTF_8));
+
+        assertThat(reading.config().orElseThrow().rm())
+                .isEqualTo(new RmConfig(Duration.ofSeconds(poll), OptionalInt.empty(), central, false));
+        assertThat(reading.problems()).anySatisfy(problem -> assertThat(problem.line("f")).contains(remedy));
     }
 
     @Test

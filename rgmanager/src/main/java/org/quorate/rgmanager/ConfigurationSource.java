@@ -70,8 +70,8 @@ final class ConfigurationSource {
      * @throws IOException when it is of no use, with one line that says what is the matter
      */
     ServiceConfiguration considered(byte[] document) throws IOException {
-        var cluster = ClusterConfig.read(document).toStart().orRefuse("cluster.conf").root();
-        return ServiceConfiguration.read(cluster, agents(cluster));
+        var cluster = ClusterConfig.read(document).toStart().orRefuse("cluster.conf");
+        return ServiceConfiguration.read(cluster, agents(cluster.root()));
     }
 
     /** The bytes of an edition that was read; none if it was not. */
@@ -102,7 +102,7 @@ final class ConfigurationSource {
         synchronized (documents) {
             edition = editions.getOrDefault(cluster, cluster.version());
         }
-        var services = ServiceConfiguration.read(cluster.root(), agents(cluster.root()), edition);
+        var services = ServiceConfiguration.read(cluster, agents(cluster.root()), edition);
         services.problems().forEach(p -> LOG.warn("{}", p));
         return services;
     }

@@ -100,6 +100,28 @@ public record Section(String name, Optional<Element> element, Problems problems,
         return number;
     }
 
+    /** A number of 1 or more as RHCS's rgmanager reads it: what follows the digits is told, and does not count. */
+    public OptionalInt leadingNumber(String attribute) {
+        String written = text(attribute).orElse("");
+        int leading = LeadingNumber.of(written);
+        if (leading < 1 || Range.POSITIVE.parse(written).isPresent()) {
+            return number(attribute, Range.POSITIVE);
+        }
+        warning(Range.POSITIVE.wrong(), isNot(attribute, written, Range.POSITIVE.toString()),
+                "it is read as " + leading);
+        return OptionalInt.of(leading);
+    }
+
+    /** A flag as RHCS's rgmanager reads it: any number but 0 sets it. */
+    public boolean leadingFlag(String attribute) {
+        String written = text(attribute).orElse("");
+        if (LeadingNumber.of(written) == 0 || FLAG.containsKey(written)) {
+            return flag(attribute, false);
+        }
+        warning("bool", isNot(attribute, written, "0 or 1"), "it is read as 1");
+        return true;
+    }
+
     /** A time of 0 or more in whole units. */
     public Duration time(String attribute, Duration otherwise, TemporalUnit unit) {
         OptionalInt number = number(attribute, Range.ANY);

@@ -3,6 +3,8 @@ package org.quorate.conga.legacy;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
 import org.quorate.config.xml.Element;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.node.NodeStatus;
@@ -12,21 +14,21 @@ public final class StatusXml {
     private StatusXml() {}
 
     public static String of(ConfigText config, NodeStatus status) {
-        var parts = Stream.concat(config.nodes().stream().map(node -> node(node, status)),
-                status.services().stream().map(service -> service(service, config.root())));
-        String name = config.root().attribute("name", "");
+        var cluster = ClusterConfig.despiteErrors(config.root());
+        var parts = Stream.concat(cluster.nodes().stream().map(node -> node(node, status)),
+                status.services().stream().map(service -> service(service, cluster.root())));
         return Xml.element("cluster", parts.map(part -> "\n  " + part).collect(Collectors.joining()) + "\n",
-                "name", name, "alias", config.root().attribute("alias", name), "cluster_version", 6,
+                "name", cluster.name(), "alias", cluster.alias(), "cluster_version", 6,
                 "quorate", status.quorum().quorate(), "votes", status.quorum().votes(),
                 "minQuorum", status.quorum().needed());
     }
 
-    private static String node(Element node, NodeStatus status) {
-        String name = node.attribute("name", "");
+    private static String node(NodeConfig node, NodeStatus status) {
+        String name = node.name();
         var member = status.nodes().stream().filter(one -> one.name().equals(name) && one.state().equals("member"))
                 .findFirst();
-        return Xml.element("node", "", "name", name, "nodeid", node.attribute("nodeid", "0"),
-                "votes", node.attribute("votes", "1"), "online", member.isPresent(), "clustered", member.isPresent(),
+        return Xml.element("node", "", "name", name, "nodeid", node.id(),
+                "votes", node.votes(), "online", member.isPresent(), "clustered", member.isPresent(),
                 "uptime", member.map(one -> secondsSince(one.joinedAtMs())).orElse(0L));
     }
 

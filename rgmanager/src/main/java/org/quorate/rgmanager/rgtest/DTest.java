@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.quorate.agents.OcfFolder;
+import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.agent.AgentFolder;
@@ -72,7 +73,8 @@ public final class DTest {
             PrintStream out) {
         ResourceConfiguration configuration = ResourceConfiguration.read(cluster, rules, Defaults.FOR_ALL);
         RgTest.say(configuration.messages(), out, System.err);
-        return new DTestSession(DependencyModel.of(cluster, configuration), FailoverDomains.read(cluster).listing(),
+        ClusterConfig config = ClusterConfig.despiteErrors(cluster);
+        return new DTestSession(DependencyModel.of(config, configuration), FailoverDomains.read(config).listing(),
                 TreeListing.resources(configuration.resources()), graph, out);
     }
 

@@ -8,10 +8,10 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.config.xml.Element;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
 import org.quorate.rgmanager.core.domain.FailoverDomains;
-import org.quorate.rgmanager.core.rule.LeadingNumber;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
@@ -27,10 +27,9 @@ import org.quorate.rgmanager.core.tree.TreeNode;
 record DependencyModel(SortedSet<Integer> nodes, List<String> services, SortedMap<String, List<Integer>> allowed,
         List<Dependency> dependencies) {
 
-    static DependencyModel of(Element cluster, ResourceConfiguration configuration) {
+    static DependencyModel of(ClusterConfig cluster, ResourceConfiguration configuration) {
         SortedSet<Integer> nodes = new TreeSet<>();
-        cluster.child("clusternodes").stream().flatMap(c -> c.children("clusternode"))
-                .flatMap(n -> n.attribute("nodeid").stream()).map(LeadingNumber::of).forEach(nodes::add);
+        cluster.nodes().stream().filter(NodeConfig::hasId).map(NodeConfig::id).forEach(nodes::add);
         FailoverDomains domains = FailoverDomains.read(cluster);
         SortedMap<String, List<Integer>> allowed = new TreeMap<>();
         List<String> services = new ArrayList<>();
@@ -40,7 +39,7 @@ record DependencyModel(SortedSet<Integer> nodes, List<String> services, SortedMa
             root.resource().property("domain").flatMap(domains::find)
                     .ifPresent(domain -> allowed.put(name, allowed(domain, nodes)));
         }
-        return new DependencyModel(nodes, services, allowed, Dependency.read(cluster).stream()
+        return new DependencyModel(nodes, services, allowed, Dependency.read(cluster.root()).stream()
                 .filter(d -> services.contains(d.service()) && services.contains(d.target())).toList());
     }
 

@@ -1,7 +1,7 @@
 package org.quorate.rgmanager.rgtest;
 
 import java.io.PrintStream;
-import org.quorate.config.xml.Element;
+import org.quorate.config.ClusterConfig;
 import org.quorate.rgmanager.core.domain.FailoverDomains;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.TreeListing;
@@ -12,7 +12,7 @@ final class Listings {
     private Listings() {}
 
     /** The sections of {@code rg_test test}; those that are empty are left out. */
-    static String of(Element cluster, ResourceConfiguration configuration, PrintStream problems) {
+    static String of(ClusterConfig cluster, ResourceConfiguration configuration, PrintStream problems) {
         FailoverDomains domains = FailoverDomains.read(cluster);
         EventTriggers triggers = EventTriggers.read(cluster);
         domains.problems().forEach(problems::println);

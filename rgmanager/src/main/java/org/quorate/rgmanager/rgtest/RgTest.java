@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.agents.OcfFolder;
+import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.agent.AgentFolder;
@@ -116,7 +117,7 @@ public final class RgTest {
         ResourceRules rules = withOcf(reader.get(), cluster.get());
         ResourceConfiguration configuration = read(cluster.get(), rules);
         if (words.size() == 1) {
-            out.print(Listings.of(cluster.get(), configuration, err));
+            out.print(Listings.of(ClusterConfig.despiteErrors(cluster.get()), configuration, err));
             return SUCCESS;
         }
         if (AbsentAgents.of(cluster.get(), rules, words).refuses(out, err)) {
@@ -146,9 +147,9 @@ public final class RgTest {
             return FAILURE;
         }
         return compare(words, (old, now, rules) -> {
-            ServiceConfiguration next = ServiceConfiguration.read(now, rules);
+            ServiceConfiguration next = ServiceConfiguration.read(ClusterConfig.despiteErrors(now), rules);
             next.problems().forEach(err::println);
-            ChangePreview.ifAllRan(ServiceConfiguration.read(old, rules), next)
+            ChangePreview.ifAllRan(ServiceConfiguration.read(ClusterConfig.despiteErrors(old), rules), next)
                     .forEach(change -> change.lines(_ -> "").forEach(out::println));
         });
     }

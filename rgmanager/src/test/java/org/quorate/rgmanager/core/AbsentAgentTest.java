@@ -44,7 +44,7 @@ class AbsentAgentTest {
             var agents = new ResourceRules.Reader();
             START.stream().filter(type -> !type.equals("drbd") || withAgent.contains(node.id))
                     .forEach(type -> agents.add(type + ".sh", agent(type)));
-            node.tell(new ServicesEvent.Configured(ServiceConfiguration.read(Xml.parse(CLUSTER), agents.rules())));
+            node.tell(new ServicesEvent.Configured(ServiceConfiguration.read(Xml.config(CLUSTER), agents.rules())));
         }
         pass();
     }

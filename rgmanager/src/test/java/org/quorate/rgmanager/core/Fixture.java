@@ -75,6 +75,6 @@ public final class Fixture {
             text.append(IntStream.of(maintained).anyMatch(n -> n == node) ? " maintenance=\"1\"/>" : "/>");
         }
         text.append("</clusternodes><rm ").append(attributes).append(">").append(rm).append("</rm></cluster>");
-        return ServiceConfiguration.read(Xml.parse(text.toString()), rules());
+        return ServiceConfiguration.read(Xml.config(text.toString()), rules());
     }
 }

@@ -49,7 +49,7 @@ class PreviewMatchesChangeTest {
     }
 
     private static ServiceConfiguration configuration(int version, String rm) {
-        return ServiceConfiguration.read(Xml.parse("<cluster config_version='" + version
+        return ServiceConfiguration.read(Xml.config("<cluster config_version='" + version
                 + "'><clusternodes><clusternode name='n1' nodeid='1'/></clusternodes><rm>" + rm + "</rm></cluster>"),
                 Agents.rules());
     }

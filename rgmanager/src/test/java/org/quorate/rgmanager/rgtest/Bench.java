@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.domain.FailoverDomains;
 import org.quorate.rgmanager.core.rule.Diagnostic;
@@ -123,8 +124,10 @@ final class Bench {
             case "tree" -> configuration().tree().roots().stream().map(Bench::shape).toList();
             case "values" -> TreeListing.tree(configuration().tree()).lines().filter(l -> l.endsWith(";"))
                     .map(String::strip).toList();
-            case "domains" -> FailoverDomains.read(cluster()).listing().lines().map(String::strip).toList();
-            case "events" -> EventTriggers.read(cluster()).listing().lines().map(String::strip)
+            case "domains" -> FailoverDomains.read(ClusterConfig.despiteErrors(cluster())).listing().lines()
+                    .map(String::strip).toList();
+            case "events" -> EventTriggers.read(ClusterConfig.despiteErrors(cluster())).listing().lines()
+                    .map(String::strip)
                     .takeWhile(l -> !l.equals("Name: Default")).toList();
             case "delta" -> delta("=== Operations (down-phase) ===");
             case "marks" -> delta("=== Old Resource Tree ===").stream()

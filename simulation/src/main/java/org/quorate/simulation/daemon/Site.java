@@ -104,7 +104,7 @@ public final class Site {
     }
 
     ServiceConfiguration servicesOf(ClusterConfig version) {
-        return ServiceConfiguration.read(version.root(), rules);
+        return ServiceConfiguration.read(version, rules);
     }
 
     /** Another cluster.conf is in force; what says so reaches each resource manager when it likes. */

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.rule.LeadingNumber;
+import org.quorate.config.xml.LeadingNumber;
 
 /** The default handling of an event, unless a script stops processing: the default trigger. */
 public final class BuiltInRules {

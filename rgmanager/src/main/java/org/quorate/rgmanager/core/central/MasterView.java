@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
 import org.quorate.rgmanager.core.policy.ClusterState;
-import org.quorate.rgmanager.core.rule.LeadingNumber;
 
 /** The cluster state that the event master may read. */
 public interface MasterView extends ClusterState {

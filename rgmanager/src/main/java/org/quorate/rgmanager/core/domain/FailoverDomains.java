@@ -3,9 +3,10 @@ package org.quorate.rgmanager.core.domain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.config.xml.Element;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
+import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.rule.ConfigPath;
-import org.quorate.rgmanager.core.rule.LeadingNumber;
 
 /**
  * All failover domains of a cluster.conf.
@@ -22,10 +23,10 @@ public record FailoverDomains(List<FailoverDomain> all, List<String> problems) {
     }
 
     /** Reads {@code rm/failoverdomains}: up to the first domain without a name or with one that was there before. */
-    public static FailoverDomains read(Element cluster) {
+    public static FailoverDomains read(ClusterConfig cluster) {
         List<FailoverDomain> domains = new ArrayList<>();
         List<String> problems = new ArrayList<>();
-        ConfigPath block = ConfigPath.root(cluster, "cluster").children("rm").children("failoverdomains");
+        ConfigPath block = ConfigPath.root(cluster.root(), "cluster").children("rm").children("failoverdomains");
         for (ConfigPath element : block.childrenUpTo("failoverdomain", "name")) {
             String name = element.attribute("name").orElseThrow();
             if (domains.stream().anyMatch(d -> d.name().equalsIgnoreCase(name))) {
@@ -44,7 +45,7 @@ public record FailoverDomains(List<FailoverDomain> all, List<String> problems) {
         return LeadingNumber.of(element.attribute(attribute).orElse("0")) != 0;
     }
 
-    private static List<FailoverDomain.Node> nodes(Element cluster, ConfigPath domain, String domainName,
+    private static List<FailoverDomain.Node> nodes(ClusterConfig cluster, ConfigPath domain, String domainName,
             boolean ordered, List<String> problems) {
         List<FailoverDomain.Node> nodes = new ArrayList<>();
         for (ConfigPath element : domain.childrenUpTo("failoverdomainnode", "name")) {
@@ -54,16 +55,10 @@ public record FailoverDomains(List<FailoverDomain> all, List<String> problems) {
                 break;
             }
             int priority = ordered ? LeadingNumber.of(element.attribute("priority").orElse("0")) : 0;
-            nodes.add(new FailoverDomain.Node(name, idOf(cluster, name),
-                    priority < 1 || priority > LAST_PRIORITY ? 0 : priority));
+            int id = cluster.node(name).map(NodeConfig::id).orElse(-1);
+            nodes.add(new FailoverDomain.Node(name, id, priority < 1 || priority > LAST_PRIORITY ? 0 : priority));
         }
         return nodes;
-    }
-
-    private static int idOf(Element cluster, String name) {
-        return ConfigPath.root(cluster, "cluster").children("clusternodes").children("clusternode").elements().stream()
-                .filter(n -> n.attribute("name", "").equals(name)).flatMap(n -> n.attribute("nodeid").stream())
-                .findFirst().map(LeadingNumber::of).orElse(-1);
     }
 
     /** The domain of a name, in any case of letters. */

@@ -14,16 +14,15 @@ import java.util.TreeSet;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
-import org.quorate.config.xml.Element;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
 import org.quorate.rgmanager.core.domain.FailoverDomains;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.domain.ScoreReason;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.part.PartNames;
-import org.quorate.rgmanager.core.rule.ConfigPath;
 import org.quorate.rgmanager.core.rule.Diagnostic;
-import org.quorate.rgmanager.core.rule.LeadingNumber;
 import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
@@ -35,11 +34,8 @@ import org.quorate.rgmanager.core.walk.CheckSlots;
 
 /** The services of one cluster.conf: their trees, what is said of each as a whole, and where they may run. */
 public final class ServiceConfiguration {
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
-
-    private final Element cluster;
+    private final ClusterConfig cluster;
     private final ResourceRules types;
-    private final int version;
     private final int edition;
     private final ResourceConfiguration resources;
     private final FailoverDomains domains;
@@ -53,50 +49,22 @@ public final class ServiceConfiguration {
     private final Map<ServiceName, SortedSet<Part>> parts = new LinkedHashMap<>();
     /** By the path of a tree's node: what that is, without what is below it. */
     private final Map<String, SortedSet<Part>> partsOfNodes = new LinkedHashMap<>();
-    private final Duration pollInterval;
     private final CheckSlots slots;
-    /** Ids of the nodes that have a fence device; fixed after construction. */
-    private final List<Integer> fenced = new ArrayList<>();
-    /** Ids of the nodes in maintenance; fixed after construction. */
-    private final List<Integer> maintained = new ArrayList<>();
     private final EventTriggers triggers;
     private final Recipients recipients;
-    private final boolean central;
 
-    private ServiceConfiguration(Element cluster, ResourceRules types, Optional<Integer> edition) {
+    private ServiceConfiguration(ClusterConfig cluster, ResourceRules types, Optional<Integer> edition) {
         this.cluster = cluster;
         this.types = types;
-        resources = ResourceConfiguration.read(cluster, types, Defaults.FOR_INLINE);
-        version = LeadingNumber.of(cluster.attribute("config_version", "0"));
-        this.edition = edition.orElse(version);
+        resources = ResourceConfiguration.read(cluster.root(), types, Defaults.FOR_INLINE);
+        this.edition = edition.orElse(cluster.version());
         domains = FailoverDomains.read(cluster);
-        cluster.child("clusternodes").stream().flatMap(c -> c.children("clusternode")).forEach(this::addNode);
+        cluster.nodes().forEach(node -> nodes.put(node.id(), node.name()));
         resources.tree().roots().forEach(this::addRoot);
-        var rm = ConfigPath.root(cluster, "cluster").children("rm");
-        int seconds = number(rm, "status_poll_interval");
-        pollInterval = seconds < 1 ? POLL_INTERVAL : Duration.ofSeconds(seconds);
         triggers = EventTriggers.read(cluster);
         recipients = Recipients.read(cluster);
-        central = number(rm, "central_processing") != 0;
-        int children = number(rm, "status_child_max");
-        slots = children < 1 ? CheckSlots.unlimited() : CheckSlots.of(children);
-    }
-
-    private static int number(ConfigPath rm, String attribute) {
-        return rm.attribute(attribute).map(LeadingNumber::of).orElse(0);
-    }
-
-    private void addNode(Element node) {
-        int id = LeadingNumber.of(node.attribute("nodeid", "0"));
-        nodes.put(id, node.attribute("name", ""));
-        boolean device = node.child("fence").stream().flatMap(f -> f.children("method"))
-                .flatMap(m -> m.children("device")).findAny().isPresent();
-        if (device) {
-            fenced.add(id);
-        }
-        if (node.attribute("maintenance", "0").equals("1")) {
-            maintained.add(id);
-        }
+        var limit = cluster.rm().statusChildMax();
+        slots = limit.isPresent() ? CheckSlots.of(limit.getAsInt()) : CheckSlots.unlimited();
     }
 
     private void addRoot(TreeNode root) {
@@ -118,10 +86,10 @@ public final class ServiceConfiguration {
     /**
      * Reads a configuration.
      *
-     * @param cluster root element of cluster.conf
+     * @param cluster cluster.conf as all daemons read it
      * @param types   of the agents that are installed
      */
-    public static ServiceConfiguration read(Element cluster, ResourceRules types) {
+    public static ServiceConfiguration read(ClusterConfig cluster, ResourceRules types) {
         return new ServiceConfiguration(cluster, types, Optional.empty());
     }
 
@@ -130,7 +98,7 @@ public final class ServiceConfiguration {
      *
      * @param edition a number that no other one has
      */
-    public static ServiceConfiguration read(Element cluster, ResourceRules types, int edition) {
+    public static ServiceConfiguration read(ClusterConfig cluster, ResourceRules types, int edition) {
         return new ServiceConfiguration(cluster, types, Optional.of(edition));
     }
 
@@ -146,7 +114,7 @@ public final class ServiceConfiguration {
 
     /** config_version. */
     public int version() {
-        return version;
+        return cluster.version();
     }
 
     /** Resources and their tree. */
@@ -163,7 +131,7 @@ public final class ServiceConfiguration {
     public List<String> problems() {
         var lines = new ArrayList<>(domains.problems());
         resources.messages().stream().filter(Diagnostic::odd).forEach(m -> lines.add(m.text()));
-        if (central) {
+        if (central()) {
             lines.addAll(triggers.problems());
         }
         lines.addAll(recipients.problems());
@@ -231,17 +199,18 @@ public final class ServiceConfiguration {
 
     /** Whether a node can be fenced by a device: then it has to be in the fence domain to run services. */
     public boolean hasFenceDevice(int node) {
-        return fenced.contains(node);
+        return cluster.node(node).stream().flatMap(one -> one.methods().stream())
+                .anyMatch(method -> !method.devices().isEmpty());
     }
 
     /** Nodes that are to run no services for the time being. */
     public List<Integer> maintained() {
-        return List.copyOf(maintained);
+        return cluster.nodes().stream().filter(NodeConfig::maintenance).map(NodeConfig::id).toList();
     }
 
     /** How long after one status check the next one is looked for. */
     public Duration pollInterval() {
-        return pollInterval;
+        return cluster.rm().statusPollInterval();
     }
 
     /** The status checks that may run at once here. */
@@ -251,7 +220,7 @@ public final class ServiceConfiguration {
 
     /** Whether one member decides about all services. */
     public boolean central() {
-        return central;
+        return cluster.rm().centralProcessing();
     }
 
     /** Who is told of events. */
@@ -261,7 +230,7 @@ public final class ServiceConfiguration {
 
     /** The cluster's name. */
     public String clusterName() {
-        return cluster.attribute("name", "");
+        return cluster.name();
     }
 
     /** What is run by which event where that is so. */

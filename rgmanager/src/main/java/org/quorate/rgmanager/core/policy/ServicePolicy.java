@@ -2,7 +2,7 @@ package org.quorate.rgmanager.core.policy;
 
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.rule.LeadingNumber;
+import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
 /**

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.quorate.config.xml.Element;
+import org.quorate.config.xml.LeadingNumber;
 
 /** Reads a resource type from what its agent prints when asked for {@code meta-data}. */
 final class MetaData {

@@ -12,6 +12,7 @@ import java.util.Set;
 import org.quorate.agents.OcfMetaData;
 import org.quorate.agents.OcfName;
 import org.quorate.config.xml.Element;
+import org.quorate.config.xml.LeadingNumber;
 
 /**
  * The types of resources that OCF agents run. All are {@code ocf} to cluster.conf, so that any can be referred to by

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.rule.ActionTable;
 import org.quorate.rgmanager.core.rule.AgentDuration;
 import org.quorate.rgmanager.core.rule.ConfigPath;
 import org.quorate.rgmanager.core.rule.Diagnostic;
-import org.quorate.rgmanager.core.rule.LeadingNumber;
 import org.quorate.rgmanager.core.rule.ParameterRule;
 import org.quorate.rgmanager.core.rule.ResourceRule;
 

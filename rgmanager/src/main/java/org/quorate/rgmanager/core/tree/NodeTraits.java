@@ -2,9 +2,9 @@ package org.quorate.rgmanager.core.tree;
 
 import java.time.Duration;
 import java.util.Optional;
+import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.rule.AgentDuration;
 import org.quorate.rgmanager.core.rule.ConfigPath;
-import org.quorate.rgmanager.core.rule.LeadingNumber;
 
 /**
  * The attributes of one use of a resource, which a reference can also set.

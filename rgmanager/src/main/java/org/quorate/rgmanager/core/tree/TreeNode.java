@@ -7,8 +7,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.rule.AgentDuration;
-import org.quorate.rgmanager.core.rule.LeadingNumber;
 
 /** One use of a resource in the tree, and what is known of it on this node. The walk that visits it changes it. */
 public final class TreeNode {

@@ -6,9 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.quorate.config.xml.Element;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
+import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.rule.ConfigPath;
-import org.quorate.rgmanager.core.rule.LeadingNumber;
 import org.quorate.rgmanager.core.trigger.EventTrigger.Script;
 import org.quorate.rgmanager.core.trigger.EventTrigger.Subject;
 
@@ -37,10 +38,10 @@ public record EventTriggers(List<EventTrigger> all, List<String> problems) {
     }
 
     /** Reads {@code rm/events} up to the first event without a name. */
-    public static EventTriggers read(Element cluster) {
+    public static EventTriggers read(ClusterConfig cluster) {
         Reader reader = new Reader(cluster, new ArrayList<>());
         List<EventTrigger> triggers = new ArrayList<>();
-        ConfigPath.root(cluster, "cluster").children("rm").children("events").childrenUpTo("event", "name")
+        ConfigPath.root(cluster.root(), "cluster").children("rm").children("events").childrenUpTo("event", "name")
                 .forEach(event -> reader.trigger(event).ifPresent(triggers::add));
         triggers.add(DEFAULT);
         triggers.sort(Comparator.comparingInt(EventTrigger::priority));
@@ -48,11 +49,12 @@ public record EventTriggers(List<EventTrigger> all, List<String> problems) {
     }
 
     /** Which events an element with the same conditions as an event is for; empty if that is wrong, with a problem. */
-    static Optional<Subject> subject(Element cluster, ConfigPath element, String name, List<String> problems) {
+    static Optional<Subject> subject(ClusterConfig cluster, ConfigPath element, String name,
+            List<String> problems) {
         return new Reader(cluster, problems).subject(element, name);
     }
 
-    private record Reader(Element cluster, List<String> problems) {
+    private record Reader(ClusterConfig cluster, List<String> problems) {
         Optional<EventTrigger> trigger(ConfigPath event) {
             String name = event.attribute("name").orElseThrow();
             Optional<Script> script = event.attribute("file").<Script>map(Script.InFile::new)
@@ -100,9 +102,8 @@ public record EventTriggers(List<EventTrigger> all, List<String> problems) {
         }
 
         private Optional<Integer> idOf(String node) {
-            return cluster.child("clusternodes").stream().flatMap(c -> c.children("clusternode"))
-                    .filter(n -> n.attribute("name", "").equalsIgnoreCase(node)).findFirst()
-                    .flatMap(n -> n.attribute("nodeid")).map(LeadingNumber::of);
+            return cluster.nodes().stream().filter(one -> one.hasId() && one.name().equalsIgnoreCase(node))
+                    .findFirst().map(NodeConfig::id);
         }
 
         private static int nodeState(String state) {

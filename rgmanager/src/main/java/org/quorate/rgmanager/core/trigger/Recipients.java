@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.config.xml.Element;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.rule.ConfigPath;
-import org.quorate.rgmanager.core.rule.LeadingNumber;
 
 /**
  * All recipients of a cluster.conf.
@@ -23,10 +23,10 @@ public record Recipients(List<Recipient> all, List<String> problems) {
     }
 
     /** Reads each {@code rm/notify}. */
-    public static Recipients read(Element cluster) {
+    public static Recipients read(ClusterConfig cluster) {
         var all = new ArrayList<Recipient>();
         var problems = new ArrayList<String>();
-        for (var element : ConfigPath.root(cluster, "cluster").children("rm").children("notify").elements()) {
+        for (var element : ConfigPath.root(cluster.root(), "cluster").children("rm").children("notify").elements()) {
             var place = ConfigPath.root(element, "notify");
             var program = written(place, "program");
             var mail = written(place, "mail");

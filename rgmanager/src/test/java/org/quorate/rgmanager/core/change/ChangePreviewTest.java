@@ -21,7 +21,7 @@ class ChangePreviewTest {
     private static final ServiceName A = ServiceName.parse("a");
 
     private static ServiceConfiguration configuration(String rm) {
-        return ServiceConfiguration.read(Xml.parse("<cluster><rm>" + rm + "</rm></cluster>"), Agents.rules());
+        return ServiceConfiguration.read(Xml.config("<cluster><rm>" + rm + "</rm></cluster>"), Agents.rules());
     }
 
     private static List<String> lines(List<ServiceChange> changes) {

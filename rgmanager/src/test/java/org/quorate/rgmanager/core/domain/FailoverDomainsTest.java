@@ -3,12 +3,11 @@ package org.quorate.rgmanager.core.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.tree.Xml;
 
 class FailoverDomainsTest {
     private static FailoverDomains domains(String text) {
-        Element cluster = Xml.parse("<cluster><clusternodes><clusternode name='a' nodeid='1'/>"
+        var cluster = Xml.config("<cluster><clusternodes><clusternode name='a' nodeid='1'/>"
                 + "<clusternode name='B' nodeid='2'/></clusternodes><rm><failoverdomains>" + text
                 + "</failoverdomains></rm></cluster>");
         return FailoverDomains.read(cluster);
@@ -65,7 +64,7 @@ class FailoverDomainsTest {
 
     @Test
     void secondBlockAddsOnlyEntriesBeyondTheFirst() {
-        assertThat(FailoverDomains.read(Xml.parse("<cluster><clusternodes/><clusternodes>"
+        assertThat(FailoverDomains.read(Xml.config("<cluster><clusternodes>"
                 + "<clusternode name='x' nodeid='7'/></clusternodes><rm/>"
                 + "<rm><failoverdomains><failoverdomain name='d'/></failoverdomains></rm>"
                 + "<rm><failoverdomains><failoverdomain name='hidden' ordered='1'/><failoverdomain name='e'>"
@@ -82,6 +81,6 @@ class FailoverDomainsTest {
     @Test
     void namelessOnesEndTheReadingToo() {
         assertThat(domains("<failoverdomain/><failoverdomain name='e'/>").all()).isEmpty();
-        assertThat(FailoverDomains.read(Xml.parse("<cluster/>")).all()).isEmpty();
+        assertThat(FailoverDomains.read(Xml.config("<cluster/>")).all()).isEmpty();
     }
 }

@@ -11,6 +11,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.rule.ResourceRules;
+import org.quorate.rgmanager.core.tree.Xml;
 
 /** Locks name the real object, regardless of the resource's name. */
 class PartNamesTest {
@@ -38,8 +39,7 @@ class PartNamesTest {
         var reader = new ResourceRules.Reader();
         ClusterFile.parse(TYPES.getBytes(StandardCharsets.UTF_8)).root().orElseThrow().children().forEach(agent ->
                 reader.add(agent.attribute("name", "") + ".sh", agent));
-        return ServiceConfiguration.read(ClusterFile.parse(("<cluster name='c' config_version='1'><rm>" + services
-                + "</rm></cluster>").getBytes(StandardCharsets.UTF_8)).root().orElseThrow(), reader.rules());
+        return ServiceConfiguration.read(Xml.config("<cluster><rm>" + services + "</rm></cluster>"), reader.rules());
     }
 
     @ParameterizedTest(name = "{0}")

@@ -47,6 +47,6 @@ class TracedRequestsTest {
             }
         }
         var text = Files.readString(folder().resolve("statesim/cluster.conf"));
-        return ServiceConfiguration.read(Xml.parse(text), reader.rules());
+        return ServiceConfiguration.read(Xml.config(text), reader.rules());
     }
 }

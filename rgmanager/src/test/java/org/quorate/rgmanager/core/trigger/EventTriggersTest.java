@@ -66,7 +66,7 @@ class EventTriggersTest {
 
     @Test
     void secondBlockSupplementsTheFirst() {
-        assertThat(EventTriggers.read(Xml.parse("<cluster><rm/><rm><events><event name=\"e\" class=\"rg\""
+        assertThat(EventTriggers.read(Xml.config("<cluster><rm/><rm><events><event name=\"e\" class=\"rg\""
                 + " service_state=\"odd\" file=\"/f\"/></events></rm></cluster>")).listing())
                 .contains("  Name: e\n    RG  State Unknown\n    File: /f\n");
     }
@@ -77,7 +77,7 @@ class EventTriggersTest {
     }
 
     private static EventTriggers read(String events) {
-        return EventTriggers.read(Xml.parse("<cluster><clusternodes><clusternode name=\"two\" nodeid=\"2\"/>"
+        return EventTriggers.read(Xml.config("<cluster><clusternodes><clusternode name=\"two\" nodeid=\"2\"/>"
                 + "</clusternodes><rm><events>" + events + "</events></rm></cluster>"));
     }
 }

@@ -1,4 +1,4 @@
-package org.quorate.rgmanager.core.rule;
+package org.quorate.config.xml;
 
 /** A number as rgmanager reads it from a text: what stands at the front counts, and a text without one is 0. */
 public final class LeadingNumber {
