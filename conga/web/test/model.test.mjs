@@ -179,3 +179,12 @@ test('finds whole names first, whatever their case', () => {
     ['services/service:Web', 'nodes/clusternode:webhost', 'services/service:web2', 'services/service:old-web'],
   );
 });
+
+test('nodes without nodeid keep their ids when an earlier one is removed', () => {
+  const all = nodes(...['a', 'b', 'c', 'd'].map((name) => node({ name })));
+  const [left] = edited([all], (root) => model.removeElement(model.nodesOf(root)[0]));
+  assert.deepEqual(
+    left.children.map((one) => one.attributes.nodeid),
+    ['2', '3', '4'],
+  );
+});

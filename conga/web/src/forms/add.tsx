@@ -7,8 +7,10 @@ import {
   domainsOf,
   findAll,
   fullName,
+  keepNodeIds,
   named,
   nameOf,
+  nodeIdOf,
   nodesOf,
   resourcesOf,
   setAttribute,
@@ -107,9 +109,12 @@ export function AddResource({ parent }: { parent?: Tree }) {
 
 export function AddNode() {
   const root = draftRoot();
-  const nodeid = String(Math.max(0, ...nodesOf(root).map((node) => Number(node.attributes.nodeid) || 0)) + 1);
+  const nodeid = String(Math.max(0, ...nodesOf(root).map((node) => Number(nodeIdOf(root, node)) || 0)) + 1);
   const add = ({ name }: Attributes) =>
-    create('clusternodes/clusternode', { name, nodeid, votes: '1' }, () => twoNodeMode(root, nodesOf(root).length + 1));
+    create('clusternodes/clusternode', { name, nodeid, votes: '1' }, () => [
+      ...keepNodeIds(root),
+      ...twoNodeMode(root, nodesOf(root).length + 1),
+    ]);
   return (
     <Dialog title={t('Add node')} verb={t('Add')} onSubmit={add}>
       <Input name="name" label={t('Name')} help={t('Its host name on the cluster network.')} />

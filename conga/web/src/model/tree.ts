@@ -36,6 +36,15 @@ export const portOf = ({ attributes }: Tree) =>
 export const shortName = (service: string) => service.replace(/^service:/, '');
 
 export const nodesOf = (root?: Tree) => findAll(root, 'clusternodes/clusternode');
+/** In a file without any nodeid, a node's id is its position. */
+const idsArePositions = (root?: Tree) => nodesOf(root).every((node) => !node.attributes.nodeid);
+export const nodeIdOf = (root: Tree | undefined, node: Tree) =>
+  idsArePositions(root) ? String(nodesOf(root).indexOf(node) + 1) : node.attributes.nodeid;
+/** Writes down the ids that are only positions, before a node is added or removed. */
+export const keepNodeIds = (root: Tree, removed?: Tree) =>
+  nodesOf(root)
+    .filter((node) => idsArePositions(root) && node !== removed)
+    .map((node) => set(node, { nodeid: nodeIdOf(root, node) }));
 export const devicesOf = (root?: Tree) => findAll(root, 'fencedevices/fencedevice');
 export const domainsOf = (root?: Tree) => findAll(root, 'rm/failoverdomains/failoverdomain');
 export const resourcesOf = (root?: Tree) => findAll(root, 'rm/resources/*');
@@ -113,7 +122,9 @@ export function removeElement(element: Tree): Edit[] {
   const gone = new Set([element, ...references.filter((one) => !optional.includes(one)).map((one) => one.from)]);
   return [
     ...optional.map((one) => set(one.from, { [one.key]: '' })),
-    ...(element.name === 'clusternode' ? twoNodeMode(root, nodesOf(root).length - 1) : []),
+    ...(element.name === 'clusternode'
+      ? [...keepNodeIds(root, element), ...twoNodeMode(root, nodesOf(root).length - 1)]
+      : []),
     ...descendants(root)
       .filter((one) => gone.has(one))
       .reverse()

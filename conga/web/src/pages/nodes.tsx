@@ -1,7 +1,7 @@
 // The list of nodes, and one node.
 import { AddMethod, AddNode } from '../forms/add';
 import { formatTime, t } from '../i18n';
-import { domainsOf, fenceUses, findAll, named, nameOf, nodesOf, rankIn, shortName } from '../model/tree';
+import { domainsOf, fenceUses, findAll, named, nameOf, nodeIdOf, nodesOf, rankIn, shortName } from '../model/tree';
 import { api, inCluster } from '../state/api';
 import { activeRoot, draftRoot } from '../state/draft';
 import { live, nodeStatus } from '../state/live';
@@ -71,7 +71,7 @@ export function Nodes() {
       ]}
       row={(node) => [
         ...(live.value ? liveCells(nameOf(node)) : []),
-        node.attributes.nodeid,
+        nodeIdOf(draftRoot(), node),
         node.attributes.votes ?? 1,
         methodsOf(node) ? (
           <>

@@ -26,6 +26,10 @@ final class Document {
         this.messages = messages;
     }
 
+    ClusterEdit edit() {
+        return edit;
+    }
+
     Element root() {
         return edit.root();
     }

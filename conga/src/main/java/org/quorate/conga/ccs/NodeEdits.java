@@ -7,7 +7,9 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.config.edit.NodeIds;
 import org.quorate.config.xml.Element;
+import org.quorate.config.xml.LeadingNumber;
 
 /** The options that change nodes and their fencing. */
 final class NodeEdits {
@@ -19,7 +21,11 @@ final class NodeEdits {
 
     static void register(Map<String, BiConsumer<Document, Arguments>> edits, Map<String, String> options) {
         edits.put("addnode=", (doc, args) -> addNode(doc, args.word(0), options));
-        edits.put("rmnode=", (doc, args) -> doc.remove(doc.require(NODE, args.word(0), "Unable to find node %s")));
+        edits.put("rmnode=", (doc, args) -> {
+            var node = doc.require(NODE, args.word(0), "Unable to find node %s");
+            NodeIds.makePermanent(doc.edit(), node);
+            doc.remove(node);
+        });
         edits.put("addmethod=", NodeEdits::addMethod);
         edits.put("rmmethod=", NodeEdits::removeMethod);
         edits.put("addfencedev=", (doc, args) -> {
@@ -49,7 +55,7 @@ final class NodeEdits {
 
     private static void addNode(Document doc, String name, Map<String, String> options) {
         Document.requireAbsent(doc.root(), NODE, name, "Node '%s' already exists in cluster.conf");
-        Predicate<String> free = id -> Document.select(doc.root(), NODE, Map.of("nodeid", id)).isEmpty();
+        Predicate<String> free = id -> !NodeIds.isTaken(doc.edit(), LeadingNumber.of(id));
         String id = number(options, "nodeid").orElseGet(() ->
                 Stream.iterate(1, next -> next + 1).map(String::valueOf).filter(free).findFirst().orElseThrow());
         if (!free.test(id)) {
@@ -57,6 +63,7 @@ final class NodeEdits {
         }
         var attributes = new TreeMap<>(Map.of("name", name, "nodeid", id));
         number(options, "votes").ifPresent(votes -> attributes.put("votes", votes));
+        NodeIds.makePermanent(doc.edit());
         doc.add(doc.root(), NODE, attributes);
         doc.say("Node %s added.", name);
     }

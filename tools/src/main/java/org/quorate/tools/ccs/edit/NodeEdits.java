@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.quorate.config.edit.NewElement;
+import org.quorate.config.edit.NodeIds;
 import org.quorate.config.xml.Element;
 
 /** The commands for nodes. */
@@ -93,9 +94,10 @@ final class NodeEdits {
             throw Refusal.of("nodeid not specified");
         }
         int id = options.number('n', 0);
-        if (ids(file).contains(id)) {
+        if (NodeIds.isTaken(file.edit(), id)) {
             throw Refusal.of("nodeid " + id + " already in use");
         }
+        NodeIds.makePermanent(file.edit());
         NewElement node = NewElement.of("clusternode").with("name", name)
                 .with("votes", Integer.toString(options.number('v', 1))).with("nodeid", Integer.toString(id));
         if (options.has('a')) {
@@ -135,8 +137,10 @@ final class NodeEdits {
         if (file.root().child("clusternodes").isEmpty()) {
             throw Refusal.unnamed("Can't find \"clusternodes\" in " + file.name());
         }
-        file.edit().remove(file.find("clusternodes", "clusternode", "name", name)
-                .orElseThrow(() -> Refusal.unnamed("node " + name + " does not exist in " + file.name())));
+        Element node = file.find("clusternodes", "clusternode", "name", name)
+                .orElseThrow(() -> Refusal.unnamed("node " + name + " does not exist in " + file.name()));
+        NodeIds.makePermanent(file.edit(), node);
+        file.edit().remove(node);
     }
 
     private void addIds(ConfFile file, EditOptions options) throws Refusal {
