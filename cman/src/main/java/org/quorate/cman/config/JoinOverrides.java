@@ -1,14 +1,9 @@
 package org.quorate.cman.config;
 
 import java.net.InetAddress;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.quorum.Settings;
-import org.quorate.cman.core.quorum.Settings.ConfiguredNode;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.host.LocalNode;
@@ -50,15 +45,9 @@ public record JoinOverrides(
 
     /** What membership needs of a configuration, with these in place of what it says. */
     public Settings settings(ClusterConfig config, NodeConfig node) {
-        List<ConfiguredNode> nodes = config.nodes().stream()
-                .map(each -> new ConfiguredNode(new NodeId(each.id()), new NodeName(each.name()), each.votes()))
-                .sorted(Comparator.comparing(ConfiguredNode::id))
-                .toList();
-        return new Settings(config.version(), nodes, votes.orElse(node.votes()),
-                expectedVotes.orElse(config.cman().expectedVotes()), twoNode || config.cman().twoNode(),
-                config.fence().cleanStart(), config.cman().shutdownTimeout(), config.cman().quorumDevPoll(),
-                Settings.EXCHANGE_RETRY, Settings.silence(config.totem().token()), config.cman().waitForAll(),
-                Settings.Disk.of(config));
+        var configured = Settings.of(config, node);
+        return configured.withVotes(votes.orElse(configured.votes()), expectedVotes.orElse(configured.expectedVotes()),
+                twoNode || configured.twoNode());
     }
 
     private static Optional<String> text(Map<String, String> environment, String name) {

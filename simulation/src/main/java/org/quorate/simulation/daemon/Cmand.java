@@ -12,8 +12,6 @@ import java.util.function.Consumer;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.Membership;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Peer;
@@ -84,13 +82,7 @@ public final class Cmand implements GroupMember.Listener {
     }
 
     private Settings settings(ClusterConfig config) {
-        var self = config.node(node.machine().name().name()).orElseThrow();
-        var nodes = config.nodes().stream().map(one ->
-                new Settings.ConfiguredNode(new NodeId(one.id()), new NodeName(one.name()), one.votes())).toList();
-        return new Settings(config.version(), nodes, self.votes(),
-                config.cman().expectedVotes(), config.cman().twoNode(), config.fence().cleanStart(),
-                config.cman().shutdownTimeout(), config.cman().quorumDevPoll(), Settings.EXCHANGE_RETRY,
-                Settings.silence(config.totem().token()), config.cman().waitForAll(), Settings.Disk.of(config));
+        return Settings.of(config, config.node(node.machine().name().name()).orElseThrow());
     }
 
     public SimulatedProcess process() {

@@ -1,11 +1,13 @@
 package org.quorate.cman.core.quorum;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.CommandedVotes;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
 import org.quorate.config.QuorumDiskConfig;
 
 /**
@@ -52,6 +54,24 @@ public record Settings(
             boolean cleanStart, Duration shutdownTimeout, Duration devicePoll, Duration exchangeRetry) {
         this(version, nodes, votes, expectedVotes, twoNode, cleanStart, shutdownTimeout, devicePoll, exchangeRetry,
                 silence(devicePoll), false, Disk.NONE);
+    }
+
+    /** The settings that a cluster.conf gives one of its nodes. */
+    public static Settings of(ClusterConfig config, NodeConfig node) {
+        var nodes = config.nodes().stream()
+                .map(each -> new ConfiguredNode(new NodeId(each.id()), new NodeName(each.name()), each.votes()))
+                .sorted(Comparator.comparing(ConfiguredNode::id))
+                .toList();
+        var cman = config.cman();
+        return new Settings(config.version(), nodes, node.votes(), cman.expectedVotes(), cman.twoNode(),
+                config.fence().cleanStart(), cman.shutdownTimeout(), cman.quorumDevPoll(), EXCHANGE_RETRY,
+                silence(config.totem().token()), cman.waitForAll(), Disk.of(config));
+    }
+
+    /** The same with other votes, as options of {@code cman_tool join} give them. */
+    public Settings withVotes(int newVotes, int newExpectedVotes, boolean newTwoNode) {
+        return new Settings(version, nodes, newVotes, newExpectedVotes, newTwoNode, cleanStart, shutdownTimeout,
+                devicePoll, exchangeRetry, silence, waitForAll, disk);
     }
 
     /** How long a member may say nothing in an exchange: the token timeout, but no less than views may differ. */
