@@ -46,7 +46,8 @@ final class StatusReports {
         String state = me.epoch().number() == 0 ? "Joining" : leaving ? "Leaving" : "Cluster-Member";
         return new CmanReply.Status(state, me.settings().version(), self.cluster(), self.clusterId(),
                 me.epoch().number(), me.expected(), me.deviceVotes(), me.localVotes().votes(), flags, subscribers + 1,
-                ports, self.name().name(), self.id().number(), self.multicast(), self.addresses(), me.epoch(),
+                ports, self.name().name(), self.id().number(), self.multicast(), self.addresses(),
+                me.epoch().withVictims(me.knowledge().victims()),
                 waiting.refusal().map(r -> "admission: " + r.why()).orElseGet(() -> waitsFor(me)), diskWarning(me));
     }
 

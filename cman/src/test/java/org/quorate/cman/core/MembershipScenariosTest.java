@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -237,7 +238,9 @@ class MembershipScenariosTest {
                 return held ? "holds state" : "holds no state";
             }
             if (effect instanceof MembershipEffect.Reply(_, _, CmanReply.Status status)) {
-                return status.state() + (status.waitsFor().isEmpty() ? "" : ", waits for " + status.waitsFor());
+                return status.state() + (status.waitsFor().isEmpty() ? "" : ", waits for " + status.waitsFor())
+                        + status.present().victims().stream().map(victim -> ", " + victim.name() + " is not fenced")
+                                .collect(Collectors.joining());
             }
             return effect.line();
         }

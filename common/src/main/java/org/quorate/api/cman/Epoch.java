@@ -49,6 +49,11 @@ public record Epoch(
         met = met == null ? List.of() : List.copyOf(met);
     }
 
+    /** The same epoch after some of its victims have been fenced. */
+    public Epoch withVictims(List<Victim> remaining) {
+        return new Epoch(number, members, quorate, quorum, votes, joined, left, remaining, met);
+    }
+
     /** The member with this id. */
     public Optional<Member> member(NodeId id) {
         return members.stream().filter(m -> m.id().equals(id)).findFirst();
