@@ -89,7 +89,7 @@ final class NodesReader {
             if (withIds) {
                 node.error("nodeid-missing", "clusternode " + Problem.quoted(name)
                         + " has no nodeid, but other nodes do", "ccs_tool addnodeids adds it");
-                return 0;
+                return NodeConfig.NO_ID;
             }
             // As 'ccs_tool addnodeids' would number them.
             return place;

@@ -55,7 +55,7 @@ public record FailoverDomains(List<FailoverDomain> all, List<String> problems) {
                 break;
             }
             int priority = ordered ? LeadingNumber.of(element.attribute("priority").orElse("0")) : 0;
-            int id = cluster.node(name).map(NodeConfig::id).orElse(-1);
+            int id = cluster.node(name).map(NodeConfig::id).orElse(NodeConfig.NO_ID);
             nodes.add(new FailoverDomain.Node(name, id, priority < 1 || priority > LAST_PRIORITY ? 0 : priority));
         }
         return nodes;
