@@ -103,7 +103,11 @@ final class StartupRecovery {
     private void holdOrphan(ServiceName service) {
         if (canStop(service)) {
             workers.of(service).lock().adopt();
-            workers.of(service).configuration().ifPresent(by -> context.parts().adopt(service, by));
+            workers.of(service).configuration().ifPresent(by -> {
+                context.parts().adopt(service, by);
+                // Any of its resources may run, so a stop that cannot find one has failed.
+                by.root(service).ifPresent(by.resources().tree()::adopt);
+            });
             toClean.add(service);
         } else {
             sayUnknown(service);

@@ -3,10 +3,13 @@ package org.quorate.rgmanager.core;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
@@ -33,7 +36,8 @@ final class SimulatedAgents {
     void run(Node node, ServicesEffect.RunTheAgent run) {
         var service = run.service();
         world.calls.add(run);
-        if (run.agent().operation().equals("start")) {
+        boolean installed = told(world.exitCodes, node, run).orElse(0) != AgentExit.NOT_INSTALLED;
+        if (run.agent().operation().equals("start") && installed) {
             mustBeAlone(node, service);
             mustBeAlone(node, run);
             running(node, service).add(run.agent().node());
@@ -45,7 +49,12 @@ final class SimulatedAgents {
         long boots = node.boots;
         var call = new Call(node, life, run);
         underWay.add(call);
-        time.at(time.soon(30), () -> {
+        var takes = time.soon(30).plus(told(world.durations, node, run).orElse(Duration.ZERO));
+        var limit = run.agent().timeout();
+        if (!limit.isZero() && limit.compareTo(takes) < 0) {
+            node.at(limit, () -> kill(call, ServicesEvent.AgentEnded.Cause.TIMED_OUT));
+        }
+        time.at(takes, () -> {
             if (!underWay.removeIf(one -> one == call)) {
                 return;
             }
@@ -64,17 +73,25 @@ final class SimulatedAgents {
     /** Kills the running call of a service, if there is one. */
     void cancel(Node node, ServiceName service) {
         underWay.stream().filter(call -> call.node() == node && call.life() == node.life
-                && call.run().service().equals(service)).findFirst().ifPresent(call -> {
-                    underWay.remove(call);
-                    node.at(Duration.ZERO, () -> node.tell(ServicesEvent.AgentEnded.killed(service,
-                            call.run().agent().node(), ServicesEvent.AgentEnded.Cause.CANCELLED)));
-                });
+                && call.run().service().equals(service)).findFirst()
+                .ifPresent(call -> kill(call, ServicesEvent.AgentEnded.Cause.CANCELLED));
+    }
+
+    private void kill(Call call, ServicesEvent.AgentEnded.Cause cause) {
+        if (underWay.removeIf(one -> one == call)) {
+            call.node().at(Duration.ZERO, () -> call.node().tell(
+                    ServicesEvent.AgentEnded.killed(call.run().service(), call.run().agent().node(), cause)));
+        }
     }
 
     /** What the agent answers. */
     private int end(Node node, ServicesEffect.RunTheAgent run, boolean goesOn) {
         var service = run.service();
         var agent = run.agent();
+        var told = told(world.exitCodes, node, run);
+        if (told.isPresent()) {
+            return told.get();
+        }
         double failures = agent.operation().equals("stop") ? world.stopFailures : world.agentFailures;
         boolean runs = node.running.containsKey(service) && node.running.get(service).contains(agent.node());
         boolean answers = chance.nextDouble() >= failures;
@@ -91,6 +108,11 @@ final class SimulatedAgents {
             world.sent.accept(node);
         }
         return code;
+    }
+
+    private static <T> Optional<T> told(Map<String, T> table, Node node, ServicesEffect.RunTheAgent run) {
+        String call = run.agent().operation() + " " + run.agent().type() + ":" + run.agent().name();
+        return Optional.ofNullable(table.getOrDefault(call + " on " + node.id, table.get(call)));
     }
 
     private static void stop(Node node, ServiceName service, String resource) {

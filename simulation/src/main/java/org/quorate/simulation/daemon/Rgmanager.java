@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
@@ -36,6 +38,8 @@ public final class Rgmanager {
     private final CmanLink cman;
     private final ServiceLocks locks;
     private final SortedMap<Long, Consumer<RgReply>> asked = new TreeMap<>();
+    /** Paths of the resources whose last agent call was a stop that failed. */
+    private final SortedSet<String> failedStops = new TreeSet<>();
     private long lastAsked;
     private boolean quorate = true;
 
@@ -190,11 +194,18 @@ public final class Rgmanager {
             case ServicesEffect.DropArrival(var vm, _) -> locks.dropArrival(vm);
             case ServicesEffect.TryArrival(var vm, var number) -> locks.tryArrival(vm, number);
             case ServicesEffect.RunTheAgent(var service, var call) -> {
-                if (!quorate && !call.operation().equals("stop")) {
+                // The check that directly follows a failed stop belongs to that stop, and starts nothing.
+                boolean probe = failedStops.remove(call.node()) && call.operation().equals("status");
+                if (!quorate && !call.operation().equals("stop") && !probe) {
                     throw new AssertionError(node.machine() + " goes on with " + service + " without quorum: ["
                             + call.operation() + "] " + call.name());
                 }
-                node.site().agents().run(process, service, call, this::on);
+                node.site().agents().run(process, service, call, ended -> {
+                    if (call.operation().equals("stop") && ended.exitCode() != 0) {
+                        failedStops.add(call.node());
+                    }
+                    on(ended);
+                });
             }
             case ServicesEffect.EndTheAgent(var service) -> node.site().agents().cancel(process, service);
             case ServicesEffect.Remember remember -> {

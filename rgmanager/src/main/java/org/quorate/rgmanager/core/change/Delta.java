@@ -138,7 +138,7 @@ public final class Delta {
     public void carryOver() {
         for (Pair pair : common) {
             pair.now().state(pair.old().state());
-            pair.now().inUse(pair.old().inUse());
+            pair.now().footprint(pair.old().footprint());
             if (pair.old().isMarked(Mark.NEEDSTART) && pair.old().state() == ResourceState.STOPPED) {
                 // It was new already, and nobody has started it yet.
                 pair.now().mark(Mark.NEEDSTART);

@@ -31,14 +31,14 @@ public final class ResourceTree {
      */
     public void adopt(TreeNode root) {
         root.state(ResourceState.STARTED);
-        root.inUse(true);
+        root.footprint(Footprint.STARTED);
         root.children().forEach(this::adopt);
     }
 
     /** Takes back what {@link #adopt} said of a root: it does not run here. */
     public void release(TreeNode root) {
         root.state(ResourceState.STOPPED);
-        root.inUse(false);
+        root.stopped();
         root.children().forEach(this::release);
     }
 }

@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.rule.AgentDuration;
 
@@ -27,8 +28,8 @@ public final class TreeNode {
     private final CheckMemory checks = new CheckMemory();
     /** The state on this node only; carried over to a new configuration that keeps the resource. */
     private ResourceState state = ResourceState.STOPPED;
-    /** Whether it was started here and not stopped since, whatever its checks say. */
-    private boolean inUse;
+    /** What this node may have started of it; carried over together with {@link #state}. */
+    private Footprint footprint = Footprint.NONE;
 
     TreeNode(Resource resource, Optional<TreeNode> parent, NodeTraits traits) {
         this.resource = resource;
@@ -138,16 +139,39 @@ public final class TreeNode {
 
     /** Whether it was started here and not stopped since, whatever its checks say. */
     public boolean inUse() {
-        return inUse;
+        return footprint == Footprint.STARTED;
     }
 
-    public void inUse(boolean is) {
-        inUse = is;
+    public Footprint footprint() {
+        return footprint;
+    }
+
+    public void footprint(Footprint now) {
+        footprint = now;
+    }
+
+    /** Something of it may run here from now on, though no start has succeeded. */
+    public void mayHaveStarted() {
+        if (!footprint.mayRun()) {
+            footprint = Footprint.POSSIBLE;
+        }
+    }
+
+    /** Nothing of it runs here. */
+    public void stopped() {
+        if (footprint.mayRun()) {
+            footprint = Footprint.NONE;
+        }
+    }
+
+    /** This node and all below it, parents first. */
+    public Stream<TreeNode> subtree() {
+        return Stream.concat(Stream.of(this), children.stream().flatMap(TreeNode::subtree));
     }
 
     /** How many other uses of the same resource were started on this node: agents then leave shared things alone. */
     public long otherUses() {
-        return resource.uses().stream().filter(use -> use != this && use.inUse).count();
+        return resource.uses().stream().filter(use -> use != this && use.inUse()).count();
     }
 
     /** Nothing is to happen to it or to anything below. */
@@ -160,7 +184,7 @@ public final class TreeNode {
     public void likewise(TreeNode other) {
         assert children.size() == other.children.size() : path() + " is another node than " + other.path();
         state = other.state;
-        inUse = other.inUse;
+        footprint = other.footprint;
         for (int i = 0; i < children.size(); i++) {
             children.get(i).likewise(other.children.get(i));
         }

@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core.walk;
 import java.util.Optional;
 import org.quorate.rgmanager.core.rule.AgentApi;
 import org.quorate.rgmanager.core.rule.AgentExit;
+import org.quorate.rgmanager.core.tree.Footprint;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.ResourceState;
 import org.quorate.rgmanager.core.tree.Threshold;
@@ -49,11 +50,12 @@ final class StartVisit {
             // Where nothing is installed nothing was begun, so there is nothing that a stop would have to clear away.
             if (exitCode != AgentExit.NOT_INSTALLED) {
                 node.state(ResourceState.FAILED);
+                node.mayHaveStarted();
             }
             return new Done(WalkResult.FAILED);
         }
         node.state(ResourceState.STARTED);
-        node.inUse(true);
+        node.footprint(Footprint.STARTED);
         node.checks().started(now);
         node.tolerance().ifPresent(Threshold::clear);
         return VisitStep.children(node, children, true);

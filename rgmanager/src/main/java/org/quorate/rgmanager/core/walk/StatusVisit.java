@@ -47,6 +47,9 @@ final class StatusVisit {
 
     private VisitStep checked(int depth, int exitCode, Moment now) {
         node.checks().ended(depth, now);
+        if (exitCode == 0) {
+            node.mayHaveStarted();
+        }
         int result = exitCode != 0 && tolerated(now) ? 0 : exitCode;
         node.checks().remember(result);
         if (result == 0 || node.resource().action("recover", 0).isEmpty()) {

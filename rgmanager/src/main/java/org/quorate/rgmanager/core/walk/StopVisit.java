@@ -1,11 +1,17 @@
 package org.quorate.rgmanager.core.walk;
 
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import org.quorate.rgmanager.core.rule.AgentApi;
 import org.quorate.rgmanager.core.rule.AgentExit;
+import org.quorate.rgmanager.core.tree.Footprint;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.ResourceState;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.VisitStep.Children;
 import org.quorate.rgmanager.core.walk.VisitStep.Done;
+import org.quorate.rgmanager.core.walk.VisitStep.Run;
+import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
 /** Stops the children of a node, all of them, then the node itself, even if children failed. */
 final class StopVisit {
@@ -18,19 +24,40 @@ final class StopVisit {
      */
     static VisitStep begin(TreeNode node, Operation asked) {
         return new Children(node, Operation.STOP, true, (below, later) -> VisitStep.runAlone(node, "stop", later,
-                (exitCode, end) -> new Done(ended(node, asked, below, exitCode))));
+                (exitCode, _) -> judge(node, exitCode, stopped -> new Done(ended(node, asked, below, stopped)))));
     }
 
-    private static WalkResult ended(TreeNode node, Operation asked, WalkResult below, int exitCode) {
-        boolean nothingToStop = exitCode == AgentExit.NOT_INSTALLED && node.state() == ResourceState.STOPPED;
-        boolean stopped = exitCode == 0 || nothingToStop;
+    /**
+     * Decides whether the resource is stopped. What was started here is stopped only if its agent says so. A failed
+     * stop of anything else must not block the failover, unless the resource turns out to run.
+     */
+    private static VisitStep judge(TreeNode node, int exitCode, Function<Boolean, VisitStep> then) {
+        if (exitCode == 0 || exitCode == AgentExit.NOT_INSTALLED && !node.footprint().mayRun()) {
+            return then.apply(true);
+        }
+        if (node.footprint() == Footprint.SKIPPED) {
+            return probe(node, status -> then.apply(status != 0));
+        }
+        // Only OCF defines an answer that rules out the remains of a failed start.
+        return !node.inUse() && node.resource().rule().api() == AgentApi.OCF
+                ? probe(node, status -> then.apply(status == AgentExit.NOT_RUNNING)) : then.apply(false);
+    }
+
+    private static VisitStep probe(TreeNode node, IntFunction<VisitStep> then) {
+        AgentApi api = node.resource().rule().api();
+        return RunAgent.probe(node)
+                .<VisitStep>map(agent -> new Run(agent, (exitCode, _) -> then.apply(api.meaning("status", exitCode))))
+                .orElseGet(() -> then.apply(AgentExit.NOT_INSTALLED));
+    }
+
+    private static WalkResult ended(TreeNode node, Operation asked, WalkResult below, boolean stopped) {
         boolean quiesce = node.isMarked(Mark.QUIESCE);
         boolean dispensable = asked == Operation.CONDITIONAL_STOP && node.nonCritical()
                 && (quiesce || node.isMarked(Mark.NEEDSTART));
         node.clear(Mark.NEEDSTOP);
         node.clear(Mark.QUIESCE);
         if (stopped) {
-            node.inUse(false);
+            node.stopped();
         }
         if (stopped && !below.failure()) {
             node.state(ResourceState.STOPPED);

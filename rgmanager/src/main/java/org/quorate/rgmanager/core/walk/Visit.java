@@ -2,6 +2,7 @@ package org.quorate.rgmanager.core.walk;
 
 import java.util.EnumSet;
 import org.quorate.rgmanager.core.rule.AgentExit;
+import org.quorate.rgmanager.core.tree.Footprint;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.ResourceState;
 import org.quorate.rgmanager.core.tree.Threshold;
@@ -48,6 +49,11 @@ final class Visit {
 
     private static VisitStep start(TreeNode node, Moment now) {
         forgetRestarts(node);
+        if (node.parent().isEmpty()) {
+            // Not the root: a VM can come here without a start.
+            node.subtree().skip(1).filter(below -> !below.footprint().mayRun())
+                    .forEach(below -> below.footprint(Footprint.SKIPPED));
+        }
         return StartVisit.begin(node, Operation.START, now);
     }
 

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.tree.Resource;
 import org.quorate.rgmanager.core.tree.TreeNode;
@@ -40,11 +41,20 @@ public sealed interface WalkStep {
          * @return empty if the agent does not declare the operation with that depth; it then counts as done
          */
         public static Optional<RunAgent> of(TreeNode node, String operation, int depth, String... arguments) {
+            return node.resource().action(operation, depth).map(action -> call(node, action, arguments));
+        }
+
+        /** A single check of a resource that is not expected to run. OCF agents know it by its interval of 0. */
+        static Optional<RunAgent> probe(TreeNode node) {
+            return node.resource().action("status", 0).map(check ->
+                    call(node, new ActionRule(check.name(), 0, check.timeout(), Duration.ZERO, check.meant())));
+        }
+
+        private static RunAgent call(TreeNode node, ActionRule action, String... arguments) {
             Resource resource = node.resource();
-            return resource.action(operation, depth).map(action -> new RunAgent(node.path(),
-                    resource.rule().agent(), resource.type(), resource.name(),
-                    resource.rule().api().word(operation), List.of(arguments), depth,
-                    AgentEnvironment.of(node, action), action.limit(node.enforceTimeouts())));
+            return new RunAgent(node.path(), resource.rule().agent(), resource.type(), resource.name(),
+                    resource.rule().api().word(action.name()), List.of(arguments), action.depth(),
+                    AgentEnvironment.of(node, action), action.limit(node.enforceTimeouts()));
         }
 
         /** What rg_test prints in its place where nothing is to be run. */

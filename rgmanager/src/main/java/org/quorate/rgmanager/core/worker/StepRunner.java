@@ -125,10 +125,8 @@ final class StepRunner {
 
     /** Nothing runs: what is started next is started by the configuration in use. */
     void stopped() {
-        if (kept) {
-            kept = false;
-            context.configuration().root(service).ifPresent(context.configuration().resources().tree()::release);
-        }
+        kept = false;
+        context.configuration().root(service).ifPresent(context.configuration().resources().tree()::release);
     }
 
     /** Nothing of the service can be here: what it was operated by last, with all other services, is of no use. */

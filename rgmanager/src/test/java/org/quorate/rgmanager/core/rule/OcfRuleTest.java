@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.agents.OcfName;
 import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.change.Delta;
@@ -187,6 +189,30 @@ class OcfRuleTest {
         Delta.mark(old, now);
         assertThat(old.tree().roots().getFirst().children().getFirst().marks()).contains(Mark.NEEDSTOP);
         assertThat(now.tree().roots().getFirst().children().getFirst().marks()).contains(Mark.NEEDSTART);
+    }
+
+    @ParameterizedTest(name = "start {0}, monitor {1}: stopped {2}")
+    @CsvSource({"5, 7, true", "1, 7, true", "1, 1, false", "1, 0, false", "1, 190, false", "0, 7, false"})
+    void probesAfterAFailedStopOfWhatDidNotStart(int start, int monitor, boolean stopped) {
+        var configuration = read("<service name='web'>"
+                + "<ocf provider='heartbeat' type='IPaddr2' name='vip' ip='10.0.0.9'/></service>");
+        var codes = Map.of("start", start, "stop", 1, "monitor", monitor);
+
+        fails(walk(configuration, Operation.START), codes);
+
+        assertThat(fails(walk(configuration, Operation.STOP), codes)).isEqualTo(!stopped);
+    }
+
+    private static boolean fails(TreeWalk walk, Map<String, Integer> codes) {
+        WalkStep step = walk.next(Moment.START);
+        while (step instanceof RunAgent run) {
+            boolean ocf = run.type().equals("ocf");
+            if (ocf) {
+                assertThat(run.environment()).containsEntry("OCF_RESKEY_CRM_meta_interval", "0");
+            }
+            step = walk.on(new OperationEnded(run.node(), ocf ? codes.get(run.operation()) : 0), Moment.START);
+        }
+        return ((WalkStep.Finished) step).result().failure();
     }
 
     private static RunAgent run(String ocf, String operation, int depth) {

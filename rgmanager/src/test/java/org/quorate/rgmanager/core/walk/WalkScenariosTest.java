@@ -39,7 +39,7 @@ class WalkScenariosTest {
     @ParameterizedTest
     @ValueSource(strings = {"order", "conditional-order", "start-failure", "stop-failure", "check-depths", "recover",
         "tolerance", "independent", "non-critical", "dispensable", "restart-threshold", "levels", "shared", "adopted",
-        "any-resource", "inquiry", "not-installed", "repair-failure"})
+        "any-resource", "inquiry", "not-installed", "never-started", "repair-failure"})
     void runs(String name) {
         String text = Agents.resource("walks/" + name + ".txt");
         assertThat(play(text)).isEqualTo(text);
