@@ -23,7 +23,7 @@ public final class Fixture {
             </resource-agent>""";
     private static final String IP = """
             <resource-agent name="ip"><parameters>
-              <parameter name="address" primary="1" unique="1"/></parameters>
+              <parameter name="address" primary="1" unique="1"/><parameter name="self_fence"/></parameters>
               <actions><action name="start" timeout="20"/><action name="stop" timeout="20"/>
                 <action name="status" timeout="20" interval="5"/></actions></resource-agent>""";
     private static final String SCRIPT = """

@@ -59,6 +59,8 @@ final class TreeRun {
     Optional<Outcome> agentEnded(AgentEnded ended) {
         if (ended.exitCode() != 0) {
             running.ifPresent(agent -> failures.add(failure(agent, ended)));
+            running.flatMap(agent -> SelfFence.after(agent, ended, configuration.root(service).orElseThrow()))
+                    .ifPresent(context::put);
         }
         return advance(walk.on(new OperationEnded(ended.node(), ended.exitCode()), context.now()));
     }
