@@ -30,6 +30,7 @@ import org.quorate.daemon.Logs;
 import org.quorate.daemon.NodeWait;
 import org.quorate.daemon.StartFailure;
 import org.quorate.daemon.ThisNode;
+import org.quorate.system.MemoryLock;
 import org.quorate.system.Paths;
 import org.quorate.system.Priority;
 import org.quorate.wire.Hello;
@@ -93,6 +94,7 @@ public final class Cmand {
                     loop.tell(new MembershipEvent.ConfigurationRead(overrides.settings(newer, same), replaced)));
         }));
         // Not before: loading classes takes seconds of processor time that others need more.
+        MemoryLock.acquire();
         Priority.raise();
         connect(context, network, group, loop);
         var server = FrameServer.open(LocalAcceptor.at(context.paths().socket("cmand")), CmanProtocol.LOCAL,

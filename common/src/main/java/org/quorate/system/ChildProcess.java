@@ -54,9 +54,8 @@ public final class ChildProcess {
      */
     public static ChildProcess start(ProcessBuilder builder) throws IOException {
         var command = builder.command();
-        if (Files.isExecutable(SETSID)) {
-            builder.command(Stream.concat(Stream.of(SETSID.toString()), command.stream()).toList());
-        }
+        var session = Files.isExecutable(SETSID) ? List.of(SETSID.toString()) : List.<String>of();
+        builder.command(Stream.of(OomScore.reset(), session, command).flatMap(List::stream).toList());
         try {
             return new ChildProcess(builder.start());
         } finally {

@@ -24,6 +24,7 @@ import org.quorate.daemon.Signals;
 import org.quorate.daemon.StartFailure;
 import org.quorate.qdisk.core.QuorumDisk;
 import org.quorate.qdisk.disk.SharedDisk;
+import org.quorate.system.MemoryLock;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
 import org.quorate.wire.RefusedException;
@@ -70,6 +71,7 @@ public final class Qdiskd {
             if (self.nodeId() > QuorumDiskConfig.MAX_NODES) {
                 throw new IOException("cmand still runs with node id " + self.nodeId() + "; restart cman");
             }
+            MemoryLock.acquire();
             return runOrWait(context, self, cluster, config);
         } catch (IOException | RefusedException failed) {
             throw new StartFailure(ExitStatus.NO_QUORUM_DISK, failed.getMessage());
