@@ -4,6 +4,11 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.filter.ThresholdFilter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.filter.Filter;
+import ch.qos.logback.core.spi.FilterReply;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -77,7 +82,7 @@ public final class Logs {
         context.getLogger("org.quorate").setLevel(
                 fileLevel.isGreaterOrEqual(Level.INFO) ? Level.INFO : Level.DEBUG);
         var fresh = Stream.of(
-                        foreground ? toStandardError() : null,
+                        foreground ? toStandardError(settings) : null,
                         settings.toLogfile() ? inFile(settings, fileLevel) : null,
                         settings.toSyslog() ? inSyslog(settings) : null)
                 .filter(each -> each != null)
@@ -96,11 +101,25 @@ public final class Logs {
         appenders.forEach(each -> each.flush(Duration.ofNanos(end - System.nanoTime())));
     }
 
-    private static QueuedAppender toStandardError() {
+    private static QueuedAppender toStandardError(LogSettings settings) {
         var format = new LogFormat(name);
         var appender = new QueuedAppender("stderr", event -> System.err.write(format.encode(event)));
         appender.addFilter(new ClassicLines.Without());
+        if (settings.toSyslog() && standardErrorIsJournal()) {
+            // The journal gets the other lines through syslog, with their priority.
+            appender.addFilter(new Below(level(settings.syslogPriority())));
+        }
         return appender;
+    }
+
+    /** The variable alone does not tell, since it is inherited; see {@code JOURNAL_STREAM} in systemd.exec(5). */
+    private static boolean standardErrorIsJournal() {
+        try {
+            var file = Files.readAttributes(Path.of("/proc/self/fd/2"), "unix:dev,ino");
+            return (file.get("dev") + ":" + file.get("ino")).equals(System.getenv("JOURNAL_STREAM"));
+        } catch (IOException closed) {
+            return false;
+        }
     }
 
     private static QueuedAppender inFile(LogSettings settings, Level least) {
@@ -131,6 +150,19 @@ public final class Logs {
         filter.setLevel(least.levelStr);
         filter.start();
         return filter;
+    }
+
+    private static final class Below extends Filter<ILoggingEvent> {
+        private final Level limit;
+
+        Below(Level limit) {
+            this.limit = limit;
+        }
+
+        @Override
+        public FilterReply decide(ILoggingEvent event) {
+            return event.getLevel().isGreaterOrEqual(limit) ? FilterReply.DENY : FilterReply.NEUTRAL;
+        }
     }
 
     private static final class ToSyslog implements LogSink {
