@@ -18,7 +18,8 @@ import org.quorate.wire.peer.ClusterKey;
 
 /** The steps of {@code quorate setup}. All checks come first, and each change is printed before it is made. */
 final class Setup {
-    private static final Duration LIMIT = Duration.ofMinutes(3);
+    /** Lets a script that has reached its own time limit say why, before it is killed. */
+    private static final Duration LAST_WORDS = Duration.ofSeconds(10);
 
     /** A link, unlike a rename, never replaces a file that appeared in the meantime. */
     private static final String WRITE = """
@@ -56,20 +57,23 @@ final class Setup {
             """;
 
     private static final String AWAIT = """
-            end=$(($(date +%%s) + 90))
+            end=$(($(date +%%s) + %d))
             until seen=$(clustat -x | grep -c '<node .* %s="1".* qdisk="0"'); [ $seen = %d ]; do
-                [ $(date +%%s) -lt $end ] || { echo "sees only $seen; see /var/log/cluster" >&2; exit 1; }
+                [ $(date +%%s) -lt $end ] ||
+                    { echo "sees only $seen; see /var/log/cluster, or raise --timeout" >&2; exit 1; }
                 sleep 0.5
             done
             """;
 
     private final ClusterPlan plan;
+    private final Duration stepLimit;
     private final PrintWriter out;
     private String step;
     private boolean changing;
 
-    Setup(ClusterPlan plan, PrintWriter out) {
+    Setup(ClusterPlan plan, Duration stepLimit, PrintWriter out) {
         this.plan = plan;
+        this.stepLimit = stepLimit;
         this.out = out;
     }
 
@@ -95,10 +99,14 @@ final class Setup {
             return;
         }
         change("Starting ccsd and cmand", plan.nodes(), JOIN, "");
-        change("Waiting for all members", plan.nodes(), AWAIT.formatted("state", plan.nodes().size()), "");
+        change("Waiting for all members", plan.nodes(), awaitAll("state"), "");
         change("Starting the other daemons and enabling the cluster at boot", plan.nodes(), START, "");
-        change("Waiting for all rgmanagers", plan.nodes(), AWAIT.formatted("rgmanager", plan.nodes().size()), "");
+        change("Waiting for all rgmanagers", plan.nodes(), awaitAll("rgmanager"), "");
         summarize(parse(configuration));
+    }
+
+    private String awaitAll(String attribute) {
+        return AWAIT.formatted(stepLimit.minus(LAST_WORDS).toSeconds(), attribute, plan.nodes().size());
     }
 
     private Preflight inspect() throws IOException {
@@ -173,8 +181,8 @@ final class Setup {
         }
     }
 
-    private static List<Map.Entry<String, NodeShell.Result>> runOn(List<String> nodes, String script, String input) {
-        return NodeShell.inParallel(nodes, node -> Map.entry(node, new NodeShell(node).run(script, input, LIMIT)));
+    private List<Map.Entry<String, NodeShell.Result>> runOn(List<String> nodes, String script, String input) {
+        return NodeShell.inParallel(nodes, node -> Map.entry(node, new NodeShell(node).run(script, input, stepLimit)));
     }
 
     private static List<String> failures(List<Map.Entry<String, NodeShell.Result>> all, UnaryOperator<String> remedy) {

@@ -3,6 +3,7 @@ package org.quorate.dist.admin.setup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,11 +40,18 @@ public final class SetupCommand implements Callable<Integer> {
             description = "Read the parameter password from this file's first line.")
     private Optional<Path> passwordFile = Optional.empty();
 
+    @Option(names = {"-t", "--timeout"}, paramLabel = "SECONDS",
+            description = "The time limit of each step. Default: ${DEFAULT-VALUE}.")
+    private int timeoutSeconds = 180;
+
     @Option(names = {"-n", "--dry-run"}, description = "Only check, and list the changes.")
     private boolean dryRun;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (timeoutSeconds < 1) {
+            throw new ParameterException(spec.commandLine(), "--timeout must be at least 1 second");
+        }
         ClusterPlan plan;
         Optional<FencePlan> fencing;
         try {
@@ -53,7 +61,7 @@ public final class SetupCommand implements Callable<Integer> {
         } catch (IllegalArgumentException wrong) {
             throw new ParameterException(spec.commandLine(), wrong.getMessage());
         }
-        new Setup(plan, spec.commandLine().getOut()).run(fencing, dryRun);
+        new Setup(plan, Duration.ofSeconds(timeoutSeconds), spec.commandLine().getOut()).run(fencing, dryRun);
         return 0;
     }
 
