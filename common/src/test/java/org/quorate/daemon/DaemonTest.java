@@ -143,6 +143,8 @@ class DaemonTest {
 
     private List<String> command(List<String> options, String... args) {
         var command = new ArrayList<>(List.of(
+                // Under nohup the child would inherit an ignored SIGHUP, for which a JVM installs no handler.
+                "env", "--default-signal=HUP",
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "-Xmx32m", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED",
                 "-cp", System.getProperty("java.class.path"), "-Dquorate.root=" + root));
