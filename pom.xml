@@ -38,6 +38,8 @@
     <quorate.root>${maven.multiModuleProjectDirectory}</quorate.root>
     <!-- Most tests end before the optimizing JIT would pay off. -->
     <quorate.test.jit>-XX:TieredStopAtLevel=1</quorate.test.jit>
+    <!-- The tests to run, as a JUnit tag expression. -->
+    <quorate.tags>!nightly</quorate.tags>
     <!-- For the lock benchmark only: a JGroups that still has a lock service. -->
     <jgroups.locking.version>5.3.13.Final</jgroups.locking.version>
   </properties>
@@ -245,6 +247,7 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>-ea -Xmx1g -XX:+UseSerialGC ${quorate.test.jit} --enable-native-access=ALL-UNNAMED</argLine>
+            <groups>${quorate.tags}</groups>
             <trimStackTrace>true</trimStackTrace>
             <systemPropertyVariables>
               <logback.configurationFile>${quorate.root}/.mvn/logback-test.xml</logback.configurationFile>
@@ -302,6 +305,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- A test that is named with -Dtest runs whatever its tags are. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <quorate.tags>any() | none()</quorate.tags>
+      </properties>
+    </profile>
     <profile>
       <id>error-prone</id>
       <activation>

@@ -97,6 +97,10 @@
     <quorate.caches>yes</quorate.caches>
     <quorate.release>1</quorate.release>
     <quorate.maintainer>Quorate maintainers &lt;root@localhost&gt;</quorate.maintainer>
+    <!-- The tests that run before packaging. -->
+    <quorate.tags.unpackaged>unit &amp; (${quorate.tags})</quorate.tags.unpackaged>
+    <!-- Written by the test kit's TwoOwners. -->
+    <quorate.two-owners>${project.build.directory}/two-owners</quorate.two-owners>
   </properties>
   <build>
     <finalName>quorate-dist</finalName>
@@ -176,6 +180,36 @@
               </arguments>
             </configuration>
           </execution>
+          <execution>
+            <id>forget-two-owners</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>rm</executable>
+              <arguments>
+                <argument>-f</argument>
+                <argument>${quorate.two-owners}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- A race rarely repeats, so a test that saw two owners fails the build even if its rerun passed. -->
+            <id>no-two-owners</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>-c</argument>
+                <argument>if [ -s "$0" ]; then echo "Tests saw two owners:"; cat "$0"; exit 1; fi</argument>
+                <argument>${quorate.two-owners}</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -188,41 +222,23 @@
         </configuration>
         <executions>
           <execution>
+            <!-- Never tried again: that would hide races in the launcher. -->
             <id>default-test</id>
             <configuration>
-              <excludes>
-                <exclude>org/quorate/dist/tree/**</exclude>
-                <exclude>org/quorate/dist/console/**</exclude>
-                <exclude>org/quorate/dist/qdisk/**</exclude>
-                <exclude>org/quorate/dist/amha/**</exclude>
-                <exclude>org/quorate/dist/trio/**</exclude>
-                <exclude>org/quorate/dist/systemd/**</exclude>
-                <exclude>org/quorate/dist/trouble/**</exclude>
-                <exclude>org/quorate/dist/operation/**</exclude>
-              </excludes>
+              <groups>${quorate.tags.unpackaged}</groups>
             </configuration>
           </execution>
           <execution>
-            <!-- These need the installed tree, which stands only when all is packaged. -->
-            <id>tree</id>
+            <!-- The other tests need the installed tree. Those tagged alone also need both cores, or boot systemd. -->
+            <id>alone</id>
             <phase>integration-test</phase>
             <goals>
               <goal>test</goal>
             </goals>
             <configuration>
+              <groups>alone &amp; (${quorate.tags})</groups>
               <!-- Whole nodes share few cores: what fails once is tried again, and named as a flake. -->
               <rerunFailingTestsCount>1</rerunFailingTestsCount>
-              <includes>
-                <include>org/quorate/dist/tree/**/*Test.java</include>
-                <include>org/quorate/dist/console/*Test.java</include>
-                <include>org/quorate/dist/operation/GettingStartedTest.java</include>
-                <include>org/quorate/dist/operation/RebuildTest.java</include>
-                <include>org/quorate/dist/operation/UpgradeTest.java</include>
-              </includes>
-              <excludes>
-                <exclude>org/quorate/dist/console/CcsHostsTest.java</exclude>
-                <exclude>org/quorate/dist/console/OldLuciTest.java</exclude>
-              </excludes>
             </configuration>
           </execution>
           <execution>
@@ -234,25 +250,11 @@
               <goal>test</goal>
             </goals>
             <configuration>
+              <groups>!unit &amp; !alone &amp; (${quorate.tags})</groups>
               <forkCount>2</forkCount>
               <!-- This order ends with short classes, so both forks finish together. -->
               <runOrder>alphabetical</runOrder>
               <rerunFailingTestsCount>1</rerunFailingTestsCount>
-              <includes>
-                <include>org/quorate/dist/amha/*Test.java</include>
-                <include>org/quorate/dist/console/CcsHostsTest.java</include>
-                <include>org/quorate/dist/console/OldLuciTest.java</include>
-                <include>org/quorate/dist/operation/*Test.java</include>
-                <include>org/quorate/dist/qdisk/*Test.java</include>
-                <include>org/quorate/dist/systemd/*Test.java</include>
-                <include>org/quorate/dist/trio/*Test.java</include>
-                <include>org/quorate/dist/trouble/*Test.java</include>
-              </includes>
-              <excludes>
-                <exclude>org/quorate/dist/operation/GettingStartedTest.java</exclude>
-                <exclude>org/quorate/dist/operation/RebuildTest.java</exclude>
-                <exclude>org/quorate/dist/operation/UpgradeTest.java</exclude>
-              </excludes>
             </configuration>
           </execution>
         </executions>
@@ -260,6 +262,18 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <!-- So that one test on real nodes can run in the phase test, on the tree of an earlier build. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <quorate.tags.unpackaged>${quorate.tags}</quorate.tags.unpackaged>
+      </properties>
+    </profile>
     <profile>
       <id>packages</id>
       <activation>

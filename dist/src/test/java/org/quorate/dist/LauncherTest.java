@@ -13,12 +13,14 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.dist.kit.Build;
 import org.quorate.dist.kit.Needs;
 
 /** The launcher of an installed tree, with daemons that are a page of shell instead of Java. */
+@Tag("unit")
 class LauncherTest {
     private static final Path SOURCE = Build.HOME;
     private static final Path LAUNCHER = SOURCE.resolve("dist/src/main/tree/usr/lib/quorate/launch");

@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import java.util.UUID;
 
 /** The dependencies that modules and packages may have. */
 @AnalyzeClasses(packages = "org.quorate", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("unit")
 class LayeringTest {
     private static final String[] PARTS = {
         "org.quorate.conga..", "org.quorate.qdisk..",

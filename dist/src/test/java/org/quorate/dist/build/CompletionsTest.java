@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.dist.kit.Build;
 import org.quorate.dist.site.Output;
 
+@Tag("unit")
 class CompletionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.dist.kit.Build;
 
 /** Checks the links of the documentation, and the messages that it quotes. */
+@Tag("unit")
 class DocumentationTest {
     private static final Path DOCS = Build.HOME.resolve("docs");
 

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Manual pages that are made of Markdown. */
+@Tag("unit")
 class ManualPagesTest {
     private static final Path SOURCES = Path.of("..", "docs", "man");
 

@@ -1,7 +1,6 @@
 package org.quorate.dist.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.config.xml.ClusterFile;
@@ -18,6 +18,7 @@ import org.quorate.dist.kit.Machines;
 import org.quorate.dist.kit.Needs;
 import org.quorate.dist.kit.Sites;
 
+@Tag("alone")
 class BrowserTest {
     /** The forms use the names of today's fence agents. */
     private static final Map<String, String> NEWER_NAMES =
@@ -78,8 +79,8 @@ class BrowserTest {
     }
 
     @Test
+    @Tag("nightly")
     void consoleGrowsFencesAndRebootsAClusterUnderSystemd() throws Exception {
-        assumeTrue(Boolean.getBoolean("quorate.tour"), "takes minutes; add -Dquorate.tour=true");
         var sites = Build.HOME.resolve("dist/src/test/site");
         var plan = Sites.barePlan(folder, 3, false);
         for (String file : List.of("console/disk/etc/boot", "trio/disk/usr/sbin/virsh",

@@ -13,12 +13,14 @@ import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.dist.site.BladeCenter;
 import org.quorate.dist.site.TwoBlades;
 
+@Tag("unit")
 class FenceBladecenterTest {
     private final TwoBlades chassis = new TwoBlades();
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.quorate.dist.site.Blade;
 
-/** A thread that keeps checking for resources that run twice, and records each finding. */
+/** A thread that keeps checking for resources that run twice, and reports each finding to {@link TwoOwners}. */
 public final class OwnerWatch implements AutoCloseable {
     private final List<String> twice = new CopyOnWriteArrayList<>();
     private final AtomicLong looks = new AtomicLong();
@@ -19,9 +19,15 @@ public final class OwnerWatch implements AutoCloseable {
 
     /** Starts to watch; {@code check} describes the resources that run twice at the moment. */
     public OwnerWatch(Duration interval, Supplier<List<String>> check) {
+        this(interval, check, TwoOwners.ofCallingTest(TwoOwners.FILE));
+    }
+
+    OwnerWatch(Duration interval, Supplier<List<String>> check, TwoOwners findings) {
         thread = Thread.ofPlatform().name("owner-watch").daemon().start(() -> {
             while (!closing) {
-                twice.addAll(check.get());
+                List<String> found = check.get();
+                findings.record(found);
+                twice.addAll(found);
                 looks.incrementAndGet();
                 LockSupport.parkNanos(interval.toNanos());
             }

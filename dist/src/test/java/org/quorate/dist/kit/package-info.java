@@ -8,6 +8,7 @@
  *   <li>{@link org.quorate.dist.kit.Machines}: whole machines with a file system, a pid 1 and a power switch.
  * </ul>
  *
- * <p>{@link org.quorate.dist.kit.Needs} skips a test that cannot run here. The kit knows no particular test.
+ * <p>{@link org.quorate.dist.kit.Needs} skips a test that cannot run here. {@link org.quorate.dist.kit.TwoOwners} fails
+ * the build if a test sees two owners. The kit knows no particular test.
  */
 package org.quorate.dist.kit;

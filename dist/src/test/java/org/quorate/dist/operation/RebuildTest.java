@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.dist.kit.Build;
 import org.quorate.dist.kit.Machines;
@@ -14,7 +14,8 @@ import org.quorate.dist.kit.Packages;
 import org.quorate.dist.site.Output;
 
 /** A second build from a clone of the last commit, in another directory, time zone and umask. */
-@EnabledIfSystemProperty(named = "quorate.rebuild", matches = "true", disabledReason = "needs -Dquorate.rebuild=true")
+@Tag("alone")
+@Tag("nightly")
 class RebuildTest {
     @TempDir
     private Path folder;

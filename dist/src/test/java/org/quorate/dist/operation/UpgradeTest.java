@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.dist.kit.Build;
@@ -18,6 +19,7 @@ import org.quorate.dist.kit.Page;
 import org.quorate.dist.site.Blade;
 
 /** Three nodes of the version before are brought to this one, one after the other, by docs/upgrade.md. */
+@Tag("alone")
 class UpgradeTest {
     /** The last commit whose nodes may still be in a cluster. */
     private static final String BEFORE = "0f321f5";

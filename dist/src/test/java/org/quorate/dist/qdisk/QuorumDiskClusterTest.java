@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.dist.kit.Host;
 import org.quorate.dist.kit.NamespaceHosts;
 import org.quorate.dist.kit.Needs;
+import org.quorate.dist.kit.TwoOwners;
 
 /** Real daemons on a shared disk. Each test has several steps, as booting takes longest. Logs: {@code target/qdisk}. */
 class QuorumDiskClusterTest {
@@ -40,7 +41,7 @@ class QuorumDiskClusterTest {
         if (cluster != null) {
             cluster.unlink();
             cluster.keepLogs(test.getTestMethod().orElseThrow().getName());
-            assertThat(cluster.starts()).as("hosts that ran the service at once").noneMatch(on -> on.contains(" "));
+            TwoOwners.assertNone(cluster.starts().stream().filter(hosts -> hosts.contains(" ")).toList());
             for (var host : cluster.hosts()) {
                 host.logsArePlain();
             }

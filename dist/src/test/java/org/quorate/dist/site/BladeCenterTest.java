@@ -8,11 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.dist.kit.Sites;
 
 /** Drives the management module by the fence agent that the distribution brings, from blade 2. */
+@Tag("unit")
 class BladeCenterTest {
     private static final Path AGENT = Path.of("/usr/sbin/fence_bladecenter");
     private static final Duration LIMIT = Duration.ofSeconds(60);

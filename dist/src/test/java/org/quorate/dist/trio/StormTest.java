@@ -1,7 +1,6 @@
 package org.quorate.dist.trio;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.dist.site.Blade;
@@ -23,8 +23,10 @@ import org.quorate.dist.site.Links;
  * Faults and requests at random, on real nodes: nothing ever runs twice, and when the storm is over everything runs
  * where the cluster says that it does.
  *
- * <p>It takes as long as one likes: {@code -Dquorate.strikes=40 -Dquorate.seed=1}. Without that it does not run.
+ * <p>Each run has a fresh seed. {@code -Dquorate.strikes=40 -Dquorate.seed=1} sets the number of faults and the seed.
  */
+@Tag("alone")
+@Tag("nightly")
 class StormTest {
     private static final List<String> SERVICES =
             List.of("db", "web", "app", "log", "mail", "cold", "again", "away", "off", "parts", "vm:guest", "vm:still");
@@ -42,9 +44,10 @@ class StormTest {
 
     @Test
     void nothingRunsTwiceUnderRandomFaults() throws Exception {
-        int faults = Integer.getInteger("quorate.strikes", 0);
-        assumeTrue(faults > 0, "a storm is asked for by -Dquorate.strikes=N");
-        chance = new Random(Long.getLong("quorate.seed", 1));
+        int faults = Integer.getInteger("quorate.strikes", 30);
+        long seed = Long.getLong("quorate.seed", System.currentTimeMillis());
+        story.add("-Dquorate.strikes=" + faults + " -Dquorate.seed=" + seed);
+        chance = new Random(seed);
         try (Trio booted = Trio.boot(folder); ExecutorService people = Executors.newVirtualThreadPerTaskExecutor()) {
             trio = booted;
             try {

@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.dist.kit.Host;
 import org.quorate.dist.kit.NamespaceHosts;
 import org.quorate.dist.kit.Needs;
+import org.quorate.dist.kit.TwoOwners;
 
 /** The master of a lock takes quorum from one partition to the other, and forgets on the way whom it granted it. */
 class LostLockMasterTest {
@@ -58,7 +60,9 @@ class LostLockMasterTest {
                     .filter(line -> line.contains("recovered the locks of nodes")).toList().getLast()
                     .contains("nodes [1, 3], 0 here"));
 
-            assertThat(asker.run("dlm_lock", "-w", "2", "shared", "disk", "true").status()).as("not granted").isOne();
+            int status = asker.run("dlm_lock", "-w", "2", "shared", "disk", "true").status();
+            TwoOwners.assertNone(status == 0 ? List.of("the lock in mode EX on nodes 2 and 3") : List.of());
+            assertThat(status).as("the request timed out").isOne();
             assertThat(holder.run("dlm_tool", "lockdump", "shared").out()).contains("gr EX");
 
             crash(holder);

@@ -7,6 +7,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +15,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.Setting;
 import org.quorate.daemon.Daemon;
 
+@Tag("unit")
 class PreflightTest {
     private static final ClusterPlan PLAN = new ClusterPlan("shop", List.of("a", "b"));
 

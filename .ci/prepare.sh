@@ -1,0 +1,63 @@
+# shellcheck shell=bash
+# Sourced by run and nightly, in the root of the source tree. Installs all that the tests need, so that none of them is
+# skipped for want of a tool, and defines run_tests.
+
+if [ "$(id -u)" -eq 0 ]; then
+    export DEBIAN_FRONTEND=noninteractive
+    apt-get update -q
+    # What the resource agents are tested with: installed, not started.
+    policy=/usr/sbin/policy-rc.d
+    [ -e "$policy" ] || { printf '#!/bin/sh\nexit 101\n' > "$policy"; chmod 755 "$policy"; }
+    apt-get install -yq --no-install-recommends \
+        iproute2 fence-agents telnet iputils-arping nftables psmisc e2fsprogs util-linux procps dash \
+        apache2 mariadb-server postgresql bind9 bind9-dnsutils slapd ldap-utils samba tomcat10 \
+        default-jre-headless nfs-kernel-server lvm2 xfsprogs resource-agents kmod curl systemd \
+        gcc libc6-dev lvm2-lockd bindfs mmdebstrap \
+        firewalld dbus-daemon tcpdump libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients qemu-system-x86 \
+        chromium fonts-wqy-microhei
+    command -v npm >/dev/null || apt-get install -yq --no-install-recommends npm
+fi
+jdk=
+for release in "${JAVA_HOME:-}/release" /usr/lib/jvm/*/release; do
+    if grep -qs '^JAVA_VERSION="25' "$release"; then jdk=${release%/release}; fi
+done
+[ -n "$jdk" ] || {
+    echo "JDK 25 is not installed: the build needs one in /usr/lib/jvm (it need not be the default)" >&2
+    exit 1
+}
+# A test that is skipped here is a test that nobody runs.
+unshare --mount --net --pid --fork true || {
+    echo "namespaces are not allowed here, and the tests of whole nodes need them: run as root" >&2
+    exit 1
+}
+
+# The browser tests need these packages, and the committed bundle must be what its sources build.
+bundle() { (cd conga/src/main/resources/console && find . -type f -exec sha256sum {} + | sort); }
+committed=$(bundle)
+(cd conga/web && npm ci --ignore-scripts --no-audit --no-fund && npm run build)
+[ "$committed" = "$(bundle)" ] || {
+    echo "the console's bundle is out of date: run 'npm run build' in conga/web and commit the result" >&2
+    exit 1
+}
+
+# The package tests need this root. Its downloads overlap with the build; if it fails here, they try again and say why.
+[ "$(id -u)" -ne 0 ] || nice sh dist/src/test/site/debian-root.sh "$PWD/dist/target/debian-root" >/dev/null 2>&1 &
+
+export MAVEN_OPTS="${MAVEN_OPTS:--XX:TieredStopAtLevel=1 -XX:+UseSerialGC}"
+
+# maven ARGUMENT...: two modules at a time. Resumable downloads would share their temporary files.
+# Maven warns that the toolchains plugin is not marked thread-safe; the parent fills its cache before any module runs.
+# Under nohup SIGHUP is ignored, and the test that sends it would be skipped.
+maven() {
+    env --default-signal=HUP mvn -B -ntp -T 2 -Daether.connector.resumeDownloads=false "$@"
+}
+
+# run_tests ARGUMENT...: runs Maven, then lists flakes, failures, unexpected skips and two owners. All but flakes fail.
+run_tests() {
+    local status=0
+    rm -rf ./*/target/surefire-reports dist/target/two-owners
+    maven "$@" || status=$?
+    "$jdk/bin/java" dist/src/test/java/org/quorate/dist/ci/Verdict.java . || status=$?
+    [ $status -eq 0 ] || echo "the run failed; see the summary and Maven's errors above" >&2
+    return $status
+}
