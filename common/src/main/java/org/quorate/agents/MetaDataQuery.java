@@ -2,12 +2,13 @@ package org.quorate.agents;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.quorate.config.xml.ClusterFile;
+import org.quorate.system.CapturedOutput;
 import org.quorate.system.ChildProcess;
 
 /** Asks an agent for its meta-data. It is run with a search path and the folder of agents, and nothing else. */
@@ -25,28 +26,24 @@ public final class MetaDataQuery {
      * @throws IOException when it cannot be run
      */
     public static String ask(Path agent, Path root) throws IOException {
+        return ask(agent, root, PATIENCE);
+    }
+
+    static String ask(Path agent, Path root, Duration limit) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(agent.toAbsolutePath().toString(), "meta-data")
                 .redirectInput(new File("/dev/null")).redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().clear();
         builder.environment().putAll(Map.of("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", "OCF_ROOT", root.toString()));
         // In our own session: an agent that cannot be executed must fail here, and Ctrl-C must reach it.
-        Process process = builder.start();
-        Thread limit = Thread.ofVirtual().name("meta-data-limit").start(() -> endLate(process));
-        try (InputStream output = process.getInputStream()) {
-            return new String(output.readNBytes(ClusterFile.LARGEST), StandardCharsets.ISO_8859_1);
-        } finally {
-            limit.interrupt();
-            if (process.isAlive()) {
-                new ChildProcess(process).kill();
-            }
-        }
-    }
-
-    private static void endLate(Process process) {
+        var child = new ChildProcess(builder.start());
+        var output = new CapturedOutput(ClusterFile.LARGEST);
+        child.copyOutputTo(output);
         try {
-            new ChildProcess(process).await(PATIENCE);
-        } catch (InterruptedException answered) {
+            child.await(limit);
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while " + agent + " ran");
         }
+        return output.text(StandardCharsets.ISO_8859_1);
     }
 }

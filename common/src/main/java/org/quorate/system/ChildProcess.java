@@ -1,7 +1,7 @@
 package org.quorate.system;
 
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,27 +18,20 @@ import java.util.stream.Stream;
  * notification. Any thread may use it.
  *
  * <p>The limit needs no cooperation. It holds if a process sleeps in the kernel and cannot be killed, and if a
- * background process keeps a pipe open. Only the threads started here touch the pipes, because even closing one waits
- * for whoever is blocked on it.
+ * background process keeps a pipe open.
  */
 public final class ChildProcess {
     private static final Path SETSID = Path.of("/usr/bin/setsid");
 
     /** How long killed processes are waited for, as in RHCS; one that hangs in the kernel does not die. */
     private static final Duration AFTER_KILL = Duration.ofSeconds(1);
-    /** How long the rest of the output is waited for. It takes that long only if a background process has the pipe. */
-    private static final Duration LAST_OUTPUT = Duration.ofSeconds(1);
+    /** The pause after empty pipes doubles up to this. The child's exit ends a pause at once. */
+    private static final Duration LONGEST_PAUSE = Duration.ofMillis(100);
+    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(1);
 
     private final Process process;
     private final ProcessSession session;
-    private final List<Thread> readers = new CopyOnWriteArrayList<>();
-
-    /** Reads an output of the child to its end. */
-    @FunctionalInterface
-    public interface OutputReader {
-        /** An exception ends the reading, as the end of the output does. */
-        void read(InputStream output) throws IOException, InterruptedException;
-    }
+    private final List<ChildOutput> outputs = new CopyOnWriteArrayList<>();
 
     /** Takes charge of a process that was started in the caller's session. */
     public ChildProcess(Process process) {
@@ -74,7 +67,8 @@ public final class ChildProcess {
      * @param unread called if the child closed its input first
      */
     public void feed(String input, Consumer<IOException> unread) {
-        pipeThread("input", () -> {
+        // Not a virtual thread: blocked on a pipe, that would keep one of the few carriers.
+        Thread.ofPlatform().daemon().name("child-input-" + process.pid()).start(() -> {
             try (var in = process.getOutputStream()) {
                 in.write(input.getBytes(StandardCharsets.UTF_8));
             } catch (IOException closed) {
@@ -83,54 +77,57 @@ public final class ChildProcess {
         });
     }
 
-    /** Reads its standard output in the background. The reader may still run when {@link #await} has returned. */
-    public void readOutput(OutputReader reader) {
-        read("output", process.getInputStream(), reader);
+    /** Makes {@link #await} copy its standard output to a sink, and close the sink at the end. */
+    public void copyOutputTo(OutputStream sink) {
+        outputs.add(new ChildOutput(process.getInputStream(), sink));
     }
 
-    /** Like {@link #readOutput}, for its standard error. */
-    public void readErrors(OutputReader reader) {
-        read("errors", process.getErrorStream(), reader);
-    }
-
-    private void read(String name, InputStream pipe, OutputReader reader) {
-        readers.add(pipeThread(name, () -> {
-            try (pipe) {
-                reader.read(pipe);
-            } catch (IOException | InterruptedException ended) {
-                // The exit status says whether the child failed.
-                return;
-            }
-        }));
-    }
-
-    /** A virtual thread that is blocked on a pipe keeps its carrier, and all virtual threads share few of those. */
-    private Thread pipeThread(String name, Runnable work) {
-        return Thread.ofPlatform().daemon().name("child-" + name + "-" + process.pid()).start(work);
+    /** Like {@link #copyOutputTo}, for its standard error. */
+    public void copyErrorsTo(OutputStream sink) {
+        outputs.add(new ChildOutput(process.getErrorStream(), sink));
     }
 
     /**
-     * Waits for its exit and its output, and kills it at the limit. If it exits in time, its background processes are
-     * left running. Returns at most two seconds after the limit.
+     * Waits for its exit, and kills it at the limit. If it exits in time, its background processes are left running,
+     * and what they write later is lost. Returns at most a second after the limit.
      *
      * @return the exit status; empty if the limit passed
-     * @throws InterruptedException if the caller is interrupted; a child that still runs is killed then
+     * @throws InterruptedException if the caller is interrupted; the child is killed then
      */
     public OptionalInt await(Duration limit) throws InterruptedException {
-        boolean exited;
         try {
-            exited = process.waitFor(TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS);
+            if (exitsWithin(TimeUnit.NANOSECONDS.convert(limit))) {
+                return OptionalInt.of(process.exitValue());
+            }
+            killAndWait();
+            return OptionalInt.empty();
         } catch (InterruptedException interrupted) {
             kill();
             throw interrupted;
+        } finally {
+            copyAvailable();
+            outputs.forEach(ChildOutput::close);
         }
-        if (!exited) {
-            killAndWait();
+    }
+
+    private boolean exitsWithin(long limitNanos) throws InterruptedException {
+        long began = System.nanoTime();
+        long pause = outputs.isEmpty() ? limitNanos : SHORTEST_PAUSE.toNanos();
+        for (long left = limitNanos; left > 0; left = limitNanos - (System.nanoTime() - began)) {
+            if (process.waitFor(Math.min(pause, left), TimeUnit.NANOSECONDS)) {
+                return true;
+            }
+            pause = copyAvailable() ? SHORTEST_PAUSE.toNanos() : Math.min(pause, LONGEST_PAUSE.toNanos() / 2) * 2;
         }
-        for (Thread reader : readers) {
-            reader.join(LAST_OUTPUT.dividedBy(readers.size()));
+        return !process.isAlive();
+    }
+
+    private boolean copyAvailable() {
+        boolean any = false;
+        for (ChildOutput output : outputs) {
+            any |= output.copyAvailable();
         }
-        return exited ? OptionalInt.of(process.exitValue()) : OptionalInt.empty();
+        return any;
     }
 
     /** Sends SIGKILL to it and to everything it started. */

@@ -29,6 +29,8 @@ public final class ProcessSession {
     private static final int STATE = 0;
     private static final int SESSION = 3;
     private static final int THREADS = 17;
+    private static final int PENDING_SIGNALS = 28;
+    private static final long SIGKILL_BIT = 1 << 8;
     private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
 
     private final ProcessHandle leader;
@@ -47,6 +49,12 @@ public final class ProcessSession {
     /** Whether a process leads a session; not if it is gone. */
     public static boolean isLedBy(long process) {
         return sessionOf(PROCESSES.resolve(Long.toString(process))) == process;
+    }
+
+    /** Whether a process was sent SIGKILL and has not come back from the kernel to act on it. */
+    public static boolean awaitsKill(long pid) {
+        String pending = word(PROCESSES.resolve(Long.toString(pid)), PENDING_SIGNALS);
+        return !pending.isEmpty() && (Long.parseUnsignedLong(pending) & SIGKILL_BIT) != 0;
     }
 
     /** Kills all of it, the leader first: it must not go on because what it waited for has ended. */

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.qdisk.core.QdiskEvent;
+import org.quorate.system.KilledProcesses;
 
 /** The processes of heuristics: each in its own thread and session, and none left behind. */
 final class HeuristicRuns implements Closeable {
@@ -21,6 +22,7 @@ final class HeuristicRuns implements Closeable {
     private static final Duration LOOK_UP_LIMIT = Duration.ofSeconds(10);
 
     private final Consumer<QdiskEvent.HeuristicEnded> results;
+    private final KilledProcesses<String> killed = new KilledProcesses<>();
     private final ExecutorService threads =
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("heuristic-", 1).factory());
 
@@ -42,10 +44,15 @@ final class HeuristicRuns implements Closeable {
         threads.execute(() -> results.accept(result(index, heuristic)));
     }
 
-    private static QdiskEvent.HeuristicEnded result(int index, QuorumDiskConfig.Heuristic heuristic) {
+    private QdiskEvent.HeuristicEnded result(int index, QuorumDiskConfig.Heuristic heuristic) {
+        if (killed.matching(heuristic.program()::equals).size() >= KilledProcesses.MOST_STUCK_RUNS) {
+            return new QdiskEvent.HeuristicEnded(index, false, "not run: earlier runs still hang in the kernel");
+        }
         try {
             var command = Scheduling.withoutRealTime("/bin/sh", "-c", RUN_AND_CLEAN_UP, heuristic.program());
-            var status = QuietCommand.run(command, heuristic.limit());
+            var child = QuietCommand.start(command);
+            var status = QuietCommand.await(child, heuristic.limit());
+            killed.add(heuristic.program(), child.survivors());
             return new QdiskEvent.HeuristicEnded(index, status.orElse(1) == 0, status.isPresent()
                     ? "exit status " + status.getAsInt() : "killed after " + heuristic.limit().toSeconds() + " s");
         } catch (IOException failed) {

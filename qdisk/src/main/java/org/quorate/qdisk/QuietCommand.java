@@ -13,8 +13,15 @@ final class QuietCommand {
 
     /** Runs it and returns its exit status; empty if it had to be killed, together with its children. */
     static OptionalInt run(List<String> command, Duration limit) throws IOException {
-        var child = ChildProcess.start(new ProcessBuilder(command).redirectInput(Path.of("/dev/null").toFile())
+        return await(start(command), limit);
+    }
+
+    static ChildProcess start(List<String> command) throws IOException {
+        return ChildProcess.start(new ProcessBuilder(command).redirectInput(Path.of("/dev/null").toFile())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.DISCARD));
+    }
+
+    static OptionalInt await(ChildProcess child, Duration limit) {
         try {
             return child.await(limit);
         } catch (InterruptedException stopping) {

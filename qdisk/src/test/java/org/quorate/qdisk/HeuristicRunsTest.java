@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.qdisk.core.QdiskEvent;
+import org.quorate.system.KilledProcesses;
 import org.quorate.system.ProcessSession;
 
 class HeuristicRunsTest {
@@ -42,6 +43,23 @@ class HeuristicRunsTest {
             runs.start(0, heuristic("sleep 100", 100));
             runs.start(1, heuristic("true", 100));
             assertThat(results.take().index()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void runsThatCannotBeKilledFailInTimeAndDoNotPileUp(@TempDir Path folder) throws Exception {
+        try (var storage = new HungStorage(folder); var runs = new HeuristicRuns(results::add)) {
+            var heuristic = heuristic(storage.touch(), 1);
+            for (int run = 0; run < KilledProcesses.MOST_STUCK_RUNS; run++) {
+                runs.start(0, heuristic);
+            }
+            for (int run = 0; run < KilledProcesses.MOST_STUCK_RUNS; run++) {
+                assertThat(results.take()).isEqualTo(new QdiskEvent.HeuristicEnded(0, false, "killed after 1 s"));
+            }
+            runs.start(0, heuristic);
+            assertThat(results.take()).isEqualTo(
+                    new QdiskEvent.HeuristicEnded(0, false, "not run: earlier runs still hang in the kernel"));
         }
     }
 

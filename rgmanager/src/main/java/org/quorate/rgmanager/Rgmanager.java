@@ -18,7 +18,6 @@ import org.quorate.daemon.Logs;
 import org.quorate.daemon.Signals;
 import org.quorate.daemon.StartFailure;
 import org.quorate.rgmanager.agent.AgentRuns;
-import org.quorate.rgmanager.agent.StrayAgents;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.notice.Notifier;
@@ -83,7 +82,7 @@ public final class Rgmanager {
                     machine(options), new DumpFile(context.paths().stateFolder().resolve(DUMP)), this::ended));
             Signals.on("HUP", () -> reconfigure(before.version()));
             Signals.on("USR1", () -> tell(new ServicesEvent.DumpAsked()));
-            Thread.ofVirtual().name("adopt").start(() -> begin(locks, left, !options.noInit()));
+            Thread.ofVirtual().name("adopt").start(() -> begin(agents, locks, left, !options.noInit()));
             if (!last.equals(cluster)) {
                 tell(new ServicesEvent.Configured(source.services(cluster)));
             }
@@ -187,10 +186,10 @@ public final class Rgmanager {
         loop.get().tell(event);
     }
 
-    private void begin(DlmLocks locks, RunningFile.Content left, boolean clean) {
+    private void begin(AgentRuns agents, DlmLocks locks, RunningFile.Content left, boolean clean) {
         try {
             // Before anything is stopped or checked: a start that still goes on could undo that.
-            new StrayAgents(List.of(context.paths().agentFolder(), OcfFolder.of(context.paths()).root())).end();
+            agents.endStrays(List.of(context.paths().agentFolder(), OcfFolder.of(context.paths()).root()));
             var held = locks.adopt();
             tell(new ServicesEvent.Began(left.running(), kept(left), held.services(), held.arrivals(),
                     held.parts(), clean));

@@ -3,13 +3,19 @@ package org.quorate.conga.host;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.system.CapturedOutput;
+import org.quorate.system.ChildProcess;
 
 /** Looks up users through the system's tools, which follow nsswitch.conf and can be given a time limit. */
 final class NameService {
-    private static final int TIMED_OUT = 124;
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final int CANNOT_RUN = 126;
+    private static final int MOST_BYTES = 1 << 20;
 
     private NameService() {}
 
@@ -23,14 +29,17 @@ final class NameService {
     }
 
     private static String run(String... command) throws IOException {
-        var process = new ProcessBuilder(Stream.concat(Stream.of("timeout", "10"), Stream.of(command)).toList())
-                .redirectError(ProcessBuilder.Redirect.DISCARD).start();
-        try (var out = process.getInputStream()) {
-            String text = new String(out.readAllBytes(), UTF_8);
-            if (process.onExit().join().exitValue() >= TIMED_OUT) {
+        var child = ChildProcess.start(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD));
+        var output = new CapturedOutput(MOST_BYTES);
+        child.copyOutputTo(output);
+        try {
+            if (child.await(LIMIT).orElse(CANNOT_RUN) >= CANNOT_RUN) {
                 throw new IOException(command[0] + " is missing or took over 10 s; check the name service");
             }
-            return text;
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while " + command[0] + " ran");
         }
+        return output.text(UTF_8);
     }
 }

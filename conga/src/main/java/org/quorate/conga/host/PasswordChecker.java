@@ -15,12 +15,15 @@ import java.util.stream.Stream;
  * other users' passwords only for root. It also removes the pid file, and it ends with luci.
  */
 public final class PasswordChecker implements SystemAccounts, Closeable {
-    /** printf is built in, so the request appears in no command line. */
+    /**
+     * printf is built in, so the request appears in no command line. A PAM module that hangs must not block all later
+     * log-ins.
+     */
     private static final String LOOP = """
             trap '' HUP INT TERM
             while read -r request; do
                 [ "$request" != end ] || exec rm -f "$0"
-                printf '%s\\n' "$request" | "$@" > /dev/null
+                printf '%s\\n' "$request" | timeout -s KILL 60 "$@" > /dev/null
                 echo $?
             done""";
     private static final int LONGEST_REQUEST_BYTES = 64 << 10;

@@ -1,6 +1,7 @@
 package org.quorate.dist.fence;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -9,9 +10,11 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import org.quorate.system.ChildProcess;
 
 /**
  * {@code fence_bladecenter}: cuts the power of an IBM blade by its chassis's management module.
@@ -120,12 +123,15 @@ public final class FenceBladecenter {
             return request.needed("password");
         }
         try {
-            Process process = new ProcessBuilder(script.get()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            if (process.waitFor() != 0) {
+            // In this agent's session, so that the limit of whoever runs the agent also ends the script.
+            var child = new ChildProcess(
+                    new ProcessBuilder(script.get()).redirectError(ProcessBuilder.Redirect.INHERIT).start());
+            var output = new ByteArrayOutputStream();
+            child.copyOutputTo(output);
+            if (child.await(ChronoUnit.FOREVER.getDuration()).orElse(1) != 0) {
                 throw new FenceFailure(script.get() + " fails, so there is no password");
             }
-            return said;
+            return output.toString(StandardCharsets.UTF_8).strip();
         } catch (IOException e) {
             throw new FenceFailure(script.get() + " does not run: " + e.getMessage());
         } catch (InterruptedException e) {

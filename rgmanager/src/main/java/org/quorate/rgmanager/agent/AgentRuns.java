@@ -59,6 +59,15 @@ public final class AgentRuns {
                 }));
     }
 
+    /**
+     * Kills the agents that an earlier rgmanager left running, and takes over those that cannot be killed.
+     *
+     * @param folders below which agents are
+     */
+    public void endStrays(List<Path> folders) throws InterruptedException {
+        new StrayAgents(folders, survivors).end();
+    }
+
     /** Kills the running call of a service, which then ends as cancelled. Does nothing if it has ended already. */
     public synchronized void end(ServiceName service) {
         Optional.ofNullable(running.get(service)).ifPresent(Thread::interrupt);
@@ -143,7 +152,7 @@ public final class AgentRuns {
         try {
             return process.await(limit.left());
         } finally {
-            survivors.add(run, process.survivors());
+            survivors.add(AgentMark.of(run), process.survivors());
         }
     }
 

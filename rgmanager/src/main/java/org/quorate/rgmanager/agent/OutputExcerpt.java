@@ -1,43 +1,58 @@
 package org.quorate.rgmanager.agent;
 
-import java.io.IOException;
-import java.io.Reader;
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /**
- * An excerpt of an agent's or script's output, for the log: its beginning, which tells where to look. Who says the same
- * for ever fills neither the memory nor the disk.
+ * The beginning of an agent's or script's output, line by line, for the log. The rest is discarded, so endless output
+ * fills neither the memory nor the disk.
  */
-public final class OutputExcerpt {
-    /** How many characters of a run are logged. */
+public final class OutputExcerpt extends OutputStream {
+    /** How many bytes of a run are logged. */
     static final int MOST = 1 << 14;
 
-    private OutputExcerpt() {}
+    private final Consumer<String> log;
+    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private int room = MOST;
 
-    /**
-     * Hears to the end, so that nobody waits for being heard.
-     *
-     * @param log takes each line as soon as it is there
-     */
-    public static void of(Reader output, Consumer<String> log) throws IOException {
-        var line = new StringBuilder();
-        int room = MOST;
-        for (int c = output.read(); c >= 0; c = output.read()) {
-            if (room == 0) {
-                continue;
-            }
-            room--;
-            if (c != '\n') {
-                line.append((char) c);
-            }
-            if (c == '\n' || room == 0) {
-                log.accept(plain(line.toString()) + (room == 0 ? " ... (the rest is not logged)" : ""));
-                line.setLength(0);
-            }
+    /** Gives each line to the log as soon as it is complete. */
+    public OutputExcerpt(Consumer<String> log) {
+        this.log = log;
+    }
+
+    @Override
+    public void write(int one) {
+        if (room == 0) {
+            return;
         }
-        if (!line.isEmpty()) {
-            log.accept(plain(line.toString()));
+        room--;
+        if (one != '\n') {
+            line.write(one);
         }
+        if (one == '\n' || room == 0) {
+            logLine();
+        }
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) {
+        for (int i = 0; i < length && room > 0; i++) {
+            write(bytes[offset + i]);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (line.size() > 0) {
+            logLine();
+        }
+    }
+
+    private void logLine() {
+        log.accept(plain(line.toString(StandardCharsets.UTF_8)) + (room == 0 ? " ... (the rest is not logged)" : ""));
+        line.reset();
     }
 
     /** Without what no text has: grep(1) shows nothing of a log with one such letter. */

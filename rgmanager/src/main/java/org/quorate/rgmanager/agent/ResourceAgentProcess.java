@@ -2,8 +2,6 @@ package org.quorate.rgmanager.agent;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -18,7 +16,7 @@ import org.quorate.system.ChildProcess;
 
 /**
  * One call of an agent as a process of its own, leader of a session of its own, with the environment that the call
- * names and nothing else.
+ * names, its {@link AgentMark}, and nothing else.
  */
 public final class ResourceAgentProcess {
     /** The exit code of an agent that was killed. */
@@ -66,12 +64,13 @@ public final class ResourceAgentProcess {
         }
         builder.environment().clear();
         builder.environment().putAll(call.environment());
+        builder.environment().put(AgentMark.VARIABLE, AgentMark.of(call).text());
         return new ResourceAgentProcess(ChildProcess.start(builder));
     }
 
     /** Passes on the first lines that it writes, if its output is a pipe. */
     void logOutput(Consumer<String> log) {
-        child.readOutput(output -> OutputExcerpt.of(new InputStreamReader(output, StandardCharsets.UTF_8), log));
+        child.copyOutputTo(new OutputExcerpt(log));
     }
 
     /** Its processes that were killed and still exist. */

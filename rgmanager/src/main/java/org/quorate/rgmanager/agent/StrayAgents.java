@@ -8,9 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.quorate.system.ProcessSession;
 import org.slf4j.Logger;
@@ -24,45 +21,51 @@ import org.slf4j.LoggerFactory;
  * manager is gone has a new parent: the first process of the system, or one of those that this process descends from.
  * An agent that somebody else runs, such as rg_test, has that for its parent and is left alone.
  */
-public final class StrayAgents {
+final class StrayAgents {
     private static final Logger LOG = LoggerFactory.getLogger(StrayAgents.class);
     private static final Duration BETWEEN_COMPLAINTS = Duration.ofSeconds(10);
+    private static final Duration AFTER_KILL = Duration.ofSeconds(1);
     /** An interpreter, perhaps an option of it, and the agent. */
     private static final int WORDS = 4;
 
     private final List<Path> folders;
+    private final Survivors survivors;
 
     /**
      * Nothing is looked for yet.
      *
-     * @param folders below which agents are
+     * @param folders   below which agents are
+     * @param survivors takes the processes that cannot be killed
      */
-    public StrayAgents(List<Path> folders) {
+    StrayAgents(List<Path> folders, Survivors survivors) {
         this.folders = folders.stream().map(Path::toAbsolutePath).toList();
+        this.survivors = survivors;
     }
 
-    /**
-     * Kills them with all that they started, and waits until they are gone: what hangs in the kernel may still succeed.
-     *
-     * @throws InterruptedException if the caller is
-     */
-    public void end() throws InterruptedException {
+    /** Kills them with all that they started. One that hangs in the kernel holds up only its own resource. */
+    void end() throws InterruptedException {
+        // These were killed by an earlier rgmanager, whose memory of them is gone.
+        ProcessHandle.allProcesses().filter(one -> ProcessSession.awaitsKill(one.pid()))
+                .forEach(one -> AgentMark.of(one).ifPresent(mark -> survivors.add(mark, List.of(one))));
         for (ProcessHandle agent : find()) {
             LOG.warn("killing an agent of the previous rgmanager: {} (process {})", commandOf(agent.pid()),
                     agent.pid());
-            ProcessSession.of(agent).kill();
-            awaitEnd(agent);
+            var mark = AgentMark.of(agent);
+            var session = ProcessSession.of(agent);
+            session.kill();
+            if (mark.isEmpty()) {
+                awaitEnd(session);
+            } else if (!session.awaitEnd(AFTER_KILL)) {
+                survivors.add(mark.get(), session.survivors());
+            }
         }
     }
 
-    private static void awaitEnd(ProcessHandle agent) throws InterruptedException {
-        while (agent.isAlive()) {
-            try {
-                agent.onExit().get(BETWEEN_COMPLAINTS.toSeconds(), TimeUnit.SECONDS);
-            } catch (TimeoutException | ExecutionException hangs) {
-                LOG.error("process {} was killed but has not exited; no service is managed until it does",
-                        agent.pid());
-            }
+    /** Agents of release 0.2 have no mark, so any resource may be theirs. */
+    private static void awaitEnd(ProcessSession session) throws InterruptedException {
+        while (!session.awaitEnd(BETWEEN_COMPLAINTS)) {
+            LOG.error("processes {} were killed but have not exited; no service is managed until they do",
+                    session.survivors());
         }
     }
 

@@ -2,7 +2,6 @@ package org.quorate.rgmanager.notice;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -108,31 +107,20 @@ public final class Notifier implements Closeable {
     }
 
     private static void await(String name, ChildProcess child, String input, Duration limit)
-            throws IOException, InterruptedException {
-        try (var _ = child.process().getInputStream()) {
-            Thread.ofVirtual().name("notify-log").start(() -> log(name, child.process()));
-            child.feed(input, gone -> LOG.debug("notification by {}: cannot write its input: {}",
-                    name, gone.getMessage()));
-            var status = child.await(limit);
-            if (status.isEmpty()) {
-                LOG.warn("notification by {}: timed out after {} s, killed", name, limit.toSeconds());
-                return;
-            }
-            if (status.getAsInt() != 0) {
-                LOG.warn("notification by {}: exit status {}", name, status.getAsInt());
-            }
-            // Only sendmail, which gets input, may go on in the background.
-            if (input.isEmpty()) {
-                child.killAndWait();
-            }
+            throws InterruptedException {
+        child.copyOutputTo(new OutputExcerpt(line -> LOG.info("notification by {}: {}", name, line)));
+        child.feed(input, gone -> LOG.debug("notification by {}: cannot write its input: {}", name, gone.getMessage()));
+        var status = child.await(limit);
+        if (status.isEmpty()) {
+            LOG.warn("notification by {}: timed out after {} s, killed", name, limit.toSeconds());
+            return;
         }
-    }
-
-    private static void log(String name, Process process) {
-        try (var lines = process.inputReader(StandardCharsets.UTF_8)) {
-            OutputExcerpt.of(lines, line -> LOG.info("notification by {}: {}", name, line));
-        } catch (IOException closed) {
-            LOG.trace("notification by {}: output ended: {}", name, closed.getMessage());
+        if (status.getAsInt() != 0) {
+            LOG.warn("notification by {}: exit status {}", name, status.getAsInt());
+        }
+        // Only sendmail, which gets input, may go on in the background.
+        if (input.isEmpty()) {
+            child.killAndWait();
         }
     }
 

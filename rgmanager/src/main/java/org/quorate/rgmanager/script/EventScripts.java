@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -18,14 +19,14 @@ import org.quorate.system.ChildProcess;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs event scripts, each in a session of its own. A virtual thread talks with each; any thread may call this. */
+/** Runs event scripts, each in a session of its own. Any thread may call this. */
 public final class EventScripts implements Closeable {
     /** The exit code of a script that could not be run. */
     private static final int CANNOT_RUN = 126;
     private static final int LONGEST_LINE = 1 << 16;
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-    /** How long its words are waited for once a script has ended: a child that it left may keep the pipe open. */
-    private static final Duration LAST_WORDS = Duration.ofMillis(200);
+    /** How long a script's last call is waited for after its exit: a daemon that it left may keep the pipe open. */
+    private static final Duration LAST_CALL = Duration.ofSeconds(1);
     private static final Logger LOG = LoggerFactory.getLogger(EventScripts.class);
 
     private final Path folder;
@@ -109,26 +110,25 @@ public final class EventScripts implements Closeable {
         builder.environment().put("OCF_ROOT", folder.toString());
         builder.environment().putAll(run.variables());
         var child = ChildProcess.start(builder);
-        var process = child.process();
         try {
             if (!talk.isWanted(child)) {
                 return CANNOT_RUN;
             }
-            var reader = Thread.ofVirtual().name("event-script-" + run.name() + "-log")
-                    .start(() -> log(run.name(), process));
-            answerCalls(run, process, talk, listener);
-            int code = process.waitFor();
-            reader.join(LAST_WORDS);
+            child.copyErrorsTo(new OutputExcerpt(line -> LOG.info("event script {}: {}", run.name(), line)));
+            // Not a virtual thread: blocked on a pipe, that would keep one of the few carriers.
+            var calls = Thread.ofPlatform().daemon().name("event-script-" + run.name() + "-calls")
+                    .start(() -> answerCalls(run, child.process(), talk, listener));
+            // The core keeps the time, because a script is not charged for waiting on an answer.
+            int code = child.await(ChronoUnit.FOREVER.getDuration()).orElseThrow();
+            child.killAndWait();
+            calls.join(LAST_CALL);
             return code;
         } finally {
-            try (var _ = process.getErrorStream()) {
-                child.killAndWait();
-            }
+            talk.end();
         }
     }
 
-    private static void answerCalls(RunScript run, Process process, ScriptSession talk, Listener listener)
-            throws InterruptedException {
+    private static void answerCalls(RunScript run, Process process, ScriptSession talk, Listener listener) {
         try (var calls = process.inputReader(StandardCharsets.UTF_8);
                 var answers = process.outputWriter(StandardCharsets.UTF_8)) {
             for (var line = line(calls); line.isPresent(); line = line(calls)) {
@@ -144,6 +144,8 @@ public final class EventScripts implements Closeable {
         } catch (IOException gone) {
             // It does not wait for the last answer, which is its own business.
             LOG.debug("event script {}: {}", run.name(), gone.getMessage());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -159,14 +161,6 @@ public final class EventScripts implements Closeable {
             line.append((char) c);
         }
         return Optional.of(line.toString());
-    }
-
-    private static void log(String name, Process process) {
-        try (BufferedReader lines = process.errorReader(StandardCharsets.UTF_8)) {
-            OutputExcerpt.of(lines, line -> LOG.info("event script {}: {}", name, line));
-        } catch (IOException closed) {
-            LOG.trace("event script {}: output ended: {}", name, closed.getMessage());
-        }
     }
 
     /** The answer to the call that a script waits for; it may have ended. */

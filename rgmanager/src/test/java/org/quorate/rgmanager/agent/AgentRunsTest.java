@@ -48,7 +48,7 @@ class AgentRunsTest {
         assertThat(run("migrate", Duration.ZERO, "node2")).isZero();
         assertThat(Files.readAllLines(folder.resolve("env"))).filteredOn(l -> !l.startsWith("PWD="))
                 .filteredOn(l -> !l.startsWith("_=") && !l.startsWith("SHLVL="))
-                .containsExactlyInAnyOrder("OCF_RESKEY_name=a b");
+                .containsExactlyInAnyOrder("OCF_RESKEY_name=a b", "QUORATE_AGENT_CALL=migrate test:a");
         assertThat(Files.readString(folder.resolve("arguments"))).isEqualTo("migrate node2\n");
     }
 

@@ -18,10 +18,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded.Cause;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.system.KilledProcesses;
 
 /** Agents whose processes sleep in the kernel and cannot be killed. */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -87,13 +90,34 @@ class HungAgentTest {
 
     @Test
     void stuckChecksDoNotPileUp() throws Exception {
-        for (int check = 0; check < Survivors.MOST_CHECKS; check++) {
+        for (int check = 0; check < KilledProcesses.MOST_STUCK_RUNS; check++) {
             hangAndCancel("status");
         }
         assertThat(run("status", "0", SHORT).cause()).isEqualTo(Cause.TIMED_OUT);
-        assertThat(calls()).hasSize(Survivors.MOST_CHECKS);
+        assertThat(calls()).hasSize(KilledProcesses.MOST_STUCK_RUNS);
         storage.release();
         assertThat(run("status", "0", Duration.ZERO).exitCode()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"start, TIMED_OUT", "status, EXITED"})
+    void theNextRgmanagerKnowsWhatTheLastOneCouldNotKill(String operation, Cause stop) throws Exception {
+        hangAndCancel(operation);
+        runs = new AgentRuns(folder, folder.resolve("log"));
+        runs.endStrays(List.of(folder));
+        assertThat(run("stop", "0", SHORT).cause()).isEqualTo(stop);
+    }
+
+    @Test
+    void aStrayStartThatCannotBeKilledHoldsUpOnlyTheStopOfItsResource() throws Exception {
+        new ProcessBuilder("sh", "-c", "QUORATE_AGENT_CALL='start test:a' setsid " + folder + "/test.sh start hang &")
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
+        storage.awaitRequest();
+        runs.endStrays(List.of(folder));
+        assertThat(run("stop", "0", SHORT).cause()).isEqualTo(Cause.TIMED_OUT);
+        runs.start(WEB, new RunAgent("service:web/test:b", "test.sh", "test", "b", "stop", List.of("0"), 0, Map.of(),
+                Duration.ZERO), ends::add);
+        assertThat(ended().exitCode()).isZero();
     }
 
     private void hangAndCancel(String operation) throws Exception {

@@ -3,7 +3,7 @@ package org.quorate.rgmanager.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 class OutputExcerptTest {
     private static List<String> logged(String said) throws IOException {
         var lines = new ArrayList<String>();
-        OutputExcerpt.of(new StringReader(said), lines::add);
+        try (var excerpt = new OutputExcerpt(lines::add)) {
+            excerpt.write(said.getBytes(StandardCharsets.UTF_8));
+        }
         return lines;
     }
 

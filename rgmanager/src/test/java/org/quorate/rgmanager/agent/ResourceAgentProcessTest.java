@@ -30,7 +30,8 @@ class ResourceAgentProcessTest {
         assertThat(run(Duration.ZERO)).hasValue(7);
         assertThat(Files.readAllLines(folder.resolve("seen")))
                 .filteredOn(line -> !line.startsWith("PWD=") && !line.startsWith("_="))
-                .containsExactly("2 migrate there", "OCF_RESKEY_name=a b");
+                .containsExactly("2 migrate there", "OCF_RESKEY_name=a b",
+                "QUORATE_AGENT_CALL=migrate guest:g");
     }
 
     @Test

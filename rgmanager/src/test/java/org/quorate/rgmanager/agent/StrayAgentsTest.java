@@ -46,17 +46,17 @@ class StrayAgentsTest {
     void killsLeftoverAgentsAndTheirChildren() throws Exception {
         var agent = run("exit");
         long below = Long.parseLong(Files.readString(folder.resolve("below")).strip());
-        new StrayAgents(List.of(folder.resolve("elsewhere"))).end();
+        new StrayAgents(List.of(folder.resolve("elsewhere")), new Survivors()).end();
         assertThat(agent.isAlive()).as("it is no agent of these folders").isTrue();
-        new StrayAgents(List.of(folder)).end();
-        assertThat(agent.isAlive()).isFalse();
+        new StrayAgents(List.of(folder), new Survivors()).end();
+        assertThat(ProcessSession.lives(agent)).isFalse();
         ProcessHandle.of(below).ifPresent(process -> process.onExit().orTimeout(10, TimeUnit.SECONDS).join());
     }
 
     @Test
     void sparesUnrelatedProcesses() throws Exception {
         var agent = run("read never < " + folder + "/self; wait");
-        new StrayAgents(List.of(folder)).end();
+        new StrayAgents(List.of(folder), new Survivors()).end();
         assertThat(agent.isAlive()).isTrue();
     }
 }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.rgmanager.agent.HungStorage;
 import org.quorate.rgmanager.core.state.ServicesEffect.Notify;
 import org.quorate.rgmanager.core.trigger.EventTrigger.Subject;
 import org.quorate.rgmanager.core.trigger.Recipient;
@@ -55,6 +56,18 @@ class NotifierTest {
 
     private String content(String file) throws IOException {
         return Files.exists(root.resolve(file)) ? Files.readString(root.resolve(file)) : "";
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HANG; exit", "HANG & sleep 0.1"})
+    void aProcessThatCannotBeKilledDoesNotHoldUpTheNextNotice(String first) throws Exception {
+        try (var storage = new HungStorage(root)) {
+            var recipient = program(program("told", "if [ $event_text = first ]; then "
+                    + first.replace("HANG", storage.touch()) + "; else touch ROOT/second; fi"), 1);
+            notifier.tell(notice(recipient, "first"));
+            notifier.tell(notice(recipient, "second"));
+            await().atMost(SOON).until(() -> Files.exists(root.resolve("second")));
+        }
     }
 
     @ParameterizedTest

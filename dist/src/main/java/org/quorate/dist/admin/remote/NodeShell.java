@@ -2,16 +2,14 @@ package org.quorate.dist.admin.remote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import org.quorate.system.ChildProcess;
@@ -64,29 +62,21 @@ public record NodeShell(String name) {
     public Result run(String script, String input, Duration limit) {
         try {
             var child = start(script);
-            var out = read(child.process().getInputStream());
-            var err = read(child.process().getErrorStream());
+            var out = new ByteArrayOutputStream();
+            var err = new ByteArrayOutputStream();
+            child.copyOutputTo(out);
+            child.copyErrorsTo(err);
             // A script that ends without reading its input reports why by its exit status.
             child.feed(input, _ -> {});
             var status = child.await(limit);
-            return status.isPresent() ? new Result(status.getAsInt(), out.join(), err.join())
+            return status.isPresent() ? new Result(status.getAsInt(), out.toString(UTF_8), err.toString(UTF_8))
                     : new Result(NO_ANSWER, "", "not finished within " + limit.toSeconds() + " s");
-        } catch (IOException | CompletionException failed) {
+        } catch (IOException failed) {
             return new Result(1, "", failed.getMessage());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return new Result(1, "", "interrupted");
         }
-    }
-
-    private static CompletableFuture<String> read(InputStream stream) {
-        return CompletableFuture.supplyAsync(() -> {
-            try (stream) {
-                return new String(stream.readAllBytes(), UTF_8);
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
-            }
-        }, Thread.ofPlatform().daemon()::start);
     }
 
     private boolean isLocal() throws IOException {
