@@ -73,6 +73,11 @@ final class Cycles {
         return !now.isBefore(deadline());
     }
 
+    /** Whether the cycle that ends now follows failed ones, or has itself hung for so long. */
+    boolean endsOutage(Duration hang, Moment now) {
+        return errors > 0 || !now.isBefore(start.plus(hang));
+    }
+
     /** Whether the latest cycle began more than the timeout ago: its I/O hangs, or the daemon was not scheduled. */
     boolean isStalled(Moment now) {
         return start.plus(timeout).isBefore(now);

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
@@ -23,6 +25,8 @@ final class DiskPeers {
     private final SortedMap<NodeId, Long> evictions = new TreeMap<>();
     /** Consecutive reads that lacked a member which writes to a quorum disk. Kept while that node is away. */
     private final SortedMap<NodeId, Integer> notOnThisDisk = new TreeMap<>();
+    /** The silent nodes whose postponed eviction has been logged. */
+    private final SortedSet<NodeId> spared = new TreeSet<>();
 
     DiskPeers(NodeId self, QuorumDiskConfig.Timing timing) {
         this.self = self;
@@ -81,9 +85,18 @@ final class DiskPeers {
         return notOnThisDisk.keySet().stream().filter(node -> notOnThisDisk.get(node) >= timing.tko()).findFirst();
     }
 
-    void evictFailed(Epoch epoch, boolean allowKill, List<QdiskEffect> effects) {
+    /** Evicts the nodes that have gone silent, except those for which the caller still waits. */
+    void evictFailed(Epoch epoch, boolean allowKill, Predicate<PeerRecord> awaited, List<QdiskEffect> effects) {
         peers.forEach((node, peer) -> {
             if (!peer.hasFailed()) {
+                spared.remove(node);
+                return;
+            }
+            if (!evictions.containsKey(node) && awaited.test(peer)) {
+                if (spared.add(node)) {
+                    effects.add(new QdiskEffect.Warn("Node " + node + " is not evicted yet: this node has just been"
+                            + " without the disk too; waiting up to " + SharedFault.GRACE.toSeconds() + " s"));
+                }
                 return;
             }
             if (evictions.put(node, peer.block().incarnation()) == null) {

@@ -16,6 +16,8 @@ final class PeerRecord {
     private Moment changed;
     /** Successful reads since {@code changed}. Our own failures never count against a peer. */
     private int misses;
+    /** Like {@code misses}, but never forgiven, and counted on after {@code expired}. */
+    private int silentReads;
     /** Writes seen of the block's incarnation. */
     private int seen;
     /** The latest start of the peer's cmand that any of its blocks has named. */
@@ -43,6 +45,7 @@ final class PeerRecord {
             var timeout = block.timeout().isZero() ? timing.timeout() : block.timeout();
             expired = misses >= timing.tko() && !cycleStart.isBefore(changed.plus(timeout));
         }
+        silentReads = newer.isPresent() ? 0 : Math.min(silentReads, Integer.MAX_VALUE - 1) + 1;
         unreadable = read.isEmpty();
         newer.ifPresent(next -> {
             seen = next.incarnation() == block.incarnation() ? Math.min(seen + 1, timing.tkoUp()) : 0;
@@ -63,6 +66,10 @@ final class PeerRecord {
 
     StatusBlock block() {
         return block;
+    }
+
+    int silentReads() {
+        return silentReads;
     }
 
     boolean changedWithin(Duration time, Moment now) {

@@ -27,6 +27,7 @@ public final class QuorumDisk {
     private final Heuristics heuristics;
     private final Election election;
     private final Leases leases;
+    private final SharedFault sharedFault;
     /** The latest configuration, for votes and reactions; changes with {@code nodes}. */
     private QuorumDiskConfig live;
     /** The nodes of the latest configuration. */
@@ -43,6 +44,8 @@ public final class QuorumDisk {
     private boolean hadScore;
     /** Consecutive cycles in which this node had lost its score while another had its own. */
     private int cyclesOutscored;
+    /** Whether the other nodes may have had the same fault since this node lost its score; false while it has it. */
+    private boolean scoreLossShared;
     /** Whether the first interval has begun. */
     private boolean started;
     /** Whether this node has joined cmand's group, which it does after its first successful write. */
@@ -69,6 +72,7 @@ public final class QuorumDisk {
         heuristics = new Heuristics(initial.heuristics());
         election = new Election(timing);
         leases = new Leases(deviceName, now);
+        sharedFault = new SharedFault(timing, now);
         incarnation = random.nextLong() | 1;
     }
 
@@ -146,6 +150,11 @@ public final class QuorumDisk {
         if (cycles.isOverdue(now)) {
             peers.forgiveMisses();
         }
+        // A slow start also makes the first cycles overdue, and says nothing about the disk.
+        if (cycles.endsOutage(timing.interval().multipliedBy(2), now)
+                || cycles.isOverdue(now) && state != DiskState.INITIALIZING) {
+            sharedFault.diskReturned(now);
+        }
         cycles.succeeded(effects);
         if (cycles.written().isEmpty() && blocks.containsKey(self)) {
             peers.inherit(blocks.get(self));
@@ -178,12 +187,34 @@ public final class QuorumDisk {
             election.advance(peers, arbitration(now), cycles.start(), effects);
         }
         if (election.isMaster()) {
-            peers.evictFailed(partition.epoch(), live.reactions().allowKill(), effects);
+            peers.evictFailed(partition.epoch(), live.reactions().allowKill(), peer -> isAwaited(peer, now), effects);
         }
-        // If all nodes lose their score, as when the router they ping is down, rebooting them all helps nobody.
-        cyclesOutscored = hadScore && !hasScore() && !peers.candidates().isEmpty() ? cyclesOutscored + 1 : 0;
-        if (live.reactions().reboot() && cyclesOutscored > timing.tko()) {
+        rebootIfOutscored(now, effects);
+    }
+
+    /** Whether a silent node may only be the last one to get the disk back. */
+    private boolean isAwaited(PeerRecord peer, Moment now) {
+        return sharedFault.diskWasAway(now) && sharedFault.covers(peer.silentReads()) && isHeard(peer.block());
+    }
+
+    private boolean isHeard(StatusBlock peer) {
+        return partition.reachable().contains(peer.node());
+    }
+
+    /** If all nodes lose their score, as when the router they ping is down, rebooting them all helps nobody. */
+    private void rebootIfOutscored(Moment now, List<QdiskEffect> effects) {
+        boolean lost = hadScore && !hasScore();
+        var fit = peers.candidates();
+        scoreLossShared = lost && (scoreLossShared || fit.isEmpty() || sharedFault.diskWasAway(now));
+        cyclesOutscored = lost && !fit.isEmpty() ? cyclesOutscored + 1 : 0;
+        if (!live.reactions().reboot() || cyclesOutscored <= timing.tko()) {
+            return;
+        }
+        if (!scoreLossShared || !sharedFault.covers(cyclesOutscored) || !fit.stream().allMatch(this::isHeard)) {
             end(new QdiskEffect.Reboot("the score is insufficient " + score() + " and another node's is not"), effects);
+        } else if (cyclesOutscored == timing.tko() + 1) {
+            effects.add(new QdiskEffect.Warn("Not rebooting yet: the other nodes have just had a fault too; waiting"
+                    + " up to " + SharedFault.GRACE.toSeconds() + " s for the score"));
         }
     }
 

@@ -3,6 +3,7 @@ package org.quorate.qdisk.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,66 @@ class QuorumDiskTest {
         pass(20);
         assertThat(one.hasVotes()).isTrue();
         assertThat(one.history() + two.history()).doesNotContain("Reboot", "evicted");
+    }
+
+    @ParameterizedTest(name = "{0} for {1} s, and {2} s more on node 2")
+    @CsvSource(delimiter = '|', textBlock = """
+        # fault of both | for | node 2 is later by | node 2 is removed
+          DISK_STALLS   | 15  | 6                  | false
+          DISK_STALLS   | 15  | 55                 | false
+          DISK_STALLS   | 3   | 20                 | false
+          DISK_STALLS   | 300 | 55                 | false
+          DISK_STALLS   | 15  | 63                 | true
+          DISK_STALLS   | 0   | 7                  | true
+          DISK_FAILS    | 1   | 55                 | false
+          DISK_FAILS    | 15  | 63                 | true
+          PAUSED        | 15  | 20                 | false
+          NO_SCORE      | 15  | 55                 | false
+          NO_SCORE      | 300 | 55                 | false
+          NO_SCORE      | 15  | 65                 | true
+          NO_SCORE      | 0   | 10                 | true
+        """)
+    void aSharedFaultMayEndUpToAMinuteLaterOnOneNode(ScriptedNode.Fault fault, int both, int later, boolean removed) {
+        endUnevenly(fault, both);
+        pass(later);
+        two.faults().clear();
+        pass(80);
+        assertThat(one.hasVotes()).isTrue();
+        assertThat(one.history()).doesNotContain("Reboot");
+        assertThat(one.history().contains("Kill[") || two.history().contains("Reboot[")).isEqualTo(removed);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DISK_STALLS", "NO_SCORE"})
+    void aNodeThatIsNoLongerHeardGetsNoExtraTime(ScriptedNode.Fault fault) {
+        endUnevenly(fault, 15);
+        pass(20);
+        assertThat(one.history() + two.history()).contains("waiting up to 60 s").doesNotContain("Kill[", "Reboot[");
+        one.hears(List.of(new NodeId(1)));
+        two.hears(List.of(new NodeId(2)));
+        pass(2);
+        assertThat(one.history() + two.history()).containsAnyOf("Kill[node=n2", "Reboot[why=the score");
+    }
+
+    @Test
+    void aFlappingDiskDoesNotProlongTheWaitForEver() {
+        endUnevenly(ScriptedNode.Fault.DISK_FAILS, 15);
+        for (int flap = 0; flap < 4; flap++) {
+            pass(20);
+            one.faults().add(ScriptedNode.Fault.DISK_FAILS);
+            pass(1);
+            one.faults().clear();
+        }
+        assertThat(one.history()).contains("Node 2 evicted");
+    }
+
+    /** Gives both nodes a fault, and ends it on node 1. */
+    private void endUnevenly(ScriptedNode.Fault fault, int seconds) {
+        start("");
+        one.faults().add(fault);
+        two.faults().add(fault);
+        pass(seconds);
+        one.faults().clear();
     }
 
     @Test

@@ -30,10 +30,12 @@ final class ScriptedNode {
     private final Set<Fault> faults = EnumSet.noneOf(Fault.class);
     /** Log lines and actions, each with its second. */
     private final List<String> history = new ArrayList<>();
+    private final List<QdiskEffect.RunCycle> stalled = new ArrayList<>();
     private Moment now = Moment.START;
     private Moment votesEnd = Moment.START;
 
-    enum Fault { DISK_FAILS, DISK_HANGS, WRITES_LOST, NO_SCORE, CMAND_HANGS, PAUSED }
+    /** DISK_HANGS loses the cycle for good; DISK_STALLS completes it when the fault ends. */
+    enum Fault { DISK_FAILS, DISK_HANGS, DISK_STALLS, WRITES_LOST, NO_SCORE, CMAND_HANGS, PAUSED }
 
     ScriptedNode(int id, String attributes, SortedMap<NodeId, StatusBlock> disk) {
         this(id, attributes, disk, Moment.START);
@@ -44,11 +46,16 @@ final class ScriptedNode {
         now = start;
         var random = new Random(id + Moment.START.until(start).toMillis());
         core = new QuorumDisk(new NodeId(id), cluster(attributes), "disk", random, now);
+        hears(BOTH);
+        timers.add(new QdiskEffect.WakeAt(now, new QdiskEvent.IntervalPassed()));
+    }
+
+    /** Tells it which of the two members its cmand reaches. */
+    void hears(List<NodeId> reachable) {
         var members = BOTH.stream().map(node -> new Member(node, new NodeName("n" + node), 1, 1, 1,
                 new TreeMap<>(Map.of(CmanRequest.LeaseDevice.GROUP, 1L)), List.of(), 0)).toList();
         on(new QdiskEvent.PartitionChanged(new CmanReply.Partition(
-                new Epoch(1, members, true, 2, 2, List.of(), List.of(), List.of()), BOTH)));
-        timers.add(new QdiskEffect.WakeAt(now, new QdiskEvent.IntervalPassed()));
+                new Epoch(1, members, true, 2, 2, List.of(), List.of(), List.of()), reachable)));
     }
 
     static ClusterConfig cluster(String attributes) {
@@ -67,6 +74,9 @@ final class ScriptedNode {
 
     void advanceTo(Moment moment) {
         now = moment;
+        if (!stalled.isEmpty() && !faults.contains(Fault.DISK_STALLS)) {
+            cycle(stalled.removeFirst().write()).ifPresent(this::on);
+        }
         var due = timers.stream().filter(timer -> !faults.contains(Fault.PAUSED) && !now.isBefore(timer.when()))
                 .toList();
         timers.removeAll(due);
@@ -78,6 +88,7 @@ final class ScriptedNode {
         for (var effect : core.on(event, now)) {
             switch (effect) {
                 case QdiskEffect.WakeAt timer -> timers.add(timer);
+                case QdiskEffect.RunCycle cycle when faults.contains(Fault.DISK_STALLS) -> stalled.add(cycle);
                 case QdiskEffect.RunCycle(var write) -> cycle(write).ifPresent(answers::add);
                 case QdiskEffect.RunHeuristic(var index, _) ->
                     answers.add(new QdiskEvent.HeuristicEnded(index, !faults.contains(Fault.NO_SCORE), "failed"));
