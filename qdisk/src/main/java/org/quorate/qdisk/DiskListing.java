@@ -5,7 +5,6 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.quorate.qdisk.disk.DeviceScan;
@@ -21,13 +20,13 @@ record DiskListing(Paths paths, PrintStream out, PrintStream err) {
      * @throws IOException if there is none
      */
     void print(Optional<String> label, Optional<Path> only, boolean withBlocks) throws IOException {
-        var scan = only.map(path -> new DeviceScan(DeviceScan.probe(path).stream().toList(), List.of()))
-                .orElseGet(() -> DeviceScan.of(paths));
+        var scan = only.map(DeviceScan::of).orElseGet(() -> DeviceScan.of(paths));
         scan.unanswered().forEach(device -> err.println("mkqdisk: " + device + " does not answer; check the storage"));
         var disks = label.map(scan::labelled).orElse(scan.disks());
         if (disks.isEmpty()) {
             throw new IOException("no quorum disk" + label.map(text -> " with label '" + text + "'").orElse("")
-                    + " found; run as root, and check that this node sees the shared storage");
+                    + " found" + scan.errorsText()
+                    + "; run as root, and check that this node sees the shared storage");
         }
         for (var disk : disks) {
             printHeader(disk.path(), disk.header());

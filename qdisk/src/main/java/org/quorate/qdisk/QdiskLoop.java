@@ -23,6 +23,7 @@ import org.quorate.qdisk.core.QdiskEffect;
 import org.quorate.qdisk.core.QdiskEvent;
 import org.quorate.qdisk.core.QuorumDisk;
 import org.quorate.qdisk.core.StatusBlock;
+import org.quorate.qdisk.disk.DiskReopening;
 import org.quorate.qdisk.disk.SharedDisk;
 import org.quorate.system.Rebooter;
 import org.quorate.time.Clock;
@@ -41,6 +42,7 @@ final class QdiskLoop implements Closeable {
     private final QuorumDiskConfig initial;
     private final QuorumDisk core;
     private final SharedDisk disk;
+    private final DiskReopening reopening;
     private final CoreLoop<QdiskEvent, QdiskEffect> loop;
     private final HeuristicRuns heuristics;
     private final StatusFile statusFile;
@@ -60,6 +62,9 @@ final class QdiskLoop implements Closeable {
         this.initial = initial;
         this.core = core;
         this.disk = disk;
+        reopening = new DiskReopening(context.paths(), disk,
+                initial.label().isPresent() ? Optional.empty() : Optional.of(disk.path()),
+                task -> Thread.ofPlatform().daemon().name("reopen").start(task));
         loop = new CoreLoop<>(Qdiskd.NAME, this::decide, this::carryOut, Clock.MONOTONIC);
         heuristics = new HeuristicRuns(loop::tell);
         statusFile = new StatusFile(context.paths());
@@ -107,7 +112,7 @@ final class QdiskLoop implements Closeable {
 
     private QdiskEvent cycle(Optional<StatusBlock> write) {
         try {
-            return new QdiskEvent.DiskRead(disk.cycle(write));
+            return new QdiskEvent.DiskRead(reopening.cycle(write, Clock.MONOTONIC.now()));
         } catch (IOException failed) {
             return new QdiskEvent.DiskFailed(failed.getMessage());
         }

@@ -3,14 +3,11 @@ package org.quorate.qdisk.disk;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.quorate.api.cman.NodeId;
@@ -21,17 +18,30 @@ import org.quorate.qdisk.core.StatusBlock;
 public final class BlockDevice implements Closeable {
     private static final int TYPE_MASK = 0170000;
     private static final int TYPE_BLOCK = 0060000;
+    /** EPERM and EACCES. */
+    private static final Set<Integer> DENIED = Set.of(1, 13);
+    /** ENOENT, ENXIO, ENODEV and ENOMEDIUM: a device that has just gone, or a drive without a medium. */
+    private static final Set<Integer> ABSENT = Set.of(2, 6, 19, 123);
 
     private final Path path;
-    private final FileChannel channel;
+    private final DirectFile file;
     /** Room for both copies, aligned as direct I/O requires. */
     private final ByteBuffer buffer = ByteBuffer
             .allocateDirect(DiskLayout.COPIES * DiskLayout.COPY_BYTES + DiskLayout.BLOCK_BYTES)
             .alignedSlice(DiskLayout.BLOCK_BYTES);
 
-    private BlockDevice(Path path, FileChannel channel) {
+    /** A path that is absent, too small or closed to this user, as is normal for some of a machine's devices. */
+    static final class Unsuitable extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Unsuitable(String message) {
+            super(message);
+        }
+    }
+
+    private BlockDevice(Path path, DirectFile file) {
         this.path = path;
-        this.channel = channel;
+        this.file = file;
     }
 
     /**
@@ -41,40 +51,37 @@ public final class BlockDevice implements Closeable {
      */
     public static BlockDevice open(Path path, boolean writable) throws IOException {
         if (Files.notExists(path)) {
-            throw new IOException(path + " does not exist; check the path, and that this node sees the shared storage");
+            throw new Unsuitable(path + " does not exist; check the path, and that this node sees the shared storage");
         }
-        var channel = channel(path, writable);
-        long size = channel.size();
-        if (size < DiskLayout.MIN_BYTES) {
-            channel.close();
-            throw new IOException(path + " is too small: it has " + size + " bytes; use a device of at least 1 MiB");
+        var file = openFile(path, writable);
+        try {
+            long size = file.size();
+            if (size < DiskLayout.MIN_BYTES) {
+                throw new Unsuitable(path + " is too small: it has " + size + " bytes; use a device of at least 1 MiB");
+            }
+            return new BlockDevice(path, file);
+        } catch (IOException unusable) {
+            file.close();
+            throw unusable;
         }
-        return new BlockDevice(path, channel);
     }
 
-    private static FileChannel channel(Path path, boolean writable) throws IOException {
+    private static DirectFile openFile(Path path, boolean writable) throws IOException {
+        String denied = path + ": permission denied; run as root";
         try {
             if (!Files.isRegularFile(path) && !isBlockDevice(path)) {
-                throw new IOException(path + " is not a block device or a file; name a disk that all nodes share");
+                throw new Unsuitable(path + " is not a block device or a file; name a disk that all nodes share");
             }
-            return writable
-                    ? FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE,
-                            StandardOpenOption.DSYNC, direct())
-                    : FileChannel.open(path, StandardOpenOption.READ, direct());
-        } catch (AccessDeniedException denied) {
-            throw new IOException(path + ": permission denied; run as root", denied);
-        } catch (FileSystemException | UnsupportedOperationException refused) {
-            throw new IOException("cannot open " + path + " for direct I/O (" + refused.getMessage()
-                    + "); use a writable block device", refused);
-        }
-    }
-
-    /** O_DIRECT. By reflection, because the compiler's warning about this module cannot be suppressed. */
-    private static OpenOption direct() {
-        try {
-            return (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
-        } catch (ReflectiveOperationException missing) {
-            throw new UnsupportedOperationException("this Java lacks the module jdk.unsupported", missing);
+            return DirectFile.open(path, writable);
+        } catch (AccessDeniedException _) {
+            throw new Unsuitable(denied);
+        } catch (DirectFile.Failure refused) {
+            if (DENIED.contains(refused.errno())) {
+                throw new Unsuitable(denied);
+            }
+            String why = "cannot open " + path + " for direct I/O (" + refused.getMessage()
+                    + "); use a writable block device";
+            throw ABSENT.contains(refused.errno()) ? new Unsuitable(why) : new IOException(why, refused);
         }
     }
 
@@ -89,8 +96,8 @@ public final class BlockDevice implements Closeable {
         for (int copy = 0; copy < DiskLayout.COPIES; copy++) {
             var bytes = buffer.slice(copy * DiskLayout.COPY_BYTES, DiskLayout.COPY_BYTES);
             try {
-                if (channel.read(bytes, DiskLayout.offset(copy, 0)) == DiskLayout.COPY_BYTES) {
-                    copies.put(copy, bytes.clear());
+                if (file.read(bytes, DiskLayout.offset(copy, 0)) == DiskLayout.COPY_BYTES) {
+                    copies.put(copy, bytes);
                 }
             } catch (IOException failed) {
                 problem = failed.getMessage();
@@ -106,8 +113,8 @@ public final class BlockDevice implements Closeable {
     boolean startsWith(DiskHeader header) {
         var block = DiskLayout.block(buffer, 0);
         try {
-            return channel.read(block, 0) == DiskLayout.BLOCK_BYTES
-                    && DiskHeader.decode(block.clear()).equals(Optional.of(header));
+            return file.read(block, 0) == DiskLayout.BLOCK_BYTES
+                    && DiskHeader.decode(block).equals(Optional.of(header));
         } catch (IOException unreadable) {
             return false;
         }
@@ -133,8 +140,8 @@ public final class BlockDevice implements Closeable {
     void write(int copy, int block, ByteBuffer bytes) throws IOException {
         var aligned = DiskLayout.block(buffer, 0).put(bytes.duplicate()).flip();
         try {
-            while (aligned.hasRemaining()) {
-                channel.write(aligned, DiskLayout.offset(copy, block) + aligned.position());
+            if (file.write(aligned, DiskLayout.offset(copy, block)) != aligned.remaining()) {
+                throw new IOException("only a part of the block was written");
             }
         } catch (IOException failed) {
             throw new IOException("cannot write " + path + ": " + failed.getMessage() + "; check the storage", failed);
@@ -143,6 +150,6 @@ public final class BlockDevice implements Closeable {
 
     @Override
     public void close() throws IOException {
-        channel.close();
+        file.close();
     }
 }

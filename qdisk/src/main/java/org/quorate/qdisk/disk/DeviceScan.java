@@ -1,6 +1,7 @@
 package org.quorate.qdisk.disk;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +15,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.cman.NodeId;
 import org.quorate.system.Paths;
@@ -24,10 +27,12 @@ import org.quorate.system.Paths;
  *
  * @param disks      in the order of their names
  * @param unanswered devices that did not answer in time
+ * @param errors     one line for each device that could hold a quorum disk but could not be read
  */
-public record DeviceScan(List<Found> disks, List<Path> unanswered) {
+public record DeviceScan(List<Found> disks, List<Path> unanswered, List<String> errors) {
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final int DEFAULT_SECTOR_BYTES = 512;
+    private static final int ERRORS_SHOWN = 3;
     private static final String SYSFS = "sys/class/block";
 
     /** A quorum disk. */
@@ -57,8 +62,7 @@ public record DeviceScan(List<Found> disks, List<Path> unanswered) {
             reads.values().removeIf(CompletableFuture::isDone);
             var probes = new TreeMap<Path, CompletableFuture<Optional<Found>>>();
             for (var entry : list(paths.at(SYSFS))) {
-                // A path of a multipath device has that device as its holder, and must be used only through it.
-                if (list(entry.resolve("holders")).isEmpty()) {
+                if (!isHeld(entry)) {
                     var device = paths.at("dev").resolve(entry.getFileName().toString().replace('!', '/'));
                     var read = reads.computeIfAbsent(device, _ -> CompletableFuture.supplyAsync(
                             () -> prober.apply(device), Thread.ofPlatform().daemon().name("probe")::start));
@@ -67,14 +71,19 @@ public record DeviceScan(List<Found> disks, List<Path> unanswered) {
             }
             var disks = new ArrayList<Found>();
             var unanswered = new ArrayList<Path>();
+            var errors = new ArrayList<String>();
             probes.forEach((device, probe) -> {
                 try {
                     probe.join().ifPresent(disks::add);
-                } catch (CompletionException hangs) {
-                    unanswered.add(device);
+                } catch (CompletionException failed) {
+                    switch (failed.getCause()) {
+                        case TimeoutException _ -> unanswered.add(device);
+                        case UncheckedIOException unreadable -> errors.add(unreadable.getCause().getMessage());
+                        case Throwable other -> errors.add(device + ": " + other);
+                    }
                 }
             });
-            return new DeviceScan(disks, unanswered);
+            return new DeviceScan(disks, unanswered, errors);
         }
     }
 
@@ -83,14 +92,46 @@ public record DeviceScan(List<Found> disks, List<Path> unanswered) {
         return new Scanner(paths).scan();
     }
 
-    /** The quorum disk on one device or file; empty if it has none or cannot be read, as many devices cannot. */
-    public static Optional<Found> probe(Path path) {
+    /** Scans only this device or file. */
+    public static DeviceScan of(Path path) {
+        try {
+            return new DeviceScan(read(path).stream().toList(), List.of(), List.of());
+        } catch (IOException unreadable) {
+            return new DeviceScan(List.of(), List.of(), List.of(unreadable.getMessage()));
+        }
+    }
+
+    private static Optional<Found> probe(Path path) {
+        try {
+            return read(path);
+        } catch (BlockDevice.Unsuitable _) {
+            return Optional.empty();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    private static Optional<Found> read(Path path) throws IOException {
         try (var device = BlockDevice.open(path, false)) {
             var contents = device.read();
             return contents.header().map(header -> new Found(path, header, contents.blocks()));
-        } catch (IOException unreadable) {
-            return Optional.empty();
         }
+    }
+
+    /** Whether another device has claimed this one or the disk that it is a partition of, as multipath does. */
+    public static boolean isHeld(Paths paths, Path device) {
+        return isHeld(paths.at(SYSFS).resolve(device.getFileName()));
+    }
+
+    /** A path of a multipath device has that device as its holder, and must be used only through it. */
+    private static boolean isHeld(Path entry) {
+        return !list(entry.resolve("holders")).isEmpty()
+                || Files.exists(entry.resolve("partition")) && !list(entry.resolve("../holders")).isEmpty();
+    }
+
+    /** The first errors in brackets, for a message that no disk was found; empty if there were none. */
+    public String errorsText() {
+        return errors.stream().limit(ERRORS_SHOWN).map(error -> " (" + error + ")").collect(Collectors.joining());
     }
 
     /** The disks with this label. */
@@ -107,7 +148,7 @@ public record DeviceScan(List<Found> disks, List<Path> unanswered) {
         var matches = labelled(label).stream().map(Found::path).toList();
         if (matches.isEmpty()) {
             throw new IOException("Unable to match label '" + label + "' to any device"
-                    + (unanswered.isEmpty() ? "" : " (no answer from " + unanswered + ")")
+                    + (unanswered.isEmpty() ? "" : " (no answer from " + unanswered + ")") + errorsText()
                     + "; list the disks with mkqdisk -L, or create one with mkqdisk -c DEVICE -l " + label);
         }
         if (matches.size() > 1) {

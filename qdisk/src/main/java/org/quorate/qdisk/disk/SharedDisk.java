@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.quorate.api.cman.NodeId;
 import org.quorate.qdisk.core.StatusBlock;
 import org.slf4j.Logger;
@@ -17,9 +18,12 @@ import org.slf4j.LoggerFactory;
 public final class SharedDisk implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(SharedDisk.class);
 
-    private final Path path;
-    private final BlockDevice device;
     private final DiskHeader header;
+    /** Changes with {@code device}; any thread may read it. */
+    private volatile Path path;
+    private BlockDevice device;
+    /** The last block that was written completely. */
+    private Optional<StatusBlock> lastWritten = Optional.empty();
     private Duration lastCycle = Duration.ZERO;
     private long totalNanos;
     private long cycles;
@@ -88,6 +92,7 @@ public final class SharedDisk implements Closeable {
             var average = Duration.ofNanos(totalNanos / Math.max(1, cycles));
             var stored = new StoredBlock(write.get(), Instant.now(), lastCycle, average);
             device.writeBoth(write.get().node().number(), stored.encode(header.id()));
+            lastWritten = write;
         }
         var blocks = new TreeMap<NodeId, StatusBlock>();
         readAndRepair().blocks().forEach((node, stored) -> blocks.put(node, stored.status()));
@@ -95,6 +100,24 @@ public final class SharedDisk implements Closeable {
         totalNanos += lastCycle.toNanos();
         cycles++;
         return blocks;
+    }
+
+    /**
+     * A test for this very disk under any name. A snapshot or clone has the same header, but lacks the latest write.
+     * Any thread may use the result.
+     */
+    Predicate<DeviceScan.Found> identity() {
+        var written = lastWritten;
+        return found -> found.header().equals(header) && written.map(block -> found.blocks().containsKey(block.node())
+                && found.blocks().get(block.node()).status().counter() >= block.counter()).orElse(true);
+    }
+
+    /** Goes on through another device, and returns the former one for the caller to close. */
+    BlockDevice moveTo(Path newPath, BlockDevice newDevice) {
+        var former = device;
+        path = newPath;
+        device = newDevice;
+        return former;
     }
 
     private DiskContents readAndRepair() throws IOException {

@@ -1,6 +1,7 @@
 package org.quorate.qdisk.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.system.Paths;
 
 class DeviceScanTest {
+    @Test
+    void aMissingLabelIsExplainedByDevicesThatCouldNotBeRead(@TempDir Path root) throws IOException {
+        Files.createDirectories(root.resolve("sys/class/block/sda"));
+        Files.createDirectories(root.resolve("sys/class/block/empty-drive"));
+        // A regular file whose file system has no direct I/O.
+        Files.createSymbolicLink(Files.createDirectory(root.resolve("dev")).resolve("sda"), Path.of("/proc/version"));
+        assertThatThrownBy(() -> DeviceScan.of(new Paths(root)).only("q"))
+                .hasMessageContaining("sda for direct I/O (Invalid argument)").hasMessageNotContaining("empty-drive");
+    }
+
     @Test
     void repeatedScansReadAHungDeviceOnlyOnce(@TempDir Path root) throws IOException {
         Files.createDirectories(root.resolve("sys/class/block/sda"));
