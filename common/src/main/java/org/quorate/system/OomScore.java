@@ -11,18 +11,15 @@ import java.util.List;
  */
 final class OomScore {
     private static final Path CHOOM = Path.of("/usr/bin/choom");
-    private static final List<String> RESET = Files.isExecutable(CHOOM) ? resetFor(own()) : List.of();
+    /** Never lowers the score: that needs a privilege, without which choom(1) would not run the command. */
+    private static final List<String> RESET = own() < 0 && Files.isExecutable(CHOOM)
+            ? List.of(CHOOM.toString(), "-n", "0", "--") : List.of();
 
     private OomScore() {}
 
     /** The words to put before a child's command; none if this process is not protected. */
     static List<String> reset() {
         return RESET;
-    }
-
-    /** Only raises the score: lowering it needs a privilege, and choom(1) would not run the command without. */
-    static List<String> resetFor(int adjustment) {
-        return adjustment < 0 ? List.of(CHOOM.toString(), "-n", "0", "--") : List.of();
     }
 
     private static int own() {
