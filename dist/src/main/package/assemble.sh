@@ -16,7 +16,9 @@ lib=$tree/usr/lib/quorate
 rm -rf "$tree"
 mkdir -p "$tree"
 cp -R "$dist/src/main/tree/." "$tree"
-chmod 755 "$lib/launch"
+# SELinux labels programs by their directory. The link keeps the old path working.
+install -D -m 755 "$lib/launch" "$tree/usr/libexec/quorate/launch"
+ln -sf ../../libexec/quorate/launch "$lib/launch"
 
 # The launcher knows how to find a JDK: with it as with any program of the suite, the classes being elsewhere still.
 JAVA=$(JAVA_HOME="${JAVA_HOME:-}" sh "$dist/src/main/package/java.sh" "$lib/launch")
@@ -86,14 +88,14 @@ while read -r name kind _ main; do
         continue
     fi
     case $kind in
-        fence) ln -s ../../../lib/quorate/launch "$tree/usr/share/quorate/fence/$name" ;;
+        fence) ln -s ../../../libexec/quorate/launch "$tree/usr/share/quorate/fence/$name" ;;
         inner) ln -s launch "$lib/$name" ;;
-        *) ln -s ../lib/quorate/launch "$tree/usr/sbin/$name" ;;
+        *) ln -s ../libexec/quorate/launch "$tree/usr/sbin/$name" ;;
     esac
 done < "$lib/programs"
 # Debian's fence-agents has a program of that name in usr/sbin, which speaks to another fenced and would replace this one.
 mkdir -p "$tree/usr/local/sbin"
-ln -s ../../lib/quorate/launch "$tree/usr/local/sbin/fence_ack_manual"
+ln -s ../../libexec/quorate/launch "$tree/usr/local/sbin/fence_ack_manual"
 
 sh "$dist/src/main/package/libdlm.sh" "$source" "$tree"
 

@@ -5,6 +5,18 @@ export QUORATE_REHEARSAL
 mkdir -p $QUORATE_REHEARSAL
 quietly() { timeout 180 "$@" </dev/null || echo "rehearse: $*: status $?"; }
 
+# make_cache FILE COMMAND...: the list "finished" names the caches that were written completely.
+make_cache() {
+    cache=$1
+    shift
+    if timeout 180 "$@" </dev/null && [ -s "$cache" ]; then
+        echo "$cache" >> finished
+    else
+        echo "rehearse: $cache was not made"
+        rm -f "$cache"
+    fi
+}
+
 play() {
     for s in ccsd cman fenced rgmanager; do quietly /etc/init.d/$s start; done
     quietly ccs_tool status
@@ -42,7 +54,7 @@ cd /var/training
 # train CACHE CLASS-LIST GROUPS
 train() {
     rm -rf /run/cluster/ccs_test        # so that its first descriptor is 0
-    quietly env QUORATE_REHEARSAL= "QUORATE_JAVA_OPTS=-XX:AOTCacheOutput=$1" \
+    make_cache "$1" env QUORATE_REHEARSAL= "QUORATE_JAVA_OPTS=-XX:AOTCacheOutput=$1" \
         /usr/lib/quorate/rehearsal "$2" org.quorate.tools.TrainingCommands $3
 }
 train tools.aot tools.list 'status config'
@@ -57,13 +69,13 @@ stop
 for list in *.seen; do
     grep -v -e '^#' -e 'source:' "$list" | sed 's/ id: [0-9]*$//' | awk '!seen[$0]++'
 done | awk '++seen[$0] == (/^@lambda-form-invoker/ ? 1 : 4)' > daemons.list
-quietly env QUORATE_REHEARSAL= \
+make_cache daemons.jsa env QUORATE_REHEARSAL= \
     QUORATE_JAVA_OPTS="-Xshare:dump -XX:SharedClassListFile=daemons.list -XX:SharedArchiveFile=daemons.jsa" cmand -f
 
 # Now that this archive exists, each daemon writes its layer when it exits, after it has removed its pid file.
 quietly /etc/init.d/ricci start
 play
-daemons=$(cat /run/cluster/*.pid)
+daemons=$(cd /run/cluster && grep -H . *.pid)
 quietly /etc/init.d/ricci stop
 stop
-for pid in $daemons; do quietly tail --pid "$pid" -s 0.1 -f /dev/null; done
+for daemon in $daemons; do make_cache "${daemon%.pid:*}.jsa" tail --pid "${daemon#*:}" -s 0.1 -f /dev/null; done

@@ -24,7 +24,7 @@ set_tree_aside() {
         rm /etc/$file
     done
     for link in /usr/sbin/fence_ack_manual /usr/local/sbin/fence_ack_manual; do
-        [ "$(readlink -f $link)" != $lib/launch ] || rm $link
+        [ "$(readlink -f $link)" != "$(readlink -f $lib/launch)" ] || rm $link
     done
     : > $saved/unfinished
     echo "quorate: replacing a copied tree; its files from /etc are saved in $saved"
@@ -96,7 +96,7 @@ before_remove() {
     fi
     [ ! -d /run/systemd/system ] || systemctl stop quorate.target fence_check.timer 2>/dev/null || :
     [ $format != rpm ] || disable_at_boot
-    rm -rf $lib/aot $lib/contents $lib/jdk $lib/trained /var/lib/cluster/programs
+    rm -rf $lib/aot $lib/aot.new $lib/contents $lib/contents.new $lib/jdk $lib/trained /var/lib/cluster/programs
 }
 
 after_remove() {

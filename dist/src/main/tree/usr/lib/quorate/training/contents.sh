@@ -11,4 +11,6 @@ for file in *.jar aot/*; do
     [ ! -f "$file" ] || set -- "$@" "$file"
 done
 { cat "$@" | sha256sum | cut -c 1-16; cksum "$@"; } > contents.new
+sync contents.new
 mv contents.new contents
+sync .

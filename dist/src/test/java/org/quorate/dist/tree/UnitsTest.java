@@ -42,6 +42,14 @@ class UnitsTest {
                 .allSatisfy(setting -> assertThat(units).contains("$" + setting));
     }
 
+    /** With SELinux, a program in /usr/lib would stay in systemd's own domain, which may not open our files. */
+    @Test
+    void daemonsStartFromLibexec() throws IOException {
+        for (String daemon : List.of("ccsd", "cmand", "dlmd", "fenced", "qdiskd", "rgmanager", "ricci", "luci")) {
+            assertThat(TREE.resolve("usr/sbin").resolve(daemon).toRealPath()).startsWith(TREE.resolve("usr/libexec"));
+        }
+    }
+
     private static List<String> names(Path folder) throws IOException {
         try (var files = Files.list(folder)) {
             return files.map(file -> file.getFileName().toString()).sorted().toList();
