@@ -16,14 +16,27 @@ if ! echo '#include <pthread.h>' | ${CC:-cc} -E - >/dev/null 2>&1; then
 fi
 
 compile() {
-    ${CC:-cc} -std=gnu11 -D_GNU_SOURCE -O2 -Wall -Wextra -fstack-protector-strong -fPIC -pthread \
+    ${CC:-cc} -std=gnu11 -D_GNU_SOURCE -O2 -Wall -Wextra -fstack-protector-strong -fPIC -pthread -s \
         frame.c handle.c locks.c default.c "$@"
 }
 
-mkdir -p "$lib" "$tree/usr/include/quorate" "$tree/usr/sbin"
+mkdir -p "$lib/pkgconfig" "$tree/usr/include/quorate" "$tree/usr/sbin"
 compile -shared -Wl,-soname,libdlm.so.3 -o "$lib/libdlm.so.3"
 compile -shared -Wl,-soname,libdlm_lt.so.3 -DLIBDLM_LT -o "$lib/libdlm_lt.so.3"
 compile dlm_lock.c "-DVERSION=\"$version\"" -o "$tree/usr/sbin/dlm_lock"
-ln -sf libdlm.so.3 "$lib/libdlm.so"
-ln -sf libdlm_lt.so.3 "$lib/libdlm_lt.so"
+for name in dlm dlm_lt; do
+    chmod 644 "$lib/lib$name.so.3"
+    ln -sf "lib$name.so.3" "$lib/lib$name.so"
+    # Version is that of the original whose interface this has: configure scripts compare it.
+    cat > "$lib/pkgconfig/lib$name.pc" <<END
+libdir=\${pcfiledir}/..
+includedir=\${libdir}/../../../include/quorate
+
+Name: lib$name
+Description: Client library of Quorate's lock manager
+Version: 4.1.0
+Cflags: -I\${includedir}
+Libs: -L\${libdir} -Wl,-rpath,\${libdir} -l$name
+END
+done
 cp libdlm.h "$tree/usr/include/quorate"

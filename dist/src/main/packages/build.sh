@@ -64,6 +64,17 @@ if ! "$jdk/bin/jlink" -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 --add-modules
     rm -rf "$stage/quorate-runtime"
 fi
 
+for package in $(ls "$stage"); do
+    mkdir -p "$stage/$package/deb/usr/share/doc/$package"
+    gzip -9n > "$stage/$package/deb/usr/share/doc/$package/changelog.Debian.gz" <<END
+quorate ($version) unstable; urgency=medium
+
+  * See /usr/share/doc/quorate/CHANGELOG.md.
+
+ -- $maintainer  $(date -u -R -d "$timestamp")
+END
+done
+
 "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR \
     -cp "$target/classes:$(cat "$target/packager.classpath")" \
     org.quorate.dist.packaging.Packager "$source" "$target/packages" "$version" "$timestamp" "$maintainer"
