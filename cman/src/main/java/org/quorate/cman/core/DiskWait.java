@@ -26,10 +26,7 @@ final class DiskWait {
 
     /** Whether the agreement would end quorum although a member stands by for votes that would keep it. */
     boolean postpones(Agreement agreement, Moment now) {
-        var quorum = agreement.votes().quorum();
-        return me.epoch().quorate() && !quorum.reached() && agreement.votes().device() == 0
-                && quorum.present() + me.settings().disk().votes() >= quorum.needed()
-                && deadline.map(now::isBefore).orElse(true);
+        return me.epoch().quorate() && agreement.needsDisk(me.settings()) && deadline.map(now::isBefore).orElse(true);
     }
 
     List<MembershipEffect> begin(Moment now) {

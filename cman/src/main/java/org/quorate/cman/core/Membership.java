@@ -53,6 +53,7 @@ public final class Membership {
     private final AdmissionWait waiting = new AdmissionWait();
     private final DiskLease disk;
     private final DiskWait diskWait;
+    private final MergeWait mergeWait;
     private final Rounds rounds;
     private final Ordering ordering = new Ordering();
     private final EpochConfirmation confirmation;
@@ -69,6 +70,7 @@ public final class Membership {
         me = new LocalMember(self, settings);
         disk = new DiskLease(me);
         diskWait = new DiskWait(me);
+        mergeWait = new MergeWait(me);
         rounds = new Rounds(me, waiting, disk);
         confirmation = new EpochConfirmation(me, ordering);
         requests = new ClientRequests(me, ordering, complaints);
@@ -104,7 +106,9 @@ public final class Membership {
             case LeaveOverdue() -> departing.leaveOverdue();
             case DeviceOverdue() -> device.overdue(now);
             case MembershipEvent.DiskOverdue() -> diskWait.overdue(now);
+            case MembershipEvent.MergeOverdue() -> mergeWait.overdue(now);
         });
+        effects.addAll(rounds.followState(now));
         effects.addAll(rounds.followDisk(now));
         effects.addAll(installAgreed(now));
         if (me.newsToTell() && rounds.completed()) {
@@ -191,9 +195,14 @@ public final class Membership {
     }
 
     private List<MembershipEffect> installAgreed(Moment now) {
-        return rounds.agreed()
-                .map(agreement -> diskWait.postpones(agreement, now) ? diskWait.begin(now) : install(agreement, now))
-                .orElse(List.of());
+        return rounds.agreed().map(agreement -> installOrPostpone(agreement, now)).orElse(List.of());
+    }
+
+    private List<MembershipEffect> installOrPostpone(Agreement agreement, Moment now) {
+        if (diskWait.postpones(agreement, now)) {
+            return diskWait.begin(now);
+        }
+        return mergeWait.postpones(agreement, now) ? mergeWait.begin(agreement, now) : install(agreement, now);
     }
 
     /** Brings into force what the members have agreed on, and hears again what came too early for it. */
@@ -201,6 +210,7 @@ public final class Membership {
         confirmation.install(agreement.nodes());
         ordering.install(rounds.epochOf(agreement), agreement.nodes(), me.self().id());
         var effects = new ArrayList<>(me.install(agreement));
+        mergeWait.epochInstalled();
         effects.addAll(diskWait.epochInstalled());
         effects.addAll(requests.epochInstalled(agreement));
         effects.addAll(departing.epochInstalled());
@@ -252,11 +262,13 @@ public final class Membership {
                 effects.addAll(departing.subscribed(asked.client(), hasSay));
                 yield effects;
             }
-            case CmanRequest.JoinGroup(var group, var stateful) -> thenTell(
-                    requests.joinGroup(asked, group, stateful), now);
+            case CmanRequest.JoinGroup(var group, var stateful) -> requests.joinGroup(asked, group, stateful);
             case CmanRequest.LeaveGroup(var group) -> requests.leaveGroup(asked, group);
-            case CmanRequest.HoldState(var group, var held) -> thenTell(
-                    requests.holdState(asked, group, held), now);
+            case CmanRequest.HoldState(var group, var held) -> requests.holdState(asked, group, held);
+            case CmanRequest.ReportServices(var running) -> {
+                me.runs(running);
+                yield List.of();
+            }
             case CmanRequest.Send send -> requests.send(asked, send);
             case CmanRequest.SendConfirmed send -> confirmation.hold(asked, send, now);
             case CmanRequest.ReportFenced report -> requests.reportFenced(asked, report);
@@ -278,11 +290,5 @@ public final class Membership {
             // Of the network alone, and answered there.
             case CmanRequest.AwaitQuiet _, CmanRequest.ReportOff _ -> List.of();
         };
-    }
-
-    private List<MembershipEffect> thenTell(List<MembershipEffect> effects, Moment now) {
-        var all = new ArrayList<>(effects);
-        all.addAll(rounds.stateTaken(now));
-        return all;
     }
 }

@@ -119,8 +119,12 @@ final class Rounds {
             return false;
         }
         var admission = Admission.of(nodes);
-        return admission.admitted().stream().anyMatch(n -> n.peer().equals(me.self().peer()))
-                && Agreement.of(admission, me.settings()).quorate();
+        if (admission.admitted().stream().noneMatch(n -> n.peer().equals(me.self().peer()))) {
+            return false;
+        }
+        var agreement = Agreement.of(admission, me.settings());
+        // Only the disk's master reports its votes. They pass to a node that stands by once the master is gone.
+        return agreement.quorate() || me.epoch().quorate() && agreement.needsDisk(me.settings());
     }
 
     List<MembershipEffect> hear(Peer from, Info info, Moment now) {
@@ -158,7 +162,7 @@ final class Rounds {
     }
 
     /** What was said of this node in an exchange that goes on is wrong as soon as it holds state. */
-    List<MembershipEffect> stateTaken(Moment now) {
+    List<MembershipEffect> followState(Moment now) {
         boolean wrong = exchange.mine() != null && !exchange.completed()
                 && me.holdsState() && !exchange.mine().node().stateful();
         return wrong ? next(now) : List.of();

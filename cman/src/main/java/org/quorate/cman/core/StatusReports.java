@@ -48,7 +48,8 @@ final class StatusReports {
                 me.epoch().number(), me.expected(), me.deviceVotes(), me.localVotes().votes(), flags, subscribers + 1,
                 ports, self.name().name(), self.id().number(), self.multicast(), self.addresses(),
                 me.epoch().withVictims(me.knowledge().victims()),
-                waiting.refusal().map(r -> "admission: " + r.why()).orElseGet(() -> waitsFor(me)), diskWarning(me));
+                waiting.refusal().map(r -> "admission: " + r.why()).orElseGet(() -> waitsFor(me)), diskWarning(me),
+                true);
     }
 
     /** What it means for a survivor that the configured quorum disk gives no votes here; empty while it does. */
@@ -119,7 +120,7 @@ final class StatusReports {
                 .mapToInt(Settings.ConfiguredNode::votes)
                 .findFirst()
                 .orElse(0);
-        boolean fenced = standing.settled() > 0 && !standing.how().equals("member");
+        boolean fenced = standing.fenced();
         return new CmanReply.Node(id.number(), name.name(), state(me, member),
                 me.since(name),
                 member.map(Member::votes).orElse(configuredVotes),

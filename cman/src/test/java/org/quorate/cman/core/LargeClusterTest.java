@@ -37,7 +37,7 @@ class LargeClusterTest {
                 7, 7, 1, NODES, false, -1, 65, List.of(), true, true, true, 40, 40, 40, 40, last,
                 last.stream().map(_ -> 39L).toList(), 3, groups, List.of("192.168.110." + id), 1, standings(),
                 NodeReport.RULES, true, false, 1, last.stream().map(_ -> 1).toList(),
-                List.of(), CommandedVotes.NONE);
+                List.of(), CommandedVotes.NONE, List.of(), 2);
     }
 
     private static List<FailureRecord> standings() {

@@ -40,7 +40,8 @@ class MembershipScenariosTest {
     /** Every reason that membership can give. */
     private static final List<String> REASONS = List.of(
             "quorate with", "not quorate with", " failed", " left", " joined", " is absent",
-            "needs no fencing", " is fenced (agent, by node ", " is fenced (override, by node ",
+            "rejoined without state", "rejoined before its locks were given away", "nodes for quorum are back",
+            " is fenced (agent, by node ", " is fenced (override, by node ",
             "killed by node 1 because it has rejoined the cluster with existing state",
             "must exit: it has rejoined the cluster with existing state", "by cman_tool kill",
             "its cluster is ", "its cluster.conf has version", "node id 1 is already used by",
@@ -174,6 +175,7 @@ class MembershipScenariosTest {
                 case "leaves-group" -> new CmanRequest.LeaveGroup(words[1]);
                 case "holds" -> new CmanRequest.HoldState(words[1], true);
                 case "releases" -> new CmanRequest.HoldState(words[1], false);
+                case "runs" -> new CmanRequest.ReportServices(Integer.parseInt(words[1]));
                 case "sends" -> new CmanRequest.Send(words[1], Long.parseLong(words[2]), 0, words[3].getBytes(
                         StandardCharsets.US_ASCII));
                 case "sends-confirmed" -> new CmanRequest.SendConfirmed(words[1], Long.parseLong(words[2]),

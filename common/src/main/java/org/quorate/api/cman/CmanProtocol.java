@@ -29,7 +29,8 @@ public final class CmanProtocol {
                     .with(19, CmanRequest.ReportOff.class)
                     .with(20, CmanRequest.LeaseDevice.class)
                     .with(21, CmanRequest.AwaitPartition.class)
-                    .with(22, CmanRequest.SendConfirmed.class),
+                    .with(22, CmanRequest.SendConfirmed.class)
+                    .with(23, CmanRequest.ReportServices.class),
             new Messages<CmanReply>()
                     .with(1, CmanReply.Done.class)
                     .with(2, CmanReply.Status.class)

@@ -29,6 +29,7 @@ public sealed interface CmanReply {
      * @param waitsFor        what is missing until this node is admitted, or its epoch quorate, in words; empty when
      *                        nothing is
      * @param warning         the consequences of a quorum disk that is configured and gives no votes; else empty
+     * @param countsServices  whether this cmand knows {@link CmanRequest.ReportServices}
      */
     record Status(
             String state,
@@ -48,7 +49,8 @@ public sealed interface CmanReply {
             List<String> addresses,
             Epoch present,
             String waitsFor,
-            String warning) implements CmanReply {
+            String warning,
+            boolean countsServices) implements CmanReply {
         public Status {
             waitsFor = waitsFor == null ? "" : waitsFor;
             warning = warning == null ? "" : warning;
@@ -60,7 +62,7 @@ public sealed interface CmanReply {
                 List<Integer> ports, String nodeName, int nodeId, List<String> multicast, List<String> addresses,
                 Epoch present, String waitsFor) {
             this(state, configVersion, clusterName, clusterId, epoch, expectedVotes, deviceVotes, nodeVotes, flags,
-                    subsystems, ports, nodeName, nodeId, multicast, addresses, present, waitsFor, "");
+                    subsystems, ports, nodeName, nodeId, multicast, addresses, present, waitsFor, "", false);
         }
 
         /** The status of a node that waits for nothing. */
@@ -76,7 +78,7 @@ public sealed interface CmanReply {
         public Status waitingFor(String what) {
             return new Status(state, configVersion, clusterName, clusterId, epoch, expectedVotes, deviceVotes,
                     nodeVotes, flags, subsystems, ports, nodeName, nodeId, multicast, addresses, present, what,
-                    warning);
+                    warning, countsServices);
         }
     }
 

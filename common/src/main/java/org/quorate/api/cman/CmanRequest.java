@@ -32,6 +32,12 @@ public sealed interface CmanRequest {
     record HoldState(String group, boolean held) implements CmanRequest {}
 
     /**
+     * Says how many services run on this node; of two partitions that cannot merge, the one with more goes on. Told,
+     * not asked, and only to a cmand whose status says that it counts them.
+     */
+    record ReportServices(int running) implements CmanRequest {}
+
+    /**
      * Sends to a group; told, not asked. Dropped where {@code epoch} is not the present one.
      *
      * @param to 0 for all members, or one node's id

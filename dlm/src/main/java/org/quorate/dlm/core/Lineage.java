@@ -8,7 +8,9 @@ import org.quorate.dlm.core.message.PeerMessage;
 
 /**
  * Which epoch's knowledge the dlmds of a new epoch begin with. Dlmds that have been apart may each have gone through
- * epochs of their own; only on one side can there be locks, since cman lets nobody come back with state.
+ * epochs of their own. If several of them hold locks, cmand has merged partitions of which none was quorate without
+ * the others. Their locks are compatible, but each has chosen masters of its own, so all begin anew: they forget
+ * masters and directory, and report their locks as after the loss of every master.
  *
  * @param basis   the epoch, {@link BaseEpoch#NONE} where all begin anew
  * @param isMixed whether some have to forget what they knew
@@ -18,9 +20,9 @@ record Lineage(BaseEpoch basis, boolean isMixed) {
         var holders = here.stream().filter(PeerMessage.Here::holding).toList();
         var veterans = here.stream().filter(one -> !one.opened().equals(BaseEpoch.NONE)).toList();
         if (!holders.isEmpty()) {
-            var basis = common(here, holders);
-            assert basis.isPresent() : "locks are held that were granted in different courses of events: " + here;
-            return new Lineage(basis.get(), !veterans.stream().allMatch(one -> shares(one, basis.get())));
+            return common(here, holders)
+                    .map(basis -> new Lineage(basis, !veterans.stream().allMatch(one -> shares(one, basis))))
+                    .orElseGet(() -> new Lineage(BaseEpoch.NONE, true));
         }
         var basis = common(here, veterans);
         return veterans.isEmpty() ? new Lineage(BaseEpoch.NONE, false)

@@ -246,10 +246,14 @@ final class LocalLocks {
         push(lock);
     }
 
-    /** Whatever this node knew of masters is of a course of events that the others do not share; it holds nothing. */
+    /**
+     * Forgets all masters, since the other dlmds know different ones. Granted locks are reported to new masters with
+     * their queued conversions. A queued request is made again, as its master may stay and not know it.
+     */
     void forgetMasters() {
         locks.values().forEach(lock -> lock.master = null);
-        List.copyOf(locks.values()).stream().filter(lock -> lock.phase == Phase.QUEUED).forEach(this::askAgain);
+        List.copyOf(locks.values()).stream()
+                .filter(lock -> lock.phase == Phase.QUEUED && lock.granted == LockMode.IV).forEach(this::askAgain);
     }
 
     /** The master answers. */

@@ -279,7 +279,6 @@ final class Recovery {
     }
 
     private void reset() {
-        assert !localLocks.holdsAny() : "locks are held here of which the others cannot know";
         masters.reset();
         localLocks.forgetMasters();
         directory.rebuild(new LinkedHashMap<>(), List.of(), List.of());

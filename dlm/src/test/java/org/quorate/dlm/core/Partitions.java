@@ -68,12 +68,26 @@ final class Partitions {
         }
     }
 
-    /** Two partitions hear each other again: of one of them the nodes are told to die. */
+    /** A switch fails: no node hears another. */
+    void isolateAll() {
+        daemons.note("all nodes part");
+        var all = partitions.stream().flatMap(TreeSet::stream).toList();
+        partitions.clear();
+        all.forEach(node -> partitions.add(new TreeSet<>(List.of(node))));
+        partitions.forEach(this::install);
+    }
+
+    /** Two partitions hear each other again: they merge, or the nodes of one are told to die. */
     void heal() {
         if (partitions.size() > 1) {
             var one = chance.oneOf(partitions);
             var other = chance.oneOf(partitions);
-            if (one != other) {
+            if (one != other && cman.mayMerge(one, other)) {
+                daemons.note("nodes " + one + " merge with " + other);
+                partitions.removeIf(partition -> partition == other);
+                one.addAll(other);
+                install(one);
+            } else if (one != other) {
                 var dies = one.size() < other.size() ? one : other;
                 partitions.remove(dies);
                 List.copyOf(dies).forEach(node -> daemons.powerOff(node, "is told to die"));

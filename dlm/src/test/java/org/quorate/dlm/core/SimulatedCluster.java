@@ -65,6 +65,8 @@ final class SimulatedCluster {
             deliver();
         } else if (what < 963) {
             partitions.crashAny();
+        } else if (what < 965) {
+            partitions.isolateAll();
         } else if (what < 970) {
             partitions.split();
         } else if (what < 977) {

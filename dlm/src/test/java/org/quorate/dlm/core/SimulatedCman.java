@@ -29,6 +29,7 @@ final class SimulatedCman {
         boolean inGroup;
         boolean formed;
         Epoch installed = Epoch.NONE;
+        Epoch lastQuorate = Epoch.NONE;
         final SortedMap<NodeId, Long> failed = new TreeMap<>();
         final SortedMap<NodeId, Long> fenced = new TreeMap<>();
         final ArrayDeque<LockEvent> untold = new ArrayDeque<>();
@@ -114,8 +115,19 @@ final class SimulatedCman {
             node.fenced.putAll(fenced);
             node.formed |= formed || quorate;
             node.installed = epoch(node, members, number, quorate, victims);
+            node.lastQuorate = quorate ? node.installed : node.lastQuorate;
             node.untold.add(new LockEvent.EpochInstalled(node.installed));
         }
+    }
+
+    /** Whether no node of either partition has been quorate without one of the other. */
+    boolean mayMerge(Collection<NodeId> one, Collection<NodeId> other) {
+        return one.stream().allMatch(a -> other.stream().allMatch(b -> lastQuorumHad(a, b) && lastQuorumHad(b, a)));
+    }
+
+    private boolean lastQuorumHad(NodeId node, NodeId other) {
+        return nodes.get(node).lastQuorate.member(other)
+                .filter(member -> member.incarnation() == nodes.get(other).incarnation).isPresent();
     }
 
     private Epoch epoch(Node node, SortedSet<NodeId> ids, long number, boolean quorate, List<Victim> victims) {

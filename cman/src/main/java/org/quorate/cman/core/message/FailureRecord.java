@@ -39,6 +39,11 @@ public record FailureRecord(
         return failedAt > settled;
     }
 
+    /** Whether its last settled failure ended in fencing, and not in its return. */
+    public boolean fenced() {
+        return settled > 0 && !how.equals("member");
+    }
+
     public FailureRecord merge(FailureRecord other) {
         var settledLater = other.settled > settled ? other : this;
         var leftLater = other.left > left ? other : this;

@@ -46,6 +46,8 @@ import org.quorate.wire.Positional;
  * @param lastVotes      the same of each of the last members
  * @param out            nodes whose votes are not expected any more
  * @param commanded      the votes of epoch {@code lastQuorate}, if a command changed them or the quorum
+ * @param lastQuorum     the members of the last quorate epoch that this start installed; left out if that is its last
+ * @param services       the number of services that run on it
  */
 public record NodeReport(
         Peer peer,
@@ -81,9 +83,13 @@ public record NodeReport(
         int counted,
         List<Integer> lastVotes,
         List<NodeName> out,
-        CommandedVotes commanded) {
+        CommandedVotes commanded,
+        List<Start> lastQuorum,
+        int services) {
+    /** The first rules by which partitions with state can merge. */
+    public static final int MERGING_RULES = 2;
     /** What this version knows. */
-    public static final int RULES = 1;
+    public static final int RULES = MERGING_RULES;
     private static final Comparator<Start> BY_ID = Comparator.comparing(Start::id);
 
     public NodeReport {
@@ -95,6 +101,7 @@ public record NodeReport(
         lastVotes = lastVotes == null ? List.of() : List.copyOf(lastVotes);
         out = out == null ? List.of() : List.copyOf(out);
         commanded = commanded == null ? CommandedVotes.NONE : commanded;
+        lastQuorum = lastQuorum == null ? List.of() : List.copyOf(lastQuorum);
         standings = standings == null ? List.of() : List.copyOf(standings);
     }
 
@@ -137,6 +144,17 @@ public record NodeReport(
         var start = other.start();
         int place = Collections.binarySearch(lastMembers, start, BY_ID);
         return place >= 0 && lastMembers.get(place).equals(start) ? place : -1;
+    }
+
+    /** Whether that start of that node was a member of the last quorate epoch that this one installed. */
+    public boolean lastQuorumHad(NodeReport other) {
+        return quorate ? lastHad(other) : lastQuorum.contains(other.start());
+    }
+
+    /** Whether it knows that this start of that node was fenced, or declared to be off. */
+    public boolean knowsFenced(NodeReport other) {
+        return !lastHad(other) && standings.stream().anyMatch(s -> s.name().equals(other.name)
+                && s.lost() >= other.incarnation && s.fenced() && !s.victim());
     }
 
     /** Whether it knows that this start of that node ended uncleanly, whatever came of that. */

@@ -58,6 +58,13 @@ public record Agreement(
         return votes.quorum().reached() && waits == QuorumWait.NONE;
     }
 
+    /** Whether the members lack quorum, and one of them stands by for the quorum disk's votes that would give it. */
+    public boolean needsDisk(Settings settings) {
+        var quorum = votes.quorum();
+        return !quorum.reached() && votes.device() == 0
+                && quorum.present() + settings.disk().votes() >= quorum.needed();
+    }
+
     /** The votes to remember across a restart. */
     public CommandedVotes commanded(Settings settings) {
         if (!quorate()) {
@@ -116,7 +123,7 @@ public record Agreement(
                     .forEach(s -> knowledge.change(s.id(), s.name(),
                             known -> known.failed(s.id(), s.failedAt(), s.lost())));
         }
-        // Whoever is a member holds nothing from before: it started anew, or held nothing, or has not failed at all.
+        // A member needs no fencing: it started anew, holds nothing, or holds only what nobody else was given.
         for (var node : sides.survivors()) {
             if (knowledge.isVictim(node.name())) {
                 knowledge.change(node.id(), node.name(),

@@ -61,6 +61,12 @@ public final class LocalMember {
     private long informed;
     /** Whether this node, or a member it has met, has been quorate since its start; never reset. */
     private boolean formed;
+    /** The members of the last quorate epoch installed here; empty before the first. */
+    private List<Start> lastQuorum = List.of();
+    /** Whether dlmd may have granted a lock since this node started; never reset. See {@link #holdsState}. */
+    private boolean mayGrant;
+    /** The number of services that run here, as rgmanager last reported it. */
+    private int services;
     /** Whether this node, or a member it has met, has seen all configured nodes in one epoch. */
     private boolean whole;
     /** What keeps {@link #epoch} inquorate apart from its votes; never ALL_NODES together with {@link #whole}. */
@@ -146,11 +152,17 @@ public final class LocalMember {
     }
 
     /**
-     * Whether this node may hold what another one must not be given. Nothing is granted without quorum, so a lockspace
-     * that was opened before the node found its cluster is no reason to fence it on arrival.
+     * Whether this node may hold what another one must not be given. An open lockspace alone is no reason to fence it
+     * on arrival: dlmd grants nothing without quorum, nor on a node that has been alone since its start and has not
+     * fenced any of the absent nodes yet.
      */
     public boolean holdsState() {
-        return formed && groups.stateful();
+        return mayGrant && groups.stateful();
+    }
+
+    /** Records how many services run here. The next exchange tells the others, so it is no news. */
+    public void runs(int count) {
+        services = count;
     }
 
     public NodeReport describe() {
@@ -162,7 +174,7 @@ public final class LocalMember {
                 epoch.quorate(), seen, lastQuorate, informed, epoch.number(), starts, lastTold, since(self.name()),
                 groups.joinings(), self.addresses(), self.joinedAtMillis(), knowledge.all(), NodeReport.RULES, whole,
                 waitForAll, localVotes.counted(), epoch.members().stream().map(Member::votes).toList(),
-                localVotes.out(), commanded);
+                localVotes.out(), commanded, epoch.quorate() ? List.of() : lastQuorum, services);
     }
 
     /** Tells the shell when this node begins or ceases to hold state. */
@@ -196,6 +208,7 @@ public final class LocalMember {
     public List<MembershipEffect> learn(FailureRecord standing) {
         var before = knowledge.copy();
         knowledge.merge(List.of(standing));
+        mayGrant |= epoch.quorate() && before.isVictim(standing.name()) && !knowledge.isVictim(standing.name());
         return fencedSince(before);
     }
 
@@ -220,6 +233,10 @@ public final class LocalMember {
                 .orElseThrow());
         whole = agreement.whole();
         formed |= agreement.quorate() || agreement.nodes().stream().anyMatch(NodeReport::formed);
+        if (agreement.quorate()) {
+            lastQuorum = starts;
+            mayGrant |= starts.size() > 1 || knowledge.victims().isEmpty();
+        }
         for (var node : agreement.nodes()) {
             lastHeard.put(node.name(), node);
             since.put(node.name(), node.since() == 0 ? agreement.number() : node.since());
@@ -268,11 +285,16 @@ public final class LocalMember {
                 .toList();
     }
 
-    private static MembershipEffect fenced(NodeId id, FailureRecord s) {
-        return new TellSubscribers(new CmanEvent.NodeFenced(id, s.name(), s.settled(), s.how(),
-                s.by() > 0 ? new NodeId(s.by()) : id), s.how().equals("member")
-                        ? s.name() + " needs no fencing: it rejoined without state"
-                        : s.name() + " is fenced (" + s.how() + ", by node " + s.by() + ")");
+    private MembershipEffect fenced(NodeId id, FailureRecord s) {
+        var event = new CmanEvent.NodeFenced(id, s.name(), s.settled(), s.how(), s.by() > 0 ? new NodeId(s.by()) : id);
+        if (s.fenced()) {
+            return new TellSubscribers(event, s.name() + " is fenced (" + s.how() + ", by node " + s.by() + ")");
+        }
+        var heard = lastHeard.get(s.name());
+        boolean kept = heard != null && heard.stateful() && heard.incarnation() <= s.lost()
+                && heard.lastQuorumHad(lastHeard.get(self.name()));
+        return new TellSubscribers(event, s.name() + " needs no fencing: it rejoined "
+                + (kept ? "before its locks were given away" : "without state"));
     }
 
     /** Nodes that this one has met since it started. */

@@ -79,4 +79,7 @@ public sealed interface MembershipEvent {
 
     /** The quorum disk's lease, or the wait for its decision, may have ended. */
     record DiskOverdue() implements MembershipEvent {}
+
+    /** The wait for the remaining nodes after an outage may have ended. */
+    record MergeOverdue() implements MembershipEvent {}
 }

@@ -1,0 +1,67 @@
+package org.quorate.cman.core;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.cman.NodeName;
+import org.quorate.cli.ShortList;
+import org.quorate.cman.core.message.NodeReport;
+import org.quorate.cman.core.quorum.Agreement;
+import org.quorate.cman.core.state.LocalMember;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.time.Moment;
+
+/**
+ * The wait for the remaining nodes after an outage that left no partition quorate. Links return one by one, and the
+ * first majority would fence healthy nodes that are a moment late. So its quorate epoch is postponed.
+ */
+final class MergeWait {
+    /** The wait, in token timeouts: a switch may take longer to open a port than a node takes to count as failed. */
+    private static final int TIMEOUTS = 2;
+
+    private final LocalMember me;
+    /** The end of the wait; present from the first postponed agreement until an epoch is installed. */
+    private Optional<Moment> deadline = Optional.empty();
+    /** The most nodes that a postponed agreement had; 0 without {@link #deadline}. */
+    private int returned;
+
+    MergeWait(LocalMember me) {
+        this.me = me;
+    }
+
+    /** Whether the agreement would restore quorum before all have returned. Each return extends the wait. */
+    boolean postpones(Agreement agreement, Moment now) {
+        return agreement.sides().reunited() && agreement.quorate()
+                && agreement.nodes().stream().noneMatch(NodeReport::quorate) && !awaited(agreement).isEmpty()
+                && (agreement.nodes().size() > returned || now.isBefore(deadline.orElseThrow()));
+    }
+
+    /** The members of the last quorate epoch that would be fenced. */
+    private static List<String> awaited(Agreement agreement) {
+        return agreement.nodes().stream().flatMap(node -> node.lastQuorum().stream()).map(NodeReport.Start::name)
+                .distinct().filter(agreement.knowledge()::isVictim).map(NodeName::name).toList();
+    }
+
+    List<MembershipEffect> begin(Agreement agreement, Moment now) {
+        if (agreement.nodes().size() <= returned) {
+            return List.of();
+        }
+        returned = agreement.nodes().size();
+        var limit = me.settings().silence().multipliedBy(TIMEOUTS);
+        deadline = Optional.of(now.plus(limit));
+        return List.of(new MembershipEffect.WakeAt(deadline.get(), new MembershipEvent.MergeOverdue()),
+                new MembershipEffect.Warn("enough nodes for quorum are back; waiting up to " + limit.toSeconds()
+                        + " s for " + ShortList.ofNodes(awaited(agreement)) + ", which would be fenced"));
+    }
+
+    /** At the deadline, asks for one more exchange. */
+    List<MembershipEffect> overdue(Moment now) {
+        deadline.filter(end -> !now.isBefore(end)).ifPresent(_ -> me.hasNews());
+        return List.of();
+    }
+
+    void epochInstalled() {
+        deadline = Optional.empty();
+        returned = 0;
+    }
+}
