@@ -1,5 +1,7 @@
 package org.quorate.agents;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.quorate.config.validation.ResourceNaming;
 import org.quorate.config.xml.Element;
 import org.quorate.fencing.AgentCatalogue;
@@ -26,6 +29,12 @@ public final class MissingPrograms {
 
     /** A person reads them, and members tell them each other. */
     private static final int MOST = 50;
+
+    /** As much as the kernel reads of a {@code #!} line. */
+    private static final int FIRST_LINE_BYTES = 256;
+    private static final Pattern BYTE_ORDER_MARK = Pattern.compile("\\xEF\\xBB\\xBF|\\xFF\\xFE|\\xFE\\xFF");
+    /** Perl ignores one after an option. */
+    private static final Pattern CARRIAGE_RETURN = Pattern.compile("#(?!.*perl -).*\r\n");
 
     private final InstalledAgents resourceAgents;
     private final OcfFolder ocf;
@@ -108,6 +117,28 @@ public final class MissingPrograms {
             };
             file.filter(path -> path.startsWith("/") && !Files.exists(Path.of(path)))
                     .ifPresent(path -> missing.putIfAbsent(path, called(part)));
+            file.filter(path -> part.name().equals("script") && path.startsWith("/"))
+                    .flatMap(path -> windowsTrait(Path.of(path))
+                            .map(trait -> "Unix version of " + path + " (" + trait + "; convert it with dos2unix)"))
+                    .ifPresent(what -> missing.putIfAbsent(what, called(part)));
+        }
+    }
+
+    /** The sign that a script was saved on Windows, which hides or spoils its {@code #!} line. */
+    private static Optional<String> windowsTrait(Path script) {
+        if (!Files.isRegularFile(script)) {
+            return Optional.empty();
+        }
+        try (var in = Files.newInputStream(script)) {
+            String start = new String(in.readNBytes(FIRST_LINE_BYTES), StandardCharsets.ISO_8859_1);
+            if (BYTE_ORDER_MARK.matcher(start).lookingAt()) {
+                return Optional.of("it begins with a byte order mark");
+            }
+            return CARRIAGE_RETURN.matcher(start).lookingAt()
+                    ? Optional.of("the first line ends with a carriage return") : Optional.empty();
+        } catch (IOException unreadable) {
+            // The validator may run as a user who cannot read it.
+            return Optional.empty();
         }
     }
 

@@ -90,6 +90,25 @@ class MissingProgramsTest {
                 .containsExactlyElementsOf(missing.equals("-") ? List.of() : List.of(missing));
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+        # a script                | the finding
+          ~#!/bin/sh CR LF~       | the first line ends with a carriage return
+          ~BOM #!/bin/sh LF~      | it begins with a byte order mark
+          ~#!/bin/sh LF : CR LF~  | -
+          ~#!/bin/perl -w CR LF~  | -
+        """)
+    void namesAScriptSavedOnWindows(String text, String trait) throws IOException {
+        program("job", text.replace("BOM ", "\uFEFF").replace(" CR", "\r").replace(" LF", "\n"));
+        var script = machine.resolve("job");
+        var root = file("<rm><service name='s'><script name='w' file='" + script + "'/></service></rm>").root();
+        var programs = new MissingPrograms(new InstalledAgents(machine.resolve("cluster")),
+                new OcfFolder(machine.resolve("ocf")), new AgentCatalogue(List.of()));
+        assertThat(programs.of(root.orElseThrow(), Optional.empty())).isEqualTo(trait.equals("-") ? List.of()
+                : List.of("Unix version of " + script + " (" + trait + "; convert it with dos2unix) for script \"w\""
+                        + " (line 1)"));
+    }
+
     @Test
     void limitsTheNumberOfFindings() {
         var types = IntStream.range(0, 70).mapToObj(number -> "<type" + number + " name='t'/>")
