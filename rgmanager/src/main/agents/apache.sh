@@ -48,6 +48,7 @@ XML
 kind=apache
 
 validate() {
+    instance_folder || return
     root=${OCF_RESKEY_server_root:-/etc/httpd}
     config=${OCF_RESKEY_config_file:-conf/httpd.conf}
     case $config in /*) ;; *) config=$root/$config ;; esac

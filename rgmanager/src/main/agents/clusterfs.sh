@@ -94,13 +94,11 @@ stop() {
         ocf_log info "$mountpoint stays mounted: $OCF_RESKEY_RGMANAGER_meta_refcnt other services on this node use it"
         return "$OCF_SUCCESS"
     fi
-    unmount_device || return "$OCF_ERR_GENERIC"
+    unmount_resource unmount_all || return "$OCF_ERR_GENERIC"
 }
 
 status() {
-    find_device || { remark "$OCF_RESKEY_device is not on this node"; return "$OCF_NOT_RUNNING"; }
-    find_mounts
-    check_mount
+    check_device
 }
 
-dispatch "$@"
+dispatch_mount 30 "$@"

@@ -140,7 +140,11 @@ check_before_mounting() {
 }
 
 stop() {
-    unmount_device && await_release || return "$OCF_ERR_GENERIC"
+    unmount_resource give_up_device || return "$OCF_ERR_GENERIC"
+}
+
+give_up_device() {
+    unmount_all && await_release
 }
 
 # await_release: until the kernel has done with the device, 3 s at the most. Another name space may still have it
@@ -173,9 +177,7 @@ is_in_use() {
 
 status() {
     ! ocf_is_true "${OCF_RESKEY_quick_status:-}" || quiet=yes
-    find_device || { remark "$OCF_RESKEY_device is not on this node"; return "$OCF_NOT_RUNNING"; }
-    find_mounts
-    check_mount
+    check_device
 }
 
-dispatch "$@"
+dispatch_mount 30 "$@"

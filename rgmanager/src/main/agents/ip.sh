@@ -158,7 +158,7 @@ validate() {
         inet | inet6) family=$OCF_RESKEY_family ;;
         *) case $address in *:*) family=inet6 ;; *) family=inet ;; esac ;;
     esac
-    [ "$family" = inet ] && width=32 || width=128
+    [ "$family" = inet ] && width=32 number=4 || width=128 number=6
     if ! words_of "$family" "$address"; then
         ocf_log err "\"${OCF_RESKEY_address:-}\" is not an address of family $family"
         return "$OCF_ERR_ARGS"
@@ -306,7 +306,7 @@ $1 "*) return 0 ;;
 
 # ---- Neighbours ----
 
-# taken: whether somebody else on the network answers for the address. The kernel is told to resolve it as if we
+# taken: whether another host on the network has the address. The kernel is told to resolve it as if we
 # wanted to talk to it; a holder on the same network answers within a millisecond, silence is taken as "free" after
 # 40, in one sleep: each is a process. (Tools that probe by themselves take a second for it.)
 taken() {
@@ -320,7 +320,43 @@ BATCH
     fi
     sleep 0.04
     answered || return 1
-    ocf_log err "$address is in use on the network of $device: $answer answers for it"
+    # Switches, routers and clouds answer on behalf of hosts, also of those that have given the address up.
+    probe_by_ping || probe_by_tcp || verdict=unknown
+    case $verdict in
+        alive) ocf_log err "$address is in use on the network of $device: $answer answers for it" ;;
+        unknown)
+            ocf_log err "$address may be in use on the network of $device: $answer answers for it;" \
+                "install ping, which tells a host from a proxy"
+            ;;
+        *)
+            ocf_log notice "$answer answers for $address on $device, but no host replies to $verdict; taking it over"
+            return 1
+            ;;
+    esac
+    return 0
+}
+
+# probe_by_ping: sets verdict to alive, or to what got no reply within 1 s. Fails if it cannot tell.
+probe_by_ping() {
+    command -v ping > /dev/null || return 1
+    # With a deadline, ping repeats its request until it has a reply.
+    ping -n -q -c 1 -i 0.2 -w 1 -I "$device" "$address" < /dev/null > /dev/null 2>&1
+    case $? in
+        0) verdict=alive ;;
+        1) verdict=ping ;;
+        *) return 1 ;;
+    esac
+}
+
+# probe_by_tcp: the same without ping. A host accepts or refuses a connection; firewalls rarely drop those for SSH.
+probe_by_tcp() {
+    # shellcheck disable=SC2016 # for bash to expand
+    reply=$(LC_ALL=C timeout 1 bash -c ': < "/dev/tcp/$0/22"' "$address" 2>&1 < /dev/null)
+    case $?:$reply in
+        0:* | *'Connection refused'*) verdict=alive ;;
+        124:* | *'No route to host'*) verdict='a connection to port 22 (ping would be more reliable)' ;;
+        *) return 1 ;;
+    esac
 }
 
 # answered: whether the resolution begun by taken has an answer; sets answer to the neighbour's hardware address.
@@ -395,6 +431,7 @@ link_suffices() {
 }
 
 start() {
+    equipped || return "$OCF_ERR_INSTALLED"
     survey || return "$OCF_ERR_GENERIC"
     if [ -n "$holder" ]; then
         link_suffices "$holder" || return "$OCF_ERR_GENERIC"
@@ -459,6 +496,7 @@ remove() {
 }
 
 stop() {
+    equipped || return "$OCF_ERR_INSTALLED"
     removed=no
     for attempt in 1 2 3; do
         survey || return "$OCF_ERR_GENERIC"
@@ -480,6 +518,7 @@ stop() {
 }
 
 status() {
+    equipped || return "$OCF_ERR_INSTALLED"
     survey || return "$OCF_ERR_GENERIC"
     if [ -z "$holder" ]; then
         ocf_log err "$address is not on any interface"
@@ -508,23 +547,11 @@ answers() {
     fi
 }
 
-# prepared ACTION: runs it once the attributes are understood and the tools are there.
-prepared() {
-    validate || return
-    [ "$family" = inet ] && number=4 || number=6
-    if ! command -v ip > /dev/null; then
-        ocf_log err "ip is not installed; install iproute2"
-        return "$OCF_ERR_INSTALLED"
-    fi
-    "$1"
+equipped() {
+    command -v ip > /dev/null && return
+    ocf_log err "ip is not installed; install iproute2"
+    return 1
 }
 
 set -f
-case ${1:-} in
-    start | stop) prepared "$1" ;;
-    status | monitor) prepared status ;;
-    restart) prepared stop && prepared start ;;
-    validate-all | verify-all) validate ;;
-    meta-data) meta_data ;;
-    *) unimplemented "${1:-}" ;;
-esac
+dispatch "$@"

@@ -1,9 +1,9 @@
 #!/bin/sh
 # lvm: a volume group, or one volume of it, that is active on one node at a time.
 #
-# The node that has it puts its own name on it as a tag, and activates only what has that tag: so a volume cannot become
-# active on a second node by mistake, as long as all nodes have volume_list in lvm.conf or autoactivation off. That the
-# other node is really gone is the care of rgmanager: its locks, and fencing.
+# The node that has it puts its own name on it as a tag, and activates only what has that tag. The start also makes sure
+# that no node activates it by itself at boot. That the other node is really gone is the care of rgmanager: its locks,
+# and fencing.
 case $0 in */*) . "${0%/*}/ocf-shellfuncs" ;; *) . ./ocf-shellfuncs ;; esac
 
 meta_data() {
@@ -12,7 +12,8 @@ meta_data() {
 <resource-agent version="rgmanager 2.0" name="lvm">
   <version>1.0</version>
   <longdesc lang="en">Activates a volume group or logical volume on shared storage. LVM tags restrict it to one
-    node.</longdesc>
+    node. The start turns its autoactivation off; before LVM 2.03.12, volume_list in lvm.conf must exclude
+    it.</longdesc>
   <shortdesc lang="en">A volume group or logical volume.</shortdesc>
   <parameters>
     <parameter name="name" primary="1">
@@ -135,6 +136,84 @@ change() {
     lvm "${kind}change" "$@" "$what" > /dev/null < /dev/null
 }
 
+# ---- Autoactivation: udev activates each group that appears, on every node that sees the disk ----
+
+# forbid_autoactivation: in the metadata on the disk, which holds for all nodes. LVM before 2.03.12 lacks that flag.
+forbid_autoactivation() {
+    flag=$(lvm "${kind}s" --noheadings -o "${kind}_autoactivation" --binary "$what" 2> /dev/null < /dev/null |
+        tr -d ' ')
+    [ "$flag" != 0 ] || return 0
+    if change --setautoactivation n 2> /dev/null; then
+        ocf_log notice "turned autoactivation of $what off, so that no node activates it at boot"
+        return 0
+    fi
+    if [ "$flag" = 1 ]; then
+        ocf_log err "cannot turn autoactivation off; try ${kind}change --setautoactivation n $what"
+        return "$OCF_ERR_GENERIC"
+    fi
+    is_excluded_by volume_list || is_excluded_by auto_activation_volume_list || {
+        ocf_log err "every node would activate $what at boot; on all nodes, set volume_list in lvm.conf to the local" \
+            "groups only, and rebuild the initramfs"
+        return "$OCF_ERR_CONFIGURED"
+    }
+}
+
+# is_excluded_by LIST: whether lvm.conf has that list, and it does not name the resource. It may name the node's tag.
+is_excluded_by() {
+    list=$(lvm dumpconfig "activation/$1" 2> /dev/null < /dev/null) || return 1
+    case $list in
+        *"\"$group\""* | *"\"$group/${volume:+$volume\"}"*) return 1 ;;
+        *"$1"*=*) return 0 ;;
+    esac
+    return 1
+}
+
+# ---- The kernel's view, which needs neither the disk nor the lvm program ----
+
+# mapped: prints the UUIDs of the device-mapper devices that have the resource's name, or had it at the start.
+mapped() {
+    # In a device's name, a single dash separates group and volume.
+    stem=$(echo "$what" | sed 's/-/--/g; s,/,-,')
+    started=$(cat "$record" 2> /dev/null)
+    for entry in /sys/block/dm-*/dm; do
+        { read -r name < "$entry/name" && read -r uuid < "$entry/uuid"; } || continue
+        case $kind:$uuid:$name in
+            vg:LVM-*:"$stem"-[!-]* | lv:LVM-*:"$stem") echo "$uuid" ;;
+            *:LVM-*) ! printf '%s\n' "$started" | grep -qxF "$uuid" || echo "$uuid" ;;
+        esac
+    done 2> /dev/null
+}
+
+# is_held: for watched.
+is_held() {
+    validate && { [ -e "$record" ] || [ -n "$(mapped)" ]; }
+}
+
+# progress: for watched. Deactivation has no cache to write back.
+progress() {
+    :
+}
+
+# may_be_active: for when LVM cannot say. If the kernel did not show it after the start either, nobody can.
+may_be_active() {
+    [ -n "$(mapped)" ] || [ -e "/dev/$what" ] || { [ -e "$record" ] && ! grep -q . "$record"; }
+}
+
+# ---- Actions ----
+
+# deactivate: fails with a message if a volume stays active.
+deactivate() {
+    # It may be in use for a moment by those who look at every new device.
+    for _ in 1 2 3 4 5; do
+        is_inactive && return
+        change -a n 2> /dev/null || sleep 0.5
+    done
+    is_inactive && return
+    complaint=$(lvm "${kind}change" -a n "$what" 2>&1 > /dev/null < /dev/null)
+    ocf_log err "$what is still active: $complaint"
+    return 1
+}
+
 start() {
     equipped || return "$OCF_ERR_INSTALLED"
     if ! ask "${kind}_name" | grep -q .; then
@@ -148,12 +227,20 @@ start() {
             return "$OCF_ERR_GENERIC"
             ;;
     esac
+    forbid_autoactivation || return
+    # Another node may have changed it since, and the kernel would go on with its old tables and pool metadata.
+    if ! is_tagged && ! is_inactive; then
+        ocf_log warning "$what was activated outside the cluster; deactivating it first"
+        deactivate || return "$OCF_ERR_GENERIC"
+    fi
     if ! own; then
         ocf_log err "cannot tag $what for this node"
         return "$OCF_ERR_GENERIC"
     fi
+    write_record "$(mapped)"
     # Whatever lvm.conf says: what bears our tag, and only that.
     change --config "activation { volume_list = [ \"@$owner\" ] }" -a y
+    write_record "$(mapped)"
     if ! is_active; then
         ocf_log err "cannot activate $what"
         return "$OCF_ERR_GENERIC"
@@ -162,25 +249,16 @@ start() {
 }
 
 stop() {
-    equipped || return "$OCF_ERR_INSTALLED"
-    if ! ask "${kind}_name" | grep -q .; then
-        # What this node cannot see it cannot write to, unless it was active when the disk went.
-        ! ls "/dev/$group/${volume:-}"* > /dev/null 2>&1 || {
-            ocf_log err "$what cannot be found, but /dev/$group is there"
-            restart_if_told deactivated
-            return "$OCF_ERR_GENERIC"
-        }
-        ocf_log info "$what not found on this node"
-        return "$OCF_SUCCESS"
+    if ! command -v lvm > /dev/null || ! ask "${kind}_name" | grep -q .; then
+        stop_unseen
+        return
     fi
-    # It may be in use for a moment by those who look at every new device.
-    for attempt in 1 2 3 4 5; do
-        is_inactive && break
-        change -a n 2> /dev/null || sleep 0.5
-    done
-    if ! is_inactive; then
-        complaint=$(lvm "${kind}change" -a n "$what" 2>&1 > /dev/null < /dev/null)
-        ocf_log err "$what is still active: $complaint"
+    if ! deactivate; then
+        restart_if_told deactivated
+        return "$OCF_ERR_GENERIC"
+    fi
+    if [ -n "$(mapped)" ]; then
+        ocf_log err "LVM calls $what inactive, but the kernel still has volumes of it; see dmsetup info -c"
         restart_if_told deactivated
         return "$OCF_ERR_GENERIC"
     fi
@@ -189,7 +267,19 @@ stop() {
         restart_if_told "given up"
         return "$OCF_ERR_GENERIC"
     fi
+    remove_record
     ocf_log info "deactivated $what"
+}
+
+# stop_unseen: the stop when LVM does not find it. Its disk, its name or lvm itself may have gone while it is active.
+stop_unseen() {
+    if may_be_active; then
+        ocf_log err "$what cannot be found, but may still be active; see dmsetup info -c"
+        restart_if_told deactivated
+        return "$OCF_ERR_GENERIC"
+    fi
+    remove_record
+    ocf_log info "$what not found on this node"
 }
 
 # restart_if_told WHAT: it cannot be that.
@@ -200,6 +290,10 @@ restart_if_told() {
 status() {
     equipped || return "$OCF_ERR_INSTALLED"
     if ! is_active; then
+        if [ "$active" -eq 0 ] && [ -n "$(mapped)" ]; then
+            ocf_log err "LVM does not show $what as active, but the kernel still has it"
+            return "$OCF_ERR_GENERIC"
+        fi
         ocf_log err "$what is not active"
         return "$OCF_NOT_RUNNING"
     fi
@@ -207,6 +301,15 @@ status() {
         ocf_log err "$what is active, but not tagged for this node: its tags are \"$(ask "${kind}_tags")\""
         return "$OCF_ERR_GENERIC"
     fi
+    # An earlier version has started it. That is no reason to fail it, but other nodes may boot before its next start.
+    if [ ! -e "$record" ]; then
+        write_record "$(mapped)"
+        forbid_autoactivation || :
+    fi
 }
 
-dispatch "$@"
+name_record "lvm:${OCF_RESKEY_vg_name:-}/${OCF_RESKEY_lv_name:-}"
+case ${1:-} in
+    stop) watched 30 prepared stop ;;
+    *) dispatch "$@" ;;
+esac

@@ -44,6 +44,7 @@ XML
 kind=mysql
 
 validate() {
+    instance_folder || return
     config=${OCF_RESKEY_config_file:-/etc/my.cnf}
 }
 

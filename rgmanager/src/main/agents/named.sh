@@ -49,6 +49,7 @@ XML
 kind=named
 
 validate() {
+    instance_folder || return
     config=${OCF_RESKEY_config_file:-/etc/named.conf}
     work=${OCF_RESKEY_named_working_dir:-/var/named}
 }

@@ -142,6 +142,10 @@ release() {
     :
 }
 
+identify() {
+    :
+}
+
 start() {
     free_to_mount shared || return "$OCF_ERR_GENERIC"
     [ -z "$already" ] || return "$OCF_SUCCESS"
@@ -153,12 +157,11 @@ stop() {
         ocf_log debug "$mountpoint stays mounted: no_unmount is set"
         return "$OCF_SUCCESS"
     fi
-    unmount_all || return "$OCF_ERR_GENERIC"
+    unmount_resource unmount_all || return "$OCF_ERR_GENERIC"
 }
 
 status() {
-    find_mounts
     check_mount
 }
 
-dispatch "$@"
+dispatch_mount $((patience + 30)) "$@"

@@ -89,6 +89,7 @@ validate() {
             return "$OCF_ERR_ARGS"
             ;;
     esac
+    name_record "nfsclient:$target:$path"
 }
 
 # An IPv6 address is written in brackets.
@@ -109,27 +110,44 @@ options() {
     esac
 }
 
+equipped() {
+    command -v exportfs > /dev/null && return
+    ocf_log err "there is no exportfs on this node; install the NFS server"
+    return 1
+}
+
+# recall: exportfs lists an export by its client's canonical name, and sooner or later by its real path. Both can
+# change, so the start records them. Sets started_path, and replaces target.
+recall() {
+    { read -r started_path && read -r listed; } 2> /dev/null < "$record" && target=$listed
+}
+
 start() {
-    if ! command -v exportfs > /dev/null; then
-        ocf_log err "there is no exportfs on this node; install the NFS server"
-        return "$OCF_ERR_INSTALLED"
-    fi
+    equipped || return "$OCF_ERR_INSTALLED"
     options=$(options)
     if ! complaint=$(exportfs -i ${options:+-o "$options"} "$(client):$path" 2>&1 < /dev/null); then
         ocf_log err "cannot export $path to $target: $complaint"
         return "$OCF_ERR_GENERIC"
     fi
     [ -z "$complaint" ] || ocf_log notice "$complaint"
+    ! find_export || write_record "$(readlink -m "$path")" "$listed"
     ocf_log info "exported $path to $target"
 }
 
 stop() {
-    command -v exportfs > /dev/null && is_exported || return "$OCF_SUCCESS"
-    complaint=$(exportfs -u "$(client):$path" 2>&1 < /dev/null)
-    if is_exported; then
+    recall || find_export || return "$OCF_SUCCESS"
+    equipped || return "$OCF_ERR_GENERIC"
+    # Also if the table has lost it: mountd and the kernel keep their copies until exportfs writes the table again.
+    # When it does, it resolves links, so that the export may reappear under its real path.
+    for _ in 1 2 3; do
+        complaint=$(exportfs -u "$(client):$path" 2>&1 < /dev/null)
+        find_export || break
+    done
+    if [ ! -r "$etab" ] || find_export; then
         ocf_log err "$path is still exported to $target: $complaint"
         return "$OCF_ERR_GENERIC"
     fi
+    remove_record
     ocf_log info "stopped exporting $path to $target"
 }
 
@@ -143,7 +161,18 @@ recover() {
     start
 }
 
-# is_exported: by exportfs's own table, whose lines are PATH, a tab, CLIENT(OPTIONS).
+# find_export: is_exported under any name that the path has or had; leaves that name in path.
+find_export() {
+    path=$OCF_RESKEY_path
+    is_exported && return
+    for path in "${started_path:-}" "$(readlink -m "$OCF_RESKEY_path")"; do
+        [ "$path" = "$OCF_RESKEY_path" ] || ! is_exported || return 0
+    done
+    path=$OCF_RESKEY_path
+    return 1
+}
+
+# is_exported: by exportfs's own table, whose lines are PATH, a tab, CLIENT(OPTIONS). Sets listed to that CLIENT.
 is_exported() {
     [ -r "$etab" ] || return 1
     others=''
@@ -153,7 +182,7 @@ is_exported() {
         [ "$exported" = "$path" ] || continue
         whom=${whom%%\(*}
         case $whom in
-            "$target" | "$(client)") return 0 ;;
+            "$target" | "$(client)") listed=$whom && return 0 ;;
         esac
         others="$others $whom"
     done < "$etab"
@@ -162,9 +191,9 @@ is_exported() {
     # Hosts stand there by the name that the resolver knows them by. While it is silent, a short name stands for the
     # long one that begins with it: nothing has happened to the export, and it has to go before its file system can.
     canonical=$(timeout 2 getent hosts "$target") && set -- $canonical && canonical="${2:-} " || canonical=$target.
-    case "$others " in
-        *" $canonical"*) return 0 ;;
-    esac
+    for listed in $others; do
+        case "$listed " in "$canonical"*) return 0 ;; esac
+    done
     return 1
 }
 
@@ -174,7 +203,8 @@ spell() {
 }
 
 status() {
-    is_exported && return "$OCF_SUCCESS"
+    recall
+    find_export && return "$OCF_SUCCESS"
     ocf_log err "$path is not exported to $target"
     return "$OCF_NOT_RUNNING"
 }

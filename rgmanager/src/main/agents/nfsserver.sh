@@ -100,7 +100,10 @@ take_seats() {
 leave_seats() {
     left=0
     for what in $MOVES; do
-        ! seated "$what" || umount "$seat/$what" || left=1
+        # While the server is ours, so is what is mounted there, even if its source has been moved or deleted.
+        if seated "$what" || { [ "$(holder)" = "$keep" ] && mountpoint -q "$seat/$what"; }; then
+            umount "$seat/$what" || left=1
+        fi
     done
     return $left
 }
@@ -144,10 +147,13 @@ start() {
     ! command -v sm-notify > /dev/null || sm-notify -f < /dev/null > /dev/null 2>&1 &
 }
 
-# holder: prints whose state the server runs on, as start noted it.
-note=${QUORATE_ROOT:-}/run/cluster/agents/nfsserver
+# holder: prints whose state the server runs on, as start noted it. If the note is lost, the mounts tell.
+note=$records/nfsserver
 holder() {
-    [ -r "$note" ] && read -r whose < "$note" && printf %s "$whose"
+    [ -f "$note" ] && read -r whose < "$note" && printf %s "$whose" && return
+    for part in $MOVES; do
+        seated "$part" && printf %s "$keep" && return
+    done
 }
 
 # One that runs without our port or state would be of no use.
@@ -159,8 +165,8 @@ start_statd() {
         ocf_log notice "cannot start rpc.statd; NFSv3 clients cannot lock files"
 }
 
-# start_tracker: what remembers the clients of version 4 keeps its files open. So it begins when these are in their place,
-# and ends before they leave it. systemd starts it with the server.
+# start_tracker: what remembers the clients of version 4 keeps its files open. So it begins when these are in their
+# place, and ends before they leave it. systemd starts it with the server.
 start_tracker() {
     [ -d /run/systemd/system ] || ! command -v nfsdcld > /dev/null || nfsdcld < /dev/null > /dev/null 2>&1 || :
 }
@@ -192,12 +198,12 @@ stop() {
             return "$OCF_ERR_GENERIC"
         fi
         end_programs rpc.statd nfsdcld
-        rm -f "$note"
     fi
     if ! leave_seats; then
         ocf_log err "$keep is still mounted below $seat"
         return "$OCF_ERR_GENERIC"
     fi
+    [ "$(holder)" != "$keep" ] || rm -f "$note"
 }
 
 recover() {

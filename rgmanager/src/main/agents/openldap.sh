@@ -39,6 +39,7 @@ XML
 kind=openldap
 
 validate() {
+    instance_folder || return
     config=${OCF_RESKEY_config_file:-/etc/openldap/slapd.conf}
 }
 

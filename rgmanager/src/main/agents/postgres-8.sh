@@ -45,8 +45,10 @@ XML
 kind=postgres-8
 
 validate() {
+    instance_folder || return
     config=${OCF_RESKEY_config_file:-/var/lib/pgsql/data/postgresql.conf}
     owner=${OCF_RESKEY_postmaster_user:-postgres}
+    find_program xargs || return "$OCF_ERR_INSTALLED"
     # A word a line, taken apart as by a shell: there may be quotes.
     if ! options=$(printf %s "${OCF_RESKEY_postmaster_options:--D /var/lib/pgsql/data}" |
         xargs -n 1 printf '%s\n' 2> /dev/null); then
@@ -165,11 +167,14 @@ await_no_backend() {
     return "$OCF_ERR_GENERIC"
 }
 
-# users_of_data: prints the processes of PostgreSQL that work in the data folder; all of its processes do.
+# users_of_data: prints the processes of PostgreSQL that work in the data folder; all of its processes do. Those that
+# we started are found by their mark too, in case the folder or the configuration has moved.
 users_of_data() {
-    here=$(readlink -f "$data") || return 0
-    # A link is read and not followed: it may lead to a file system that does not answer.
-    find /proc/[0-9]*/cwd -maxdepth 0 -lname "$here" -printf '%h\n' 2> /dev/null | while read -r process; do
+    {
+        # A link is read and not followed: it may lead to a file system that does not answer.
+        here=$(readlink -f "$data") && find /proc/[0-9]*/cwd -maxdepth 0 -lname "$here" -printf '%h\n' 2> /dev/null
+        marked_processes | sed 's, .*,,; s,^,/proc/,'
+    } | sort -u | while read -r process; do
         case $(readlink "$process/exe") in
             */postgres | */postmaster | */postgres' (deleted)') echo "${process#/proc/}" ;;
         esac

@@ -52,6 +52,7 @@ XML
 kind=samba
 
 validate() {
+    instance_folder || return
     config=${OCF_RESKEY_config_file:-/etc/samba/smb.conf}
 }
 
@@ -97,11 +98,16 @@ the_name_server() {
 }
 
 # smbd starts it when a client first needs it, and it goes its own way then: it would outlive smbd, with files open.
+# It is found by its command line, which names our copy of the configuration.
 the_helper() {
     server=samba-dcerpcd
     pid_file=$folder/helper.pid
-    read -r pid < "$folder/run/$server.pid" && grep -qF "$folder/smb.conf" "/proc/$pid/cmdline" &&
-        read_process "$pid" && echo "$pid $born" > "$pid_file"
+    for entry in /proc/[0-9]*; do
+        pid=${entry#/proc/}
+        read -r word < "$entry/comm" && [ "$word" = "$server" ] && grep -qF "$folder/smb.conf" "$entry/cmdline" &&
+            shares_network "$pid" && read_process "$pid" && [ "$group" = "$pid" ] &&
+            mkdir -p "$folder" && echo "$pid $born" > "$pid_file"
+    done
 } 2> /dev/null
 
 start() {

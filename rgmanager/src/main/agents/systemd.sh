@@ -47,23 +47,37 @@ validate() {
         *) unit=$unit.service ;;
     esac
     order=/run/systemd/system/$unit.d/quorate.conf
+    name_record "systemd:$unit"
     if ! command -v systemctl > /dev/null; then
         ocf_log err "there is no systemctl on this node; units need systemd"
         return "$OCF_ERR_INSTALLED"
     fi
 }
 
-# find_state: sets load, active, sub, result and tasks to what systemd says of the unit. Fails when systemd does not
-# answer: for a moment it answers nobody, when it starts anew because it was updated.
+# recall: unit may be an alias, which can be removed while the unit runs. The start has recorded its real name.
+recall() {
+    recorded=''
+    read -r recorded 2> /dev/null < "$record"
+    unit=${recorded:-$unit}
+}
+
+# remember: records the real name, if unit is an alias.
+remember() {
+    [ "${id:-$unit}" = "$unit" ] || write_record "$id"
+}
+
+# find_state: sets id, load, active, sub, result and tasks to what systemd says of the unit. Fails with the agent's exit
+# status when systemd does not answer: for a moment it answers nobody, when it starts anew because it was updated.
 find_state() {
-    load='' active='' sub='' result='' tasks=''
+    id='' load='' active='' sub='' result='' tasks=''
     for pause in 0.1 0.2 0.5 1 2 4 ''; do
-        answer=$(systemctl show -p LoadState -p ActiveState -p SubState -p Result -p TasksCurrent -- "$unit" 2>&1) &&
-            break
+        answer=$(systemctl show -p Id -p LoadState -p ActiveState -p SubState -p Result -p TasksCurrent \
+            -- "$unit" 2>&1) && break
         [ -z "$pause" ] || sleep "$pause"
     done
     while IFS='=' read -r property value; do
         case $property in
+            Id) id=$value ;;
             LoadState) load=$value ;;
             ActiveState) active=$value ;;
             SubState) sub=$value ;;
@@ -75,11 +89,13 @@ $answer
 TEXT
     [ -n "$active" ] && return
     ocf_log err "cannot get the state of $unit from systemd: $answer"
-    return 1
+    # sd_booted(3): without this directory, the node was not booted with systemd.
+    [ -d /run/systemd/system ] || return "$OCF_ERR_INSTALLED"
+    return "$OCF_ERR_GENERIC"
 }
 
-# tell VERB: has systemd do it and waits. When it starts anew meanwhile it forgets who waits, but not what it does: it is
-# asked again.
+# tell VERB: has systemd do it and waits. When it starts anew meanwhile it forgets who waits, but not what it does: it
+# is asked again.
 tell() {
     complaint=$(systemctl "$1" -- "$unit" 2>&1) && return
     case $complaint in
@@ -109,18 +125,62 @@ release() {
     rm "$order" && systemctl daemon-reload
 }
 
+# wanted_at_boot UNIT: whether something that starts at boot pulls it in, directly or through others. Sets parent to the
+# unit that wants it directly.
+wanted_at_boot() {
+    visited="$visited $1 "
+    for wanter in $(systemctl show --value -p WantedBy -p RequiredBy -p UpheldBy -- "$1"); do
+        case $visited in *" $wanter "*) continue ;; esac
+        # The recursion overwrites variables, but not arguments.
+        set -- "$wanter"
+        if starts_at_boot "$1" || wanted_at_boot "$1"; then
+            parent=$1
+            return 0
+        fi
+    done
+    return 1
+}
+
+# starts_at_boot UNIT: it is enabled, or a target that this boot has reached or will reach.
+starts_at_boot() {
+    [ "$(systemctl is-enabled -- "$1" 2> /dev/null)" != enabled ] || return 0
+    case $1 in
+        *.target) [ "$1" = "$(systemctl show --value -p Id default.target)" ] || systemctl -q is-active -- "$1" ;;
+        *) return 1 ;;
+    esac
+}
+
+# stays_off_at_boot: fails with a message if the unit would start outside the cluster.
+stays_off_at_boot() {
+    case $(systemctl is-enabled -- "$unit" 2> /dev/null) in
+        enabled)
+            ocf_log warning "$unit is enabled: it would start at boot, outside the cluster; run systemctl disable $unit"
+            return 1
+            ;;
+        # A generator may link it below a unit that is disabled itself, as Debian's does for PostgreSQL.
+        enabled-runtime) visited='' && wanted_at_boot "$unit" || return 0 ;;
+        *) return 0 ;;
+    esac
+    link='a link below /run' advice="run systemctl disable $unit --runtime"
+    for place in $(systemctl show --value -p UnitPath); do
+        for file in "$place/$parent".*/"$unit"; do
+            [ ! -L "$file" ] || link=$file
+        done
+    done
+    case $link in */generator*/*) advice='change the setting from which the link is generated' ;; esac
+    [ "$(systemctl is-enabled -- "$parent" 2> /dev/null)" != enabled ] || advice="run systemctl disable $parent"
+    ocf_log warning "$unit is enabled by $link: it would start at boot with $parent, outside the cluster; $advice"
+    return 1
+}
+
 start() {
-    find_state || return "$OCF_ERR_GENERIC"
+    find_state || return
     if [ "$load" != loaded ]; then
         ocf_log err "$unit is $load on this node"
         return "$OCF_ERR_INSTALLED"
     fi
-    case $(systemctl is-enabled -- "$unit" 2> /dev/null) in
-        enabled | enabled-runtime)
-            ocf_log warning "$unit is enabled: it would start at boot, outside the cluster; run systemctl disable $unit"
-            return "$OCF_ERR_CONFIGURED"
-            ;;
-    esac
+    stays_off_at_boot || return "$OCF_ERR_CONFIGURED"
+    remember
     hold || ocf_log warning "$unit may stop in the wrong order when this node shuts down"
     case $active in
         active | reloading | refreshing)
@@ -144,16 +204,20 @@ start() {
 }
 
 stop() {
-    find_state || return "$OCF_ERR_GENERIC"
-    case $load:$active in
-        not-found:inactive) return "$OCF_SUCCESS" ;;
-    esac
+    recall
+    find_state || return
     release
-    if ! tell stop; then
-        ocf_log err "cannot stop $unit: $complaint"
-        explain
-        return "$OCF_ERR_GENERIC"
-    fi
+    case $load:$active in
+        # systemd refuses to stop these, and has nothing to stop.
+        not-found:inactive | error:inactive | bad-setting:inactive) ;;
+        *)
+            if ! tell stop; then
+                ocf_log err "cannot stop $unit: $complaint"
+                explain
+                return "$OCF_ERR_GENERIC"
+            fi
+            ;;
+    esac
     find_state || return "$OCF_ERR_GENERIC"
     case $active in
         inactive) ;;
@@ -165,6 +229,7 @@ stop() {
             ;;
     esac
     await_end || return "$OCF_ERR_GENERIC"
+    remove_record
 }
 
 # await_end: until none of the unit's processes is left. systemd gives up on those that it must not kill: a database
@@ -183,9 +248,13 @@ await_end() {
 }
 
 status() {
-    find_state || return "$OCF_ERR_GENERIC"
+    recall
+    find_state || return
     case $active:$sub in
-        active:* | reloading:* | refreshing:*) return "$OCF_SUCCESS" ;;
+        active:* | reloading:* | refreshing:*)
+            remember
+            return "$OCF_SUCCESS"
+            ;;
         # systemd restarts by Restart= what has just failed: recovery is rgmanager's, who counts restarts.
         activating:auto-restart*) ;;
         activating:*) return "$OCF_SUCCESS" ;;

@@ -30,6 +30,7 @@ XML
 kind=tomcat-6
 
 validate() {
+    instance_folder || return
     config=${OCF_RESKEY_config_file:-/etc/tomcat6/tomcat6.conf}
 }
 

@@ -242,6 +242,34 @@ runs() {
     ! is_off && [ "$state" != crashed ]
 }
 
+# find_process: sets pid to the QEMU process that libvirt has started for the VM. It runs on when libvirt loses track.
+find_process() {
+    [ "$uri" = qemu:///system ] || return 1
+    option=guest=$(printf %s "$vm" | sed 's/,/,,/g')
+    for file in $(timeout 5 grep -lzxF -e "$option" -e "$option,debug-threads=on" /proc/[0-9]*/cmdline 2> /dev/null); do
+        pid=${file#/proc/} pid=${pid%/*}
+        case $(readlink "/proc/$pid/exe") in
+            */qemu* | */kvm*) ! shares_network "$pid" || return 0 ;;
+        esac
+    done
+    return 1
+}
+
+# is_lost: whether the VM runs although libvirt calls it off.
+is_lost() {
+    find_process || return 1
+    ocf_log err "libvirt says that $vm is $state, but it still runs as process $pid; end that process"
+}
+
+# unanswered: the exit status after find_state failed. A node without a running libvirt, and without the VM's process,
+# is not equipped; rgmanager knows whether the VM was started here.
+unanswered() {
+    case $uri:$known in
+        qemu:///system:*'Failed to connect socket'*) find_process || return "$OCF_ERR_INSTALLED" ;;
+    esac
+    return "$OCF_ERR_GENERIC"
+}
+
 # description: prints the file that describes the VM, if there is one.
 description() {
     if [ -n "${OCF_RESKEY_xmlfile:-}" ]; then
@@ -309,7 +337,7 @@ boot() {
 
 start() {
     equipped || return "$OCF_ERR_INSTALLED"
-    find_state || return "$OCF_ERR_GENERIC"
+    find_state || unanswered || return
     if runs; then
         ocf_log info "$vm is already $state"
         return "$OCF_SUCCESS"
@@ -333,9 +361,12 @@ leave_to_cluster() {
 # time; the variable is for those who try the agent by hand.
 stop() {
     equipped || return "$OCF_ERR_INSTALLED"
-    find_state || return "$OCF_ERR_GENERIC"
+    find_state || unanswered || return
     leave_to_cluster
-    ! is_off || return "$OCF_SUCCESS"
+    if is_off; then
+        ! is_lost || return "$OCF_ERR_GENERIC"
+        return "$OCF_SUCCESS"
+    fi
     if runs; then
         if [ -n "$image" ] && mkdir -p "$OCF_RESKEY_snapshot" && virsh_here save "$id" "$image" > /dev/null; then
             ocf_log info "saved $vm to $image"
@@ -384,7 +415,7 @@ status() {
     if ! runs; then
         ocf_log err "$vm is $state"
         # What has crashed may be kept, with its disks, for somebody to look at: only what is off may start elsewhere.
-        is_off || return "$OCF_ERR_GENERIC"
+        is_off && ! is_lost || return "$OCF_ERR_GENERIC"
         return "$OCF_NOT_RUNNING"
     fi
     [ "${OCF_CHECK_LEVEL:-0}" -ge 10 ] && [ -n "${OCF_RESKEY_status_program:-}" ] || return "$OCF_SUCCESS"

@@ -55,6 +55,14 @@ class AgentFilesTest {
         assertThat(Program.run(List.of(agent.toString()), Map.of()).status()).isEqualTo(2);
     }
 
+    /** A start cannot succeed without attributes, and the stop that follows it must not make the service failed. */
+    @ParameterizedTest
+    @MethodSource("agents")
+    void invalidAttributesLeaveNothingToStop(Path agent) {
+        assertThat(Program.run(List.of(agent.toString(), "validate-all"), Map.of()).status()).isEqualTo(2);
+        assertThat(Program.run(List.of(agent.toString(), "stop"), Map.of()).status()).isZero();
+    }
+
     private static Stream<Path> agents() {
         return list(Program.AGENTS).filter(Files::isExecutable);
     }

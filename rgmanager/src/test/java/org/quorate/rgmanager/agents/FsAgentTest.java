@@ -145,8 +145,8 @@ class FsAgentTest {
     }
 
     private Outcome agent(String action, String... more) {
-        var environment = new HashMap<>(Map.of("OCF_RESKEY_name", "data", "OCF_RESKEY_device", device,
-                "OCF_RESKEY_mountpoint", folder + "/data"));
+        var environment = new HashMap<>(Map.of("QUORATE_ROOT", folder.toString(), "OCF_RESKEY_name", "data",
+                "OCF_RESKEY_device", device, "OCF_RESKEY_mountpoint", folder + "/data"));
         for (int at = 0; at < more.length; at += 2) {
             environment.put(more[at], more[at + 1]);
         }

@@ -51,6 +51,11 @@ final class Installed implements AutoCloseable {
         return node.sh(line);
     }
 
+    /** Makes a block device with ext4 on it, which the caller closes. */
+    LoopDevice loopDevice() {
+        return LoopDevice.make(node, root, "ext4");
+    }
+
     /** Skips the test where one of these programs is missing. */
     void needs(String... programs) {
         Program.needs(programs);
@@ -93,6 +98,12 @@ final class Installed implements AutoCloseable {
         return Long.parseLong(text.split(" ")[0]);
     }
 
+    /** Removes all that the agent keeps of a running server, pid files too; the agent must still find it. */
+    void loseFilesOf(String type, Map<String, String> attributes) {
+        sh("rm -r " + root + "/run/cluster/agents");
+        assertSuccess(agent(type, "status", attributes));
+    }
+
     /** What a server is to do whichever it is: begin once, be found, end at once, be missed when it dies. */
     void lives(String type, Map<String, String> attributes, String listening) throws IOException {
         try {
@@ -104,6 +115,7 @@ final class Installed implements AutoCloseable {
             assertSuccess(agent(type, "status", attributes, "OCF_CHECK_LEVEL", "10"));
             assertThat(sh("ss -Htuln")).contains("10.9.9.1:" + listening, "[fd09::1]:" + listening)
                     .doesNotContain("0.0.0.0:" + listening, "*:" + listening);
+            loseFilesOf(type, attributes);
             assertSuccess(agent(type, "stop", attributes));
             assertThat(sh("ss -Htuln")).doesNotContain("10.9.9.1:" + listening);
 

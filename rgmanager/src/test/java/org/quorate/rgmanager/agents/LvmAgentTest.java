@@ -15,16 +15,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.rgmanager.agents.Program.Outcome;
 
-/** The volume agent over a stand-in for lvm with the group vg, its volumes a and b, and their tags as files. */
+/**
+ * The volume agent over a stand-in for lvm with the group vg, its volumes a and b, and their tags as files. The
+ * stand-in also keeps the kernel's list of mapped devices.
+ */
 class LvmAgentTest {
     private static final String LVM = """
             cd "$QUORATE_ROOT/lvm" || exit 5
             [ ! -e broken ] || exit 5
+            [ $1 != dumpconfig ] || exec grep "^${2#*/}=" lvm.conf
+            case $* in *autoactivation*) [ ! -e old ] || exit 3 ;; esac
             what=$(for what in "$@"; do :; done; echo "$what")
             case $what in vg) volumes='a b' tags=tags.vg ;; vg/a) volumes=a tags=tags.a ;; *) exit 5 ;; esac
             case $1:$4 in
                 vgs:vg_name | lvs:lv_name) echo "  ${what#vg/}" ;;
                 vgs:vg_tags | lvs:lv_tags) echo "  $(cat $tags)" ;;
+                *:*_autoactivation) [ -e manual ] && echo "  0" || echo "  1" ;;
                 vgs:vg_attr) echo "  $(cat attributes) " ;;
                 lvs:lv_active,lv_attr)
                     for v in $volumes; do [ -e active.$v ] && echo "  active  -wi-a-----" || echo "  -wi-------"; done
@@ -34,8 +40,15 @@ class LvmAgentTest {
                     case "$*" in
                         *--deltag*) [ ! -e sealed ] || exit 5; sed -i "s/\\(^\\|,\\)$3//;s/^,//" $tags ;;
                         *--addtag*) t=$(cat $tags); echo "${t:+$t,}$3" > $tags ;;
-                        *'-a n'*) [ ! -e busy ] || exit 5; for v in $volumes; do rm -f active.$v; done ;;
-                        *'-a y'*) for v in $volumes; do : > active.$v; done ;;
+                        *'--setautoactivation n'*) : > manual ;;
+                        *'-a n'*)
+                            [ ! -e busy ] || exit 5
+                            for v in $volumes; do rm -rf active.$v /sys/block/dm-$v; done ;;
+                        *'-a y'*)
+                            for v in $volumes; do
+                                : > active.$v; mkdir -p /sys/block/dm-$v/dm
+                                echo vg-$v > /sys/block/dm-$v/dm/name; echo LVM-$v > /sys/block/dm-$v/dm/uuid
+                            done ;;
                     esac ;;
             esac
             exit 0
@@ -50,7 +63,7 @@ class LvmAgentTest {
         node = new Installed(folder);
         node.program("lvm", LVM);
         node.sh("mkdir " + folder + "/lvm; cd " + folder + "/lvm; echo other > tags.vg; echo > tags.a; "
-                + "echo wz--n- > attributes");
+                + "echo wz--n- > attributes; mount -t tmpfs block /sys/block");
     }
 
     @AfterEach
@@ -76,6 +89,7 @@ class LvmAgentTest {
     void activatesOnlyTaggedVolumes() {
         lvm("start", "");
         assertThat(folder.resolve("lvm/calls")).hasContent("""
+                vgchange --setautoactivation n vg
                 vgchange --deltag other vg
                 vgchange --addtag node1 vg
                 vgchange --config activation { volume_list = [ "@node1" ] } -a y vg
@@ -157,6 +171,91 @@ class LvmAgentTest {
         assertThat(lvm("start", "").status()).isEqualTo(1);
         assertThat(lvm("stop", "").status()).isZero();
         assertThat(node.agent("lvm", "start", Map.of("vg_name", "-x")).status()).isEqualTo(2);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # what happens while it is active                      | volume | stop
+          touch broken                                         | ''     | 1
+          touch broken                                         | a      | 1
+          touch broken; sed -i s/vg/new/ /sys/block/*/dm/name  | ''     | 1
+          touch broken; rm -r ../run                           | ''     | 1
+          touch broken; rm -r ../run                           | a      | 1
+          rm active.*                                          | ''     | 1
+          touch broken; rm -r /sys/block/*                     | ''     | 0
+          touch broken; rm -r ../run; sed -i s/vg/vg--2/ /sys/block/*/dm/name | '' | 0
+        """)
+    void believesTheKernelWhenLvmDoesNotSeeTheVolumes(String damage, String volume, int stop) {
+        assertThat(lvm("start", volume).status()).isZero();
+        node.sh("cd " + folder + "/lvm; " + damage);
+        assertThat(lvm("status", volume).status()).isEqualTo(stop == 0 ? 7 : 1);
+        assertThat(lvm("stop", volume).status()).isEqualTo(stop);
+    }
+
+    @ParameterizedTest(name = "{0} {1}: {2}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # lvm.conf                           | volume | start
+          ''                                 | ''     | 6
+          volume_list=["root","@node1"]      | ''     | 0
+          volume_list=["vg2"]                | ''     | 0
+          volume_list=["root","vg"]          | a      | 6
+          volume_list=["vg/b"]               | ''     | 6
+          volume_list=["vg/a"]               | a      | 6
+          volume_list=["vg/ab"]              | a      | 0
+          auto_activation_volume_list=[]     | ''     | 0
+          auto_activation_volume_list="vg"   | ''     | 6
+        """)
+    void anOldLvmMustExcludeTheGroupInItsConfiguration(String line, String volume, int start) throws IOException {
+        Files.writeString(folder.resolve("lvm/old"), "");
+        Files.writeString(folder.resolve("lvm/lvm.conf"), line + "\n");
+        assertThat(lvm("start", volume).status()).isEqualTo(start);
+        assertThat(Files.exists(folder.resolve("lvm/active.a"))).isEqualTo(start == 0);
+        assertThat(lvm("stop", volume).status()).isZero();
+    }
+
+    @Test
+    void deactivatesAGroupThatWasActivatedAtBoot() {
+        var boot = "QUORATE_ROOT=" + folder + " " + folder + "/usr/sbin/lvm vgchange -a y vg; : > " + folder
+                + "/lvm/calls";
+        node.sh(boot);
+        assertThat(lvm("stop", "").status()).isZero();
+        assertThat(folder.resolve("lvm/calls")).as("the owner's metadata is left alone")
+                .hasContent("vgchange -a n vg");
+        node.sh(boot);
+        assertThat(lvm("start", "").status()).isZero();
+        assertThat(folder.resolve("lvm/calls")).content().containsSubsequence("-a n vg", "--addtag", "-a y vg");
+    }
+
+    @Test
+    void aCheckTurnsAutoactivationOffAfterAnUpgrade() {
+        lvm("start", "");
+        node.sh("rm -r " + folder + "/run " + folder + "/lvm/manual");
+        assertThat(lvm("status", "").status()).isZero();
+        assertThat(folder.resolve("lvm/manual")).exists();
+    }
+
+    /** The real lvm sees one loop device and no other, and activates nothing: not every kernel has a device mapper. */
+    @ParameterizedTest
+    @CsvSource({"'', vg", "a, lv"})
+    void turnsAutoactivationOffInRealMetadata(String volume, String kind) throws IOException {
+        node.needs("lvm");
+        try (var disk = node.loopDevice()) {
+            Files.writeString(folder.resolve("lvm/lvm.conf"), """
+                    devices { global_filter = ["a|^%s$|", "r|.*|"] use_devicesfile = 0 hints = "none" }
+                    global { activation = 0 locking_dir = "%s/lock" }
+                    backup { backup = 0 archive = 0 }
+                    """.formatted(disk.name(), folder));
+            node.program("lvm", "LVM_SYSTEM_DIR=" + folder + "/lvm exec /sbin/lvm \"$@\"\n");
+            var lvm = folder + "/usr/sbin/lvm ";
+            node.sh("mount -t tmpfs run /run; " + lvm + "vgcreate -y -s 64k --metadatasize 128k vg " + disk.name()
+                    + "; " + lvm + "lvcreate -an -Zn -l1 -n a vg");
+            var flag = lvm + kind + "s --noheadings --binary -o " + kind + "_autoactivation vg 2> /dev/null";
+            assertThat(node.sh(flag).strip()).isEqualTo("1");
+            assertThat(lvm("start", volume).output()).contains("turned autoactivation");
+            assertThat(node.sh(flag).strip()).isEqualTo("0");
+            assertThat(lvm("start", volume).output()).doesNotContain("autoactivation").contains("cannot activate");
+            assertThat(lvm("stop", volume).status()).isZero();
+        }
     }
 
     private Outcome lvm(String action, String volume) {

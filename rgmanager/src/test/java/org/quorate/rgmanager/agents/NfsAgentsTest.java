@@ -96,6 +96,52 @@ class NfsAgentsTest {
                 .status()).isEqualTo(status);
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # what happens while it is exported                 | stop
+          ln -sfn var link                                  | 0
+          exportfs -i \\*:$PWD; exportfs -u \\*:$PWD; rm link   | 0
+          rmdir data                                        | 0
+          rm -r run                                         | 0
+          echo 10.9.9.8 other.example.org client > hosts    | 0
+          mount --bind /dev/null /usr/sbin/exportfs         | 1
+        """)
+    void anExportIsTakenBackOrTheStopFails(String damage, int stop) throws IOException {
+        ownTable();
+        var hosts = Files.writeString(folder.resolve("hosts"), "10.9.9.7 client.example.org client\n");
+        node.sh("mount --bind " + hosts + " /etc/hosts; ln -s data " + folder + "/link");
+        var attributes = Map.of("path", folder + "/link", "target", "client");
+        assertThat(client("start", attributes).status()).isZero();
+        node.sh("cd " + folder + "; " + damage);
+        assertThat(client("status", attributes).status()).isZero();
+        var outcome = client("stop", attributes);
+        assertThat(outcome.status()).as(outcome.output()).isEqualTo(stop);
+        assertThat(node.sh("cat /var/lib/nfs/etab").isEmpty()).isEqualTo(stop == 0);
+    }
+
+    /** mountd goes on with its copy until there is a table again. */
+    @Test
+    void aStopWritesTheLostTableOfExportsAgain() {
+        ownTable();
+        var attributes = Map.of("path", folder + "/data", "target", "*");
+        assertThat(client("start", attributes).status()).isZero();
+        node.sh("rm /var/lib/nfs/etab");
+        assertThat(client("stop", attributes).status()).isZero();
+        assertThat(node.sh("cat /var/lib/nfs/etab")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rm -r run", "mv data/kept data/moved", "rm -r data/kept"})
+    void stopsAServerWhoseFilesHaveGone(String damage) throws IOException {
+        server();
+        var attributes = Map.of("path", folder + "/data", "nfspath", "kept");
+        assertThat(node.agent("nfsserver", "start", attributes).status()).isZero();
+        node.sh("cd " + folder + "; " + damage);
+        assertThat(node.agent("nfsserver", "stop", attributes).status()).isZero();
+        assertThat(folder.resolve("proc/threads")).hasContent("0");
+        assertThat(node.sh("cat /proc/mounts")).doesNotContain(folder + "/var");
+    }
+
     @Test
     void refusesInvalidParameters() {
         assertThat(client("start", Map.of("path", "data", "target", "*")).status()).isEqualTo(2);

@@ -121,10 +121,12 @@ class ServerAgentsTest {
                     + client + "'select sleep(300)' > /dev/null 2>&1 & done");
             assertThat(node.agent("mysql", "status", attributes, "OCF_CHECK_LEVEL", "10").status())
                     .as("too many connections are no failure").isZero();
+            node.loseFilesOf("mysql", attributes);
         } finally {
             assertThat(node.agent("mysql", "stop", attributes).status()).isZero();
         }
         assertThat(node.agent("mysql", "status", attributes).status()).isEqualTo(7);
+        assertThat(node.sh("ss -Htln")).isEmpty();
     }
 
     /** Makes an empty database of PostgreSQL; the test is skipped where there is none. */
@@ -350,6 +352,7 @@ class ServerAgentsTest {
             var own = folder + "/run/cluster/agents/samba:test/";
             node.sh(helper + " --np-helper --ready-signal-fd=1 --libexec-rpcds --configfile=" + own
                     + "smb.conf > /dev/null 2>&1; until [ -s " + own + "run/samba-dcerpcd.pid ]; do sleep 0.01; done");
+            node.loseFilesOf("samba", attributes);
         } finally {
             assertThat(node.agent("samba", "stop", attributes).status()).isZero();
         }
@@ -373,6 +376,7 @@ class ServerAgentsTest {
             assertThat(node.sh("ss -Htln")).contains("[::ffff:10.9.9.1]:8080", "[fd09::1]:8080")
                     .as("a second one of this node would want it, too").doesNotContain(":8005");
             assertThat(node.agent("tomcat-6", "status", attributes, "OCF_CHECK_LEVEL", "10").status()).isZero();
+            node.loseFilesOf("tomcat-6", attributes);
         } finally {
             assertThat(node.agent("tomcat-6", "stop", attributes).status()).isZero();
         }
@@ -442,6 +446,29 @@ class ServerAgentsTest {
         assertThat(node.processOf("stand-in")).isNotEqualTo(first);
         assertThat(shell("find_process && echo runs; end_process 2 TERM && echo ended", "web"))
                 .contains("runs", "ended");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # what happens                              | the server
+          rm $pid_file                              | runs
+          : > $pid_file                             | runs
+          echo 1 1 > $pid_file                      | runs
+          mv $folder $folder.old                    | runs
+          rm $pid_file; kill -KILL $pid             | died
+          rm $pid_file; kill -s KILL -- -$pid       | died
+        """)
+    void endsAServerAndItsChildrenWithoutItsPidFile(String damage, String server) throws IOException {
+        var forked = folder.resolve("forked");
+        node.program("parent", "sleep 60 &\n: > " + forked + "\nexec sleep 61\n");
+        shell("make_folder && launch '' parent", "web");
+        var pid = node.processOf("stand-in");
+        await().until(() -> Files.exists(forked));
+        shell("read_pid; " + damage, "web");
+        await().untilAsserted(() -> assertThat(shell("find_process && echo runs || echo died", "web"))
+                .isEqualTo(server + "\n"));
+        assertThat(shell("end_process 1 TERM; echo status $?", "web")).endsWith("status 0\n");
+        assertThat(node.sh("ps -eo pgid,stat | awk '$1 == " + pid + " && $2 !~ /^Z/'")).isEmpty();
     }
 
     @Test

@@ -164,6 +164,40 @@ class SystemdAgentTest {
         assertThat(agent("stop", "boot").status()).isZero();
     }
 
+    /** Debian's generator links each PostgreSQL instance below postgresql.service, even if that is disabled. */
+    @Test
+    void refusesAUnitWithARuntimeLinkOnlyIfItWouldStartAtBoot() {
+        unit("all", "[Service]\\nExecStart=/bin/true\\n[Install]\\nWantedBy=boot.target");
+        unit("db@", "[Unit]\\nPartOf=all.service\\n[Service]\\nExecStart=/bin/sleep 1000\\n[Install]\\n"
+                + "WantedBy=boot.target");
+        run("cd /run/units; mkdir all.service.wants; ln -s ../db@.service all.service.wants/db@main.service;"
+                + " systemctl daemon-reload");
+        assertThat(run("systemctl is-enabled db@main").output()).isEqualTo("enabled-runtime\n");
+        assertThat(agent("start", "db@main").status()).isZero();
+        assertThat(agent("stop", "db@main").status()).isZero();
+        run("cd /run/units; mkdir boot.target.wants; ln -s ../all.service boot.target.wants; systemctl daemon-reload");
+        var start = agent("start", "db@main");
+        assertThat(start.output()).contains("enabled by /run/units/all.service.wants/db@main.service",
+                "it would start at boot with all.service");
+        assertThat(start.status()).isEqualTo(6);
+    }
+
+    @Test
+    void stopsAUnitWhoseFileOrAliasHasGone() {
+        for (var name : List.of("alias", "web")) {
+            unit("web", "[Service]\\nExecStart=/bin/sleep 1000");
+            run("ln -s web.service /run/units/alias.service; systemctl daemon-reload");
+            assertThat(agent("start", name).status()).isZero();
+            run("rm /run/units/" + name + ".service; systemctl daemon-reload");
+            var stop = agent("stop", name);
+            assertThat(stop.status()).as(stop.output()).isZero();
+            assertThat(run("pgrep -c sleep").output()).as(name).isEqualTo("0\n");
+        }
+        unit("broken", "[Service]\\nType=simple");
+        assertThat(agent("start", "broken").output()).contains("bad-setting");
+        assertThat(agent("stop", "broken")).as("it never ran").isEqualTo(new Outcome(0, ""));
+    }
+
     @Test
     void missingUnitFailsToStartButStops() {
         assertThat(agent("start", "none").status()).isEqualTo(5);

@@ -37,6 +37,18 @@ class SystemdStatesTest {
         assertThat(asked("start", "refreshing", "refresh")).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({"/run/other, 5", "/run/systemd/system, 1"})
+    void aSilentSystemdIsNotInstalledUnlessItBootedTheNode(String directory, int status) throws IOException {
+        try (var node = new Installed(folder)) {
+            node.sh("mount -t tmpfs run /run; mkdir -p " + directory);
+            node.program("systemctl", "exit 1\n");
+            node.program("sleep", "");
+            assertThat(node.agent("systemd", "start", Map.of("unit", "web")).status()).isEqualTo(status);
+            assertThat(node.agent("systemd", "stop", Map.of("unit", "web")).status()).isEqualTo(status);
+        }
+    }
+
     private int asked(String action, String active, String sub) throws IOException {
         try (var node = new Installed(folder)) {
             // The agent writes a drop-in there, which must not reach the host.

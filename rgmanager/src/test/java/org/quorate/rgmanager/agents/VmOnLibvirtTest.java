@@ -135,6 +135,33 @@ class VmOnLibvirtTest {
         assertThat(first.sh("pgrep -c qemu-system")).isEqualTo("1\n");
     }
 
+    @Test
+    void doesNotReportStoppedWhenLibvirtHasLostTheVm() {
+        assertSuccess(vm(first, "start"));
+        first.killLibvirt();
+        first.sh("rm /run/libvirt/qemu/tiny.*");
+        first.startLibvirt();
+        try {
+            assertThat(vm(first, "status").status()).isEqualTo(1);
+            var stop = vm(first, "stop");
+            assertThat(stop.status()).isEqualTo(1);
+            assertThat(stop.output()).contains("tiny is gone, but it still runs as process");
+        } finally {
+            first.sh("kill -KILL $(pgrep qemu-system); while pgrep qemu-system; do sleep 0.01; done");
+        }
+        assertSuccess(vm(first, "stop"));
+    }
+
+    @Test
+    void aNodeWithoutLibvirtAndWithoutTheVmIsNotEquipped() {
+        second.killLibvirt();
+        try {
+            assertThat(vm(second, "stop", "", "answer_wait", "1").status()).isEqualTo(5);
+        } finally {
+            second.startLibvirt();
+        }
+    }
+
     /** virsh takes digits for the number of a VM that runs. */
     @Test
     void identifiesAVmOnlyByName() {
