@@ -3,6 +3,7 @@ package org.quorate.api.rgmanager;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.quorate.system.Paths;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
@@ -57,6 +58,20 @@ public final class RgClient implements Closeable {
             case RgReply.Explained(var explanation) -> explanation;
             case RgReply.Ended ended -> throw refusal(ended);
             case RgReply.Services _, RgReply.Managers _, RgReply.Locked _, RgReply.Effect _ -> throw another();
+        };
+    }
+
+    /**
+     * The services, once the managers have finished exchanging their states; none if this one does not take part.
+     *
+     * @throws IOException      when rgmanager is gone
+     * @throws RefusedException when the exchange takes too long, or rgmanager is of release 0.2.0 or older
+     */
+    public List<ServiceRecord> agreedServices() throws IOException, RefusedException {
+        return switch (client.call(new RgRequest.AgreedQuery(), ANSWER_LIMIT)) {
+            case RgReply.Services(var _, var services) -> services;
+            case RgReply.Ended ended -> throw refusal(ended);
+            case RgReply.Explained _, RgReply.Managers _, RgReply.Locked _, RgReply.Effect _ -> throw another();
         };
     }
 

@@ -15,7 +15,8 @@ public final class RgProtocol {
                     .with(5, RgRequest.Act.class)
                     .with(6, RgRequest.Subscribe.class)
                     .with(7, RgRequest.EffectQuery.class)
-                    .with(8, RgRequest.ExplainQuery.class),
+                    .with(8, RgRequest.ExplainQuery.class)
+                    .with(9, RgRequest.AgreedQuery.class),
             new Messages<RgReply>()
                     .with(1, RgReply.Services.class)
                     .with(2, RgReply.Managers.class)

@@ -5,6 +5,12 @@ public sealed interface RgRequest {
     /** Asks for {@link RgReply.Services}. */
     record ServicesQuery() implements RgRequest {}
 
+    /**
+     * Asks for {@link RgReply.Services} as soon as the managers are not exchanging their states; {@link RgReply.Ended}
+     * if that takes too long.
+     */
+    record AgreedQuery() implements RgRequest {}
+
     /** Asks for {@link RgReply.Managers}. */
     record ManagersQuery() implements RgRequest {}
 

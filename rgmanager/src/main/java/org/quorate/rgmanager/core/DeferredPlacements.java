@@ -210,8 +210,8 @@ final class DeferredPlacements {
 
     /** Something happened: perhaps what was passed over is at rest now. */
     void look() {
-        if (context.agreed() && !context.reconfiguring()) {
-            passedOver.keySet().stream().filter(s -> workers.of(s).isIdle()).toList()
+        if (context.agreed()) {
+            passedOver.keySet().stream().filter(s -> !context.reconfiguring(s) && workers.of(s).isIdle()).toList()
                     .forEach(s -> look(s, passedOver.remove(s)));
         }
     }

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
@@ -58,6 +59,8 @@ public final class EpochSync {
     private boolean fresh = true;
     /** Since when each manager owes a report. It outlasts epochs: a node that keeps rebooting makes many. */
     private final SortedMap<Integer, Moment> awaitedSince = new TreeMap<>();
+    /** The highest version of cluster.conf among the members of the last epoch. */
+    private int configVersion;
 
     EpochSync(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records,
             ManagerLifecycle lifecycle, DeferredPlacements deferred, EventMaster events, Maintenance maintenance) {
@@ -129,6 +132,12 @@ public final class EpochSync {
             context.report(Weight.EVENT, "Quorum Regained", "");
         }
         context.members().install(epoch);
+        int version = epoch.members().stream().mapToInt(Member::configVersion).max().orElse(0);
+        if (version > configVersion) {
+            // Each update begins the exchange anew, so a slow manager has had no chance to be heard.
+            awaitedSince.clear();
+        }
+        configVersion = version;
         awaitedSince.keySet().removeIf(node -> !epoch.quorate() || !context.members().managers().containsKey(node));
         context.agreed(false);
         exchange = Optional.empty();

@@ -190,14 +190,14 @@ final class EventMaster {
                 handOver();
             }
         }
-        if (master && !context.reconfiguring()) {
+        if (master) {
             configured();
             goOn();
         }
     }
 
     private void configured() {
-        if (version != context.configuration().version()) {
+        if (version != context.configuration().version() && !context.reconfiguring()) {
             version = context.configuration().version();
             own(new CentralEvent.Configuration(version));
         }

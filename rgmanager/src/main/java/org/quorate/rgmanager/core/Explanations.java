@@ -58,6 +58,10 @@ final class Explanations {
     }
 
     private String waitsFor() {
+        return context.calls().awaitedBy(service).orElseGet(this::waitsToStart);
+    }
+
+    private String waitsToStart() {
         boolean wanted = context.agreed() && !record.is(DISABLED, UNINITIALIZED, FAILED) && !record.frozen();
         return wanted ? new StartBlocker(service, context).obstacle().orElseGet(this::nobodyStartsIt) : "";
     }

@@ -95,8 +95,7 @@ final class Maintenance {
             }
         }
         sayWhatHasNoEffect();
-        if (context.isMaintained(context.self()) && wanted && !context.central() && !context.locked()
-                && !context.reconfiguring()) {
+        if (context.isMaintained(context.self()) && wanted && !context.central() && !context.locked()) {
             sendAway();
         }
     }
@@ -120,6 +119,7 @@ final class Maintenance {
     private boolean isToLeave(ServiceName service) {
         var record = context.record(service);
         return record.owner() == context.self() && record.is(STARTED) && !record.frozen()
-                && workers.of(service).isIdle() && sent.getOrDefault(service, MIGRATE) == MIGRATE;
+                && !context.reconfiguring(service) && workers.of(service).isIdle()
+                && sent.getOrDefault(service, MIGRATE) == MIGRATE;
     }
 }

@@ -10,6 +10,7 @@ import static org.quorate.api.rgmanager.ServiceState.FAILED;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,11 +19,13 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.change.ChangeScope;
 import org.quorate.rgmanager.core.change.ServiceDelta;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
@@ -33,17 +36,28 @@ import org.quorate.rgmanager.core.worker.Assignments;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
+import org.quorate.time.Moment;
 
 /**
  * From one configuration to the next: what goes away or changes is stopped by the old one, then the new one takes
- * effect, then what is new or changed is started by it. Services that did not change do not notice.
+ * effect, then what is new or changed is started by it. Only the services of its {@link ChangeScope} wait for it, and
+ * it waits only for them.
  */
 final class Reconfiguration {
+    /** A change that has waited this long says for what. */
+    private static final Duration SLOW = Duration.ofSeconds(5);
+
     private final CoreContext context;
     private final Workers workers;
     private final Runnable inUse;
     /** The newest configuration whose change has not begun; never older than the one in use. */
     private Optional<ServiceConfiguration> wanted = Optional.empty();
+    /** The services of the running change, or else of the wanted one; empty without either, and after giveUp. */
+    private Optional<ChangeScope> scope = Optional.empty();
+    /** When {@link #scope} was computed. */
+    private Moment waitingSince;
+    /** The last report of a slow change, so that it is not repeated. */
+    private String reported = "";
     /** The difference between the old configuration and {@link #next}; present from the first change on. */
     private Optional<ServiceDelta> delta = Optional.empty();
     /** The job of each service that the current phase waits for; empty in phase NONE. */
@@ -92,7 +106,47 @@ final class Reconfiguration {
             return;
         }
         wanted = Optional.of(configuration);
-        context.reconfiguring(true);
+        if (phase == Phase.NONE) {
+            prepare();
+        }
+    }
+
+    /** Holds the services that the wanted change concerns, and lets all others go on. */
+    private void prepare() {
+        scope = wanted.map(coming -> ChangeScope.of(context.configuration(), coming));
+        waitingSince = context.now();
+        context.hold(held());
+        held().forEach(service -> workers.find(service).ifPresent(Worker::endCheckSoon));
+        workers.each(Worker::goOn);
+    }
+
+    private SortedSet<ServiceName> held() {
+        return scope.map(ChangeScope::held).orElse(Collections.emptySortedSet());
+    }
+
+    private boolean isChanged(ServiceName service) {
+        return scope.orElseThrow().changed().contains(service);
+    }
+
+    /** The services that the change waits for. */
+    private List<ServiceName> obstacles() {
+        return phase != Phase.NONE ? List.copyOf(awaited.keySet()) : held().stream()
+                .filter(service -> workers.find(service).filter(worker -> !worker.isAtRest()).isPresent()).toList();
+    }
+
+    /** Says what a slow change waits for, in the log and in the history of each service that it changes. */
+    void reportWaits() {
+        if (scope.isEmpty() || waitingSince.until(context.now()).compareTo(SLOW) < 0) {
+            return;
+        }
+        String what = "postpone version " + (phase == Phase.NONE ? wanted.orElseThrow() : next).version() + " on "
+                + context.nameOf(context.self());
+        String why = "it waits for the agents of "
+                + obstacles().stream().map(ServiceName::text).collect(Collectors.joining(", "));
+        if (!reported.equals(what + why)) {
+            reported = what + why;
+            held().forEach(service -> new Decisions(context).tell(service, what, why));
+        }
     }
 
     private int latest() {
@@ -104,7 +158,7 @@ final class Reconfiguration {
     /** Something happened: perhaps nothing is under way any more that a change would disturb. */
     void look() {
         follow();
-        if (phase == Phase.NONE && wanted.isPresent() && context.reconfiguring() && workers.isAtRest()) {
+        if (phase == Phase.NONE && scope.isPresent() && obstacles().isEmpty()) {
             down();
         }
     }
@@ -119,7 +173,7 @@ final class Reconfiguration {
         var old = context.configuration();
         var marks = new ServiceDelta(old, next);
         delta = Optional.of(marks);
-        for (var service : old.services()) {
+        for (var service : old.services().stream().filter(this::isChanged).toList()) {
             var record = context.record(service);
             if (remains(record) || isLockedLeftover(record)) {
                 workers.of(service).keepConfiguration();
@@ -173,9 +227,13 @@ final class Reconfiguration {
     private void giveOut() {
         var jobs = new TreeMap<>(notGivenOut);
         notGivenOut.clear();
-        jobs.forEach((service, request) -> workers.of(service).accept(new Job(request, 0, false,
-                new Job.Origin.Change(), "version " + next.version() + " of the configuration")));
+        jobs.forEach((service, request) -> workers.of(service).accept(job(request)));
         goOn();
+    }
+
+    private Job job(ServiceRequest request) {
+        return new Job(request, 0, false, new Job.Origin.Change(),
+                "version " + next.version() + " of the configuration");
     }
 
     /** A job is over that this may have waited for. */
@@ -215,15 +273,17 @@ final class Reconfiguration {
     private void up() {
         phase = Phase.UP;
         delta.orElseThrow().carryOver();
+        var old = context.configuration();
+        next.services().stream().filter(service -> !isChanged(service))
+                .forEach(service -> next.root(service).orElseThrow().continueFrom(old.root(service).orElseThrow()));
         stuck.clear();
-        context.configuration().services().forEach(service -> stuck.put(service,
-                context.configuration().partsInUse(service)));
+        old.services().forEach(service -> stuck.put(service, old.partsInUse(service)));
         context.configure(next);
         inUse.run();
         fresh.clear();
         fresh.addAll(stoppedWhole);
         stoppedWhole.clear();
-        for (var service : next.services()) {
+        for (var service : next.services().stream().filter(this::isChanged).toList()) {
             if (leftFrozen(context.record(service))) {
                 if (context.record(service).owner() == context.self()) {
                     // Who shares something with it is not to take that away.
@@ -258,7 +318,8 @@ final class Reconfiguration {
         }
         context.parts().reduce(service, stuck.getOrDefault(service, Collections.emptySortedSet()));
         if (context.parts().has(service, next.parts(service))) {
-            await(service, CONDITIONAL_START, "starting its changed resources");
+            // Nothing waits for it: later jobs of the service queue up behind it.
+            workers.of(service).accept(job(CONDITIONAL_START));
         } else {
             growing.add(service);
         }
@@ -268,12 +329,9 @@ final class Reconfiguration {
         phase = Phase.NONE;
         followUp = true;
         follow();
-        if (wanted.isEmpty()) {
-            context.reconfiguring(false);
-            workers.each(Worker::goOn);
-            growing.forEach(service -> workers.of(service).growLater());
-            growing.clear();
-        }
+        prepare();
+        growing.forEach(service -> workers.of(service).growLater());
+        growing.clear();
     }
 
     /** What a change that is over brings with it can be written and asked for as soon as all members agree. */
@@ -363,7 +421,8 @@ final class Reconfiguration {
         growing.clear();
         followUp = false;
         phase = Phase.NONE;
-        context.reconfiguring(false);
+        scope = Optional.empty();
+        context.hold(held());
     }
 
     /** Nothing runs: a configuration that waits takes effect as it is. */

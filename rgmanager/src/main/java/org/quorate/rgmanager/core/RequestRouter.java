@@ -67,8 +67,9 @@ final class RequestRouter {
     void clientAsks(long client, RgRequest request) {
         boolean ready = context.agreed() && !context.ending();
         switch (request) {
-            case RgRequest.Act _, RgRequest.SetLock _ when isSyncing() -> await(client, request, 0);
-            case RgRequest.ServicesQuery(), RgRequest.Subscribe() ->
+            case RgRequest.Act _, RgRequest.SetLock _, RgRequest.AgreedQuery _ when isSyncing() ->
+                    await(client, request, 0);
+            case RgRequest.ServicesQuery(), RgRequest.AgreedQuery(), RgRequest.Subscribe() ->
                     answer(client, new RgReply.Services(context.agreed(), context.agreed() ? records() : List.of()));
             case RgRequest.ManagersQuery() ->
                     answer(client, new RgReply.Managers(List.copyOf(context.members().managers().keySet()),
@@ -271,6 +272,10 @@ final class RequestRouter {
     void peerAsks(int from, GroupMessage.Ask ask) {
         var key = new PeerCalls.Key(from, ask.joining(), ask.id());
         if (ask.to() != context.self() || !peerCalls.isNew(key)) {
+            return;
+        }
+        if (PeerCalls.isProbe(ask)) {
+            peerCalls.answer(key, new Answer(ServiceResult.NO_SERVICE, 0, ""));
             return;
         }
         if (ask.decide()) {

@@ -29,6 +29,7 @@ public final class Services {
 
     private final CoreContext context;
     private final PeerCalls peerCalls;
+    private final ManagerWatch managers;
     private final Workers workers;
     private final EventMaster events;
     private final RequestRouter router;
@@ -52,6 +53,7 @@ public final class Services {
     public Services(int self, ServiceConfiguration configuration, Moment now, long wallSeconds) {
         context = new CoreContext(self, configuration, now, wallSeconds);
         peerCalls = new PeerCalls(context);
+        managers = new ManagerWatch(context, peerCalls);
         workers = new Workers(context, peerCalls, new Worker.Endings() {
             @Override
             public void ended(ServiceName service, Job job, Answer answer) {
@@ -79,7 +81,7 @@ public final class Services {
     public List<ServicesEffect> on(ServicesEvent event, Moment now) {
         context.at(now);
         switch (event) {
-            case ServicesEvent.Began began -> leftBehind.begin(began);
+            case ServicesEvent.Began began -> begin(began);
             case ServicesEvent.EpochInstalled(var epoch) -> install(epoch);
             case ServicesEvent.NodeFenced(int node, long through) -> records.fenced(node, through);
             case ServicesEvent.Told(long epoch, int from, var message) -> told(epoch, from, message);
@@ -105,7 +107,8 @@ public final class Services {
             case ServicesEvent.LockLate(var service, long number) -> workers.of(service).lockLate(number);
             case ServicesEvent.StartDue(var service) -> workers.of(service).startDue();
             case ServicesEvent.FailbackDue(var node) -> deferred.failbackDue(node);
-            case ServicesEvent.AnswerLate(long question) -> peerCalls.late(question);
+            case ServicesEvent.WatchDue() -> watch();
+            case ServicesEvent.CheckInTheWay(var service) -> workers.of(service).checkInTheWay();
             case ServicesEvent.PauseOver(var service, long number) -> workers.of(service).pauseOver(number);
             case ServicesEvent.ScriptSaid(long number, var line) -> events.scriptSaid(number, line);
             case ServicesEvent.ScriptEnded(long number, int code) -> events.scriptEnded(number, code);
@@ -127,6 +130,18 @@ public final class Services {
             records.rememberKept();
         }
         return context.takeEffects();
+    }
+
+    private void begin(ServicesEvent.Began began) {
+        leftBehind.begin(began);
+        context.wake(ManagerWatch.INTERVAL, new ServicesEvent.WatchDue());
+    }
+
+    private void watch() {
+        managers.look();
+        context.calls().reportSlow();
+        reconfiguration.reportWaits();
+        context.wake(ManagerWatch.INTERVAL, new ServicesEvent.WatchDue());
     }
 
     private void jobEnded(ServiceName service, Job job, Answer answer) {
@@ -154,7 +169,12 @@ public final class Services {
         switch (message) {
             case GroupMessage.Report report -> agreement.reported(from, report);
             case GroupMessage.Write write -> records.written(from, write);
-            case GroupMessage.Ask ask -> router.peerAsks(from, ask);
+            case GroupMessage.Ask ask -> {
+                if (from == context.self()) {
+                    managers.delivered(ask.id());
+                }
+                router.peerAsks(from, ask);
+            }
             case GroupMessage.Reply reply -> peerCalls.onReply(reply);
             case GroupMessage.LockStarts(boolean locked) -> {
                 records.lockStarts(locked);
@@ -174,6 +194,7 @@ public final class Services {
     }
 
     private void agentEnded(ServicesEvent.AgentEnded ended) {
+        context.calls().ended(ended.service());
         workers.of(ended.service()).agentEnded(ended);
         // It may have been what another service's walk waits for.
         workers.each(Worker::resume);

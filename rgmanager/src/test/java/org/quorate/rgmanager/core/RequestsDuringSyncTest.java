@@ -56,6 +56,14 @@ class RequestsDuringSyncTest {
     }
 
     @Test
+    void anUpdateWaitsUntilTheManagersAgree() {
+        long client = world.ask(world.node(1), new RgRequest.AgreedQuery());
+        assertThat(world.answers).doesNotContainKey(client);
+        pass();
+        assertThat(((RgReply.Services) world.answers.get(client)).ready()).isTrue();
+    }
+
+    @Test
     void aServiceIsMovedAfterwards() {
         int target = world.node(1).running.containsKey(WEB) ? 2 : 1;
         long asked = world.ask(world.node(1), new RgRequest.Act(ServiceRequest.RELOCATE, WEB, target, false));
@@ -67,6 +75,10 @@ class RequestsDuringSyncTest {
 
     @Test
     void requestsDoNotWaitForLostQuorum() {
+        // Its report for this epoch never comes.
+        world.node(2).hangs = true;
+        world.membership.newEpoch();
+        world.runUntil(world.now().plus(Duration.ofSeconds(1)));
         long asked = world.ask(world.node(1), new RgRequest.SetLock(true));
         world.crash(world.node(2));
         world.crash(world.node(3));

@@ -17,6 +17,7 @@ import org.quorate.config.xml.Problem;
 import org.quorate.system.Paths;
 import org.quorate.tools.ccs.edit.Edits;
 import org.quorate.tools.cli.Errno;
+import org.quorate.tools.service.BusyServices;
 import org.quorate.wire.RefusedException;
 
 /** {@code ccs_tool update} and {@code rollback}: bring a configuration into force on all members or on none. */
@@ -189,8 +190,10 @@ public final class Updates implements Edits.Update {
         // Judged by the cluster as it is before, said only of a file that comes into force.
         var notices = RunningCluster.change(paths, current.document(), bytes).map(ClusterChange::notices)
                 .orElse(List.of());
+        var busy = BusyServices.beforeUpdate(paths, err);
         var updated = client.update(new CcsRequest.Update(bytes, Login.ofCaller(), how.name(), how.forced()));
         notices.forEach(err::println);
+        busy.forEach(err::println);
         updated.lacks().forEach(line -> err.println("Warning: " + line));
         if (verbose) {
             updated.nodes().forEach(node -> out.println("Processing node: " + node));

@@ -213,6 +213,11 @@ public final class ServiceConfiguration {
         return cluster.rm().statusPollInterval();
     }
 
+    /** The silence after which cmand removes a node. */
+    public Duration tokenTimeout() {
+        return cluster.totem().token();
+    }
+
     /** The status checks that may run at once here. */
     public CheckSlots slots() {
         return slots;

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param name     {@code start}, {@code status}, ...
  * @param depth    how deep a status check goes; 0 for every other operation
- * @param timeout  how long it should take; zero is without limit
+ * @param timeout  how long it should take; zero is without limit if it is meant, and otherwise unknown
  * @param interval between two checks; zero is never
  * @param meant    whether somebody means the timeout: the administrator, or an agent whose kind is held to it. Those of
  *                 the suite's own agents are hints
@@ -19,6 +19,10 @@ public record ActionRule(String name, int depth, Duration timeout, Duration inte
     private static final Duration LEAST_FOR_CHECK = Duration.ofSeconds(30);
     /** Flushing a file system or replaying a log takes its time. */
     private static final Duration LEAST = Duration.ofMinutes(5);
+    /** The limit of a check whose agent names none, as that of an init script cannot. */
+    private static final Duration DEFAULT_FOR_CHECK = Duration.ofMinutes(1);
+    /** The same for other operations. It is long, because a database that is killed in recovery begins anew. */
+    private static final Duration DEFAULT = Duration.ofMinutes(30);
 
     /**
      * After which time an agent is killed; zero is never.
@@ -26,8 +30,11 @@ public record ActionRule(String name, int depth, Duration timeout, Duration inte
      * @param enforced whether the use of the resource says that timeouts are meant
      */
     public Duration limit(boolean enforced) {
-        if (enforced || meant || timeout.isZero()) {
+        if (meant || enforced && !timeout.isZero()) {
             return timeout;
+        }
+        if (timeout.isZero()) {
+            return hasDepths(name) ? DEFAULT_FOR_CHECK : DEFAULT;
         }
         Duration least = hasDepths(name) ? LEAST_FOR_CHECK : LEAST;
         Duration late = timeout.multipliedBy(FAR_TOO_LONG);

@@ -95,9 +95,9 @@ public final class OcfRule {
                 String name = AgentApi.OCF.operation(word);
                 Duration interval = action.attribute("interval").map(AgentDuration::parse)
                         .filter(given -> !given.isZero()).orElse(INTERVAL);
-                actions.putIfAbsent(name, new ActionRule(name, 0,
-                        AgentDuration.parse(action.attribute("timeout", "0")), check ? interval : Duration.ZERO,
-                        true));
+                Duration timeout = AgentDuration.parse(action.attribute("timeout", "0"));
+                actions.putIfAbsent(name,
+                        new ActionRule(name, 0, timeout, check ? interval : Duration.ZERO, !timeout.isZero()));
             }
         });
         return List.copyOf(actions.values());

@@ -2,6 +2,7 @@ package org.quorate.rgmanager.core.state;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -32,6 +33,7 @@ public final class CoreContext implements MasterView {
     private final SortedMap<Part, SortedSet<ServiceName>> formerUsers = new TreeMap<>();
     private final UnstableNodes unstable = new UnstableNodes();
     private final PartLocks parts = new PartLocks(this);
+    private final RunningAgents calls = new RunningAgents(this);
     private final ReplicatedRecords records;
     private final DecisionHistory history = new DecisionHistory();
     /** The effects of the current event, in order; empty between events. */
@@ -46,8 +48,8 @@ public final class CoreContext implements MasterView {
     private boolean agreed;
     /** Whether this manager is shutting down and starts nothing; never reset. */
     private boolean ending;
-    /** Whether a change of configuration is pending or running; only its own jobs begin meanwhile. */
-    private boolean reconfiguring;
+    /** The services that wait for a pending or running change of configuration; only its own jobs begin for them. */
+    private SortedSet<ServiceName> held = new TreeSet<>();
 
     public CoreContext(int self, ServiceConfiguration configuration, Moment began, long beganWallSeconds) {
         this.self = self;
@@ -117,6 +119,10 @@ public final class CoreContext implements MasterView {
         return parts;
     }
 
+    public RunningAgents calls() {
+        return calls;
+    }
+
     public UnstableNodes unstable() {
         return unstable;
     }
@@ -143,13 +149,19 @@ public final class CoreContext implements MasterView {
         agreed = is;
     }
 
-    /** Whether no job may begin, since what services are made of is about to change. */
+    /** Whether any service waits for a change of configuration. */
     public boolean reconfiguring() {
-        return reconfiguring;
+        return !held.isEmpty();
     }
 
-    public void reconfiguring(boolean is) {
-        reconfiguring = is;
+    /** Whether no job of a service may begin, since what it is made of is about to change. */
+    public boolean reconfiguring(ServiceName service) {
+        return held.contains(service);
+    }
+
+    /** From now on exactly these services wait for a change of configuration. */
+    public void hold(Collection<ServiceName> services) {
+        held = new TreeSet<>(services);
     }
 
     /** This member's manager is to end: it starts nothing any more. */

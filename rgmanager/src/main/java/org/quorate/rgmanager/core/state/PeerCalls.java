@@ -15,7 +15,6 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
-import org.quorate.time.Moment;
 
 /**
  * Requests between managers. A question outlives epochs: it is asked again in the next one, and whoever has heard it
@@ -37,8 +36,6 @@ public final class PeerCalls {
     private final Map<Key, GroupMessage.Reply> answered = new LinkedHashMap<>();
     /** Incoming calls being executed; none is in {@link #answered}. */
     private final List<Key> inHand = new ArrayList<>();
-    /** By member, the question whether it hears anything; it may be answered already. */
-    private final SortedMap<Integer, Probe> probes = new TreeMap<>();
     /** The id of the latest call; only grows. */
     private long last;
 
@@ -46,8 +43,6 @@ public final class PeerCalls {
     public record Key(int from, long joining, long id) {}
 
     private record Open(GroupMessage.Ask ask, Consumer<Answer> then) {}
-
-    private record Probe(long id, long epoch, Moment since) {}
 
     public PeerCalls(CoreContext context) {
         this.context = context;
@@ -74,35 +69,29 @@ public final class PeerCalls {
     private void put(GroupMessage.Ask ask, Consumer<Answer> then) {
         long id = ask.id();
         open.put(id, new Open(ask, then));
-        if (ask.to() != context.self() && !ask.service().equals(NOBODYS)) {
-            context.wake(SILENCE, new ServicesEvent.AnswerLate(id));
-        }
         if (context.agreed()) {
             askOrEnd(id);
         }
     }
 
     /**
-     * A question has no answer yet. What it asks for may take as long as agents like, but its manager answers another
-     * one at once, unless it hangs: then its node is cut off, as when members come or go, and whoever waits goes on.
+     * Asks a question that every manager answers at once, unless it hangs.
+     *
+     * @return the id of the call
      */
-    public void late(long id) {
-        var question = open.get(id);
-        if (question == null) {
-            return;
-        }
-        int to = question.ask().to();
-        var probe = probes.get(to);
-        boolean waits = probe != null && open.containsKey(probe.id()) && probe.epoch() == context.members().epoch();
-        if (!waits && context.agreed()) {
-            probes.put(to, new Probe(last + 1, context.members().epoch(), context.now()));
-            ask(to, ServiceRequest.STATUS_ELSEWHERE, NOBODYS, 0, false, "", _ -> { });
-        } else if (waits && probe.since().until(context.now()).compareTo(SILENCE) >= 0) {
-            context.put(new ServicesEffect.KillNode(context.nameOf(to), "rgmanager on " + context.nameOf(to)
-                    + " has not answered for " + probe.since().until(context.now()).toSeconds() + " s, which blocks "
-                    + question.ask().request().words() + " of " + question.ask().service()));
-        }
-        context.wake(SILENCE, new ServicesEvent.AnswerLate(id));
+    public long probe(int to, Runnable answered) {
+        ask(to, ServiceRequest.STATUS_ELSEWHERE, NOBODYS, 0, false, "", _ -> answered.run());
+        return last;
+    }
+
+    /** Whether a question only tests that this manager answers. */
+    public static boolean isProbe(GroupMessage.Ask ask) {
+        return ask.service().equals(NOBODYS);
+    }
+
+    /** The members whose answer is awaited. */
+    public List<Integer> awaited() {
+        return open.values().stream().map(question -> question.ask().to()).toList();
     }
 
     private void askOrEnd(long id) {
@@ -175,6 +164,5 @@ public final class PeerCalls {
         open.clear();
         answered.clear();
         inHand.clear();
-        probes.clear();
     }
 }

@@ -126,8 +126,11 @@ public sealed interface ServicesEvent {
     /** The delay of the failback to an unstable node has passed. */
     record FailbackDue(int node) implements ServicesEvent {}
 
-    /** A question to another manager ought to be answered by now, unless what it asks for takes long. */
-    record AnswerLate(long question) implements ServicesEvent {}
+    /** It is time for the regular look at other managers and at slow agents. */
+    record WatchDue() implements ServicesEvent {}
+
+    /** A status check that something else waits for has had its time to finish. */
+    record CheckInTheWay(ServiceName service) implements ServicesEvent {}
 
     /** A pause of a service's request is over. */
     record PauseOver(ServiceName service, long number) implements ServicesEvent {}

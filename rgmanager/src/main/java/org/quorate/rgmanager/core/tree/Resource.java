@@ -28,9 +28,14 @@ public final class Resource {
     /** Whether its use is declared non-critical; false if it has several uses. */
     private boolean nonCritical;
     /** Whether a walk is starting or stopping it; other walks wait meanwhile. */
-    private boolean held;
+    private Hold hold = new Hold();
     /** Why it must not be started; the first reason stays. */
     private Optional<String> refusal;
+
+    private static final class Hold {
+        /** Whether a walk has it. */
+        private boolean taken;
+    }
 
     Resource(ResourceRule rule, List<ResourceAttribute> attributes, List<ActionRule> actions, boolean inline) {
         if (attributes.isEmpty()) {
@@ -154,11 +159,16 @@ public final class Resource {
 
     /** Whether another walk is starting or stopping it right now. */
     public boolean held() {
-        return held;
+        return hold.taken;
     }
 
     public void held(boolean is) {
-        held = is;
+        hold.taken = is;
+    }
+
+    /** From now on, a walk that holds this resource in an older configuration holds it here too. */
+    void shareHold(Resource old) {
+        hold = old.hold;
     }
 
     @Override

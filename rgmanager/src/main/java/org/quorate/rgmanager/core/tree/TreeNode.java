@@ -23,13 +23,18 @@ public final class TreeNode {
     private final Optional<Threshold> restarts;
     /** Declared child types first, then the rest; fixed once the tree is built. */
     private final List<TreeNode> children = new ArrayList<>();
-    /** Work that a change or a failed check left for a conditional walk. */
-    private final Set<Mark> marks = EnumSet.noneOf(Mark.class);
     private final CheckMemory checks = new CheckMemory();
-    /** The state on this node only; carried over to a new configuration that keeps the resource. */
-    private ResourceState state = ResourceState.STOPPED;
-    /** What this node may have started of it; carried over together with {@link #state}. */
-    private Footprint footprint = Footprint.NONE;
+    /** What is known of it on this node; the same object in later configurations that leave its service alone. */
+    private Local local = new Local();
+
+    private static final class Local {
+        /** Work that a change or a failed check left for a conditional walk. */
+        private final Set<Mark> marks = EnumSet.noneOf(Mark.class);
+        /** The state on this node only; carried over to a new configuration that keeps the resource. */
+        private ResourceState state = ResourceState.STOPPED;
+        /** What this node may have started of it; carried over together with {@link #state}. */
+        private Footprint footprint = Footprint.NONE;
+    }
 
     TreeNode(Resource resource, Optional<TreeNode> parent, NodeTraits traits) {
         this.resource = resource;
@@ -113,54 +118,54 @@ public final class TreeNode {
 
     /** What is known of it. */
     public ResourceState state() {
-        return state;
+        return local.state;
     }
 
     public void state(ResourceState now) {
-        state = now;
+        local.state = now;
     }
 
     /** What is to happen to it. */
     public Set<Mark> marks() {
-        return Collections.unmodifiableSet(marks);
+        return Collections.unmodifiableSet(local.marks);
     }
 
     public boolean isMarked(Mark mark) {
-        return marks.contains(mark);
+        return local.marks.contains(mark);
     }
 
     public void mark(Mark mark) {
-        marks.add(mark);
+        local.marks.add(mark);
     }
 
     public void clear(Mark mark) {
-        marks.remove(mark);
+        local.marks.remove(mark);
     }
 
     /** Whether it was started here and not stopped since, whatever its checks say. */
     public boolean inUse() {
-        return footprint == Footprint.STARTED;
+        return local.footprint == Footprint.STARTED;
     }
 
     public Footprint footprint() {
-        return footprint;
+        return local.footprint;
     }
 
     public void footprint(Footprint now) {
-        footprint = now;
+        local.footprint = now;
     }
 
     /** Something of it may run here from now on, though no start has succeeded. */
     public void mayHaveStarted() {
-        if (!footprint.mayRun()) {
-            footprint = Footprint.POSSIBLE;
+        if (!local.footprint.mayRun()) {
+            local.footprint = Footprint.POSSIBLE;
         }
     }
 
     /** Nothing of it runs here. */
     public void stopped() {
-        if (footprint.mayRun()) {
-            footprint = Footprint.NONE;
+        if (local.footprint.mayRun()) {
+            local.footprint = Footprint.NONE;
         }
     }
 
@@ -176,31 +181,43 @@ public final class TreeNode {
 
     /** Nothing is to happen to it or to anything below. */
     public void unmark() {
-        marks.clear();
+        local.marks.clear();
         children.forEach(TreeNode::unmark);
     }
 
     /** Takes over what is known of the same use, with all below, in another reading of the same configuration. */
     public void likewise(TreeNode other) {
         assert children.size() == other.children.size() : path() + " is another node than " + other.path();
-        state = other.state;
-        footprint = other.footprint;
+        local.state = other.local.state;
+        local.footprint = other.local.footprint;
         for (int i = 0; i < children.size(); i++) {
             children.get(i).likewise(other.children.get(i));
         }
     }
 
+    /**
+     * Becomes the successor of an equal subtree in the configuration before. A walk that is still under way there
+     * changes what is known here, and holds the same resources.
+     */
+    public void continueFrom(TreeNode old) {
+        local = old.local;
+        resource.shareHold(old.resource);
+        for (int i = 0; i < children.size(); i++) {
+            children.get(i).continueFrom(old.children.get(i));
+        }
+    }
+
     /** Changes state and marks of the whole subtree. */
     public void markSubtree(ResourceState now, Set<Mark> added) {
-        state = now;
-        marks.addAll(added);
+        local.state = now;
+        local.marks.addAll(added);
         children.forEach(child -> child.markSubtree(now, added));
     }
 
     /** Out of service with its subtree, and nothing is left to be done to it. */
     public void disableSubtree() {
-        state = ResourceState.DISABLED;
-        marks.clear();
+        local.state = ResourceState.DISABLED;
+        local.marks.clear();
         children.forEach(TreeNode::disableSubtree);
     }
 

@@ -67,6 +67,13 @@ public final class TreeWalk {
         return advance(run.then().go(ended.exitCode(), now), now);
     }
 
+    /** Gives the walk up: its running status check has been ended without a result. */
+    public void dropCheck() {
+        assert running.isPresent() : "no check runs";
+        running = Optional.empty();
+        slots.giveBack();
+    }
+
     private WalkStep advance(VisitStep first, Moment now) {
         VisitStep nextStep = first;
         while (true) {

@@ -1,5 +1,7 @@
 package org.quorate.rgmanager.core.worker;
 
+import java.util.EnumSet;
+import java.util.Set;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.state.PeerCalls;
 
@@ -13,6 +15,10 @@ import org.quorate.rgmanager.core.state.PeerCalls;
  * @param why     for the log
  */
 public record Job(ServiceRequest request, int target, boolean domain, Origin origin, String why) {
+    private static final Set<ServiceRequest> END_A_CHECK = EnumSet.of(ServiceRequest.STOP, ServiceRequest.STOP_USER,
+            ServiceRequest.STOP_EXITING, ServiceRequest.DISABLE, ServiceRequest.RESTART, ServiceRequest.RELOCATE,
+            ServiceRequest.MIGRATE, ServiceRequest.FREEZE);
+
     /** Whether it is part of taking a new configuration into use, while all others have to wait. */
     public boolean isForChange() {
         return origin instanceof Origin.Change;
@@ -21,6 +27,11 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
     /** Whether somebody does not want the service to start any more, so that its start need not be waited for. */
     boolean endsWaiting() {
         return (request == ServiceRequest.DISABLE || request == ServiceRequest.STOP_USER) && !isOwn();
+    }
+
+    /** Whether it makes the result of a running status check pointless. */
+    boolean endsCheck() {
+        return END_A_CHECK.contains(request);
     }
 
     /** Whether it asks for a start that goes on without whoever asked for it. */

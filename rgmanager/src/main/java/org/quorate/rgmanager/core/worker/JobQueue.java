@@ -96,6 +96,10 @@ final class JobQueue {
         return asked;
     }
 
+    boolean hasWaiting(Predicate<Job> wanted) {
+        return waiting.stream().anyMatch(wanted);
+    }
+
     boolean isCurrentNone() {
         return current.isEmpty();
     }

@@ -18,7 +18,6 @@ import org.quorate.rgmanager.core.request.RequestStep.Outcome;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.PeerCalls;
-import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.tree.TreeNode;
@@ -258,7 +257,7 @@ final class StepRunner {
         if (agent.isEmpty()) {
             return Optional.of(migration.then().apply(1));
         }
-        context.put(new ServicesEffect.RunTheAgent(service, agent.get()));
+        context.calls().begin(service, agent.get());
         return Optional.empty();
     }
 

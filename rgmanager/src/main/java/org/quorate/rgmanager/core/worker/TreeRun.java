@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.request.RequestStep.Outcome;
+import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect;
@@ -57,6 +58,11 @@ final class TreeRun {
 
     /** Goes on after an agent; the result if that was all. */
     Optional<Outcome> agentEnded(AgentEnded ended) {
+        if (ended.cause() == AgentEnded.Cause.CANCELLED) {
+            // It says nothing about the resource, which is checked again if it stays.
+            walk.dropCheck();
+            return Optional.of(Outcome.NOTHING);
+        }
         if (ended.exitCode() != 0) {
             running.ifPresent(agent -> failures.add(failure(agent, ended)));
             running.flatMap(agent -> SelfFence.after(agent, ended, configuration.root(service).orElseThrow()))
@@ -77,6 +83,19 @@ final class TreeRun {
     /** Whether another walk has to end something first. */
     boolean isHeldUp() {
         return heldUp;
+    }
+
+    /** Whether it checks the service's status. */
+    boolean isCheck() {
+        return operation == Operation.STATUS;
+    }
+
+    /** Ends the running agent call of a check. An agent that is repairing the resource is left to finish. */
+    void cancelCheck() {
+        running.filter(agent -> !heldUp && ActionRule.hasDepths(agent.operation())).ifPresent(agent -> {
+            context.say(Weight.WARNING, service + ": ending " + agent.subject() + ", which holds up other work");
+            context.put(new ServicesEffect.EndTheAgent(service));
+        });
     }
 
     /** Whether it stops the whole service. */
@@ -115,7 +134,7 @@ final class TreeRun {
                 }
                 case RunAgent agent -> {
                     running = Optional.of(agent);
-                    context.put(new ServicesEffect.RunTheAgent(service, agent));
+                    context.calls().begin(service, agent);
                     return Optional.empty();
                 }
                 case Announce(var line) -> {

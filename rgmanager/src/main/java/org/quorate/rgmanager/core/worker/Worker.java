@@ -31,6 +31,8 @@ import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 public final class Worker {
     /** A start that was put off is tried again so much later. */
     private static final Duration PUT_OFF = Duration.ofSeconds(3);
+    /** A running status check holds up a request or an update for this long. */
+    private static final Duration CHECK_GRACE = Duration.ofSeconds(2);
 
     private final ServiceName service;
     private final CoreContext context;
@@ -142,7 +144,7 @@ public final class Worker {
     }
 
     /** Whether a new configuration may take effect under it: nothing is being done to what it is made of. */
-    boolean isAtRest() {
+    public boolean isAtRest() {
         return queue.isCurrentNone() && !inEmergency() || runner.waiting() instanceof WaitCondition.Lock;
     }
 
@@ -157,7 +159,7 @@ public final class Worker {
 
     private Optional<ServiceResult> refusal(Job job) {
         boolean fromPeer = job.origin() instanceof Job.Origin.Peer;
-        if (!context.reconfiguring() || !fromPeer) {
+        if (!context.reconfiguring(service) || !fromPeer) {
             return queue.refusal(job);
         }
         // It must not wait for us: what we wait for may wait for it. It asks again, as if we did not know the service.
@@ -181,6 +183,9 @@ public final class Worker {
         }
         queue.add(job).forEach(j -> endings.ended(service, j, new Answer(ServiceResult.ABORTED, 0,
                 job.request().words() + " of " + service + " goes first: " + job.why())));
+        if (job.endsCheck()) {
+            endCheckSoon();
+        }
         if (runner.isFree()) {
             next();
         } else if (job.isForChange() && runner.waiting() instanceof WaitCondition.Lock(var own)) {
@@ -191,6 +196,29 @@ public final class Worker {
             lock.dropUnlessHeld("its start was cancelled");
             runner.go(own.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, job.why())));
         }
+    }
+
+    /** Something waits for the running status check, if there is one. A healthy check gets time to finish. */
+    public void endCheckSoon() {
+        if (check().isPresent()) {
+            context.wake(CHECK_GRACE, new ServicesEvent.CheckInTheWay(service));
+        }
+    }
+
+    /** Ends the running status check, if something still waits for it. */
+    public void checkInTheWay() {
+        if (queue.hasWaiting(Job::endsCheck) || context.reconfiguring(service) || inEmergency()) {
+            check().ifPresent(TreeRun::cancelCheck);
+            // The agent may end by itself first, and the next one hang.
+            endCheckSoon();
+        }
+    }
+
+    private Optional<TreeRun> check() {
+        var run = runner.waiting() instanceof WaitCondition.AgentToDiscard(var discarded) ? discarded
+                : runner.waiting() instanceof WaitCondition.Tree(var walking, _) ? Optional.of(walking)
+                : Optional.<TreeRun>empty();
+        return run.filter(TreeRun::isCheck);
     }
 
     /** Its owner wants to send it here, and waits for the answer with everything else. */
@@ -204,7 +232,7 @@ public final class Worker {
 
     private String inTheWay() {
         String here = context.nameOf(context.self());
-        if (context.reconfiguring()) {
+        if (context.reconfiguring(service)) {
             return here + " is applying a new configuration; try again when that is over";
         }
         return queue.current().map(j -> j.request().words() + " of " + service + " is being carried out on " + here
@@ -214,7 +242,7 @@ public final class Worker {
 
     private void next() {
         runner.waitFor(new WaitCondition.Nothing());
-        var job = queue.next(context.reconfiguring());
+        var job = queue.next(context.reconfiguring(service));
         if (job.isEmpty()) {
             rest();
             return;
@@ -278,7 +306,7 @@ public final class Worker {
     /** Of what runs here and was not started by this manager, or has grown since, not all need be locked yet. */
     private void takeParts() {
         boolean complete = runner.configuration().filter(by -> context.parts().take(service, by)).isPresent();
-        if (complete && growing && !context.reconfiguring() && !record().frozen()) {
+        if (complete && growing && !context.reconfiguring(service) && !record().frozen()) {
             growing = false;
             accept(Job.own(CONDITIONAL_START, 0, "its new resources have stopped elsewhere"));
         }
@@ -446,6 +474,7 @@ public final class Worker {
         queue.clear().forEach(j -> endings.ended(service, j, new Answer(ServiceResult.NO_QUORUM, 0, why)));
         arrival().refuse(why);
         emergency.begin(why);
+        endCheckSoon();
     }
 
     /** Whether {@link #emergency} is not over yet. */

@@ -51,11 +51,6 @@ public final class Workers {
         return workers.keySet().stream().filter(s -> workers.get(s).isBusy()).toList();
     }
 
-    /** Whether a new configuration may take effect. */
-    public boolean isAtRest() {
-        return workers.values().stream().allMatch(Worker::isAtRest);
-    }
-
     public boolean isIdle() {
         return workers.values().stream().allMatch(Worker::isIdle);
     }

@@ -1,0 +1,85 @@
+package org.quorate.rgmanager.core;
+
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.PeerCalls;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+
+/**
+ * Finds managers that hang while no member comes or goes, and has their nodes fenced: nobody checks or recovers their
+ * services. Each manager probes the one with the next node id, and those whose answer it awaits.
+ */
+final class ManagerWatch {
+    /** The time between two looks. */
+    static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    private final CoreContext context;
+    private final PeerCalls peerCalls;
+    /** By member, the unanswered probe; all were sent in {@link #epoch}. */
+    private final SortedMap<Integer, Probe> probes = new TreeMap<>();
+    /** The epoch of the last look. In a new one, {@link EpochSync} has heard from every manager. */
+    private long epoch;
+
+    private static final class Probe {
+        /** The id of its call. */
+        private long id;
+        /** Whether it came back through the group. Until then, the group is at fault and not the one asked. */
+        private boolean delivered;
+        /** Looks since it was delivered. They are counted, not timed, so that a pause here blames nobody else. */
+        private int missed;
+    }
+
+    ManagerWatch(CoreContext context, PeerCalls peerCalls) {
+        this.context = context;
+        this.peerCalls = peerCalls;
+    }
+
+    /** An interval has passed. */
+    void look() {
+        if (!context.agreed() || epoch != context.members().epoch()) {
+            epoch = context.members().epoch();
+            probes.clear();
+        }
+        if (context.agreed()) {
+            probes.forEach(this::judge);
+            watched().stream().filter(node -> !probes.containsKey(node)).forEach(this::probe);
+        }
+    }
+
+    /** A call of this manager has been delivered to the group. */
+    void delivered(long id) {
+        probes.values().forEach(probe -> probe.delivered |= probe.id == id);
+    }
+
+    private SortedSet<Integer> watched() {
+        var managers = context.members().managers();
+        var later = managers.tailMap(context.self() + 1);
+        var watched = new TreeSet<>(peerCalls.awaited());
+        watched.add((later.isEmpty() ? managers : later).firstKey());
+        watched.remove(context.self());
+        return watched;
+    }
+
+    private void probe(int node) {
+        var probe = new Probe();
+        probes.put(node, probe);
+        probe.id = peerCalls.probe(node, () -> probes.remove(node, probe));
+    }
+
+    private void judge(int node, Probe probe) {
+        if (!probe.delivered) {
+            return;
+        }
+        var silence = INTERVAL.multipliedBy(++probe.missed);
+        // A node that is gone as a whole is cmand's to remove, after the token timeout.
+        var limit = context.configuration().tokenTimeout().plus(INTERVAL);
+        if (silence.compareTo(PeerCalls.SILENCE) >= 0 && silence.compareTo(limit) > 0) {
+            context.put(new ServicesEffect.KillNode(context.nameOf(node), "rgmanager on " + context.nameOf(node)
+                    + " has not answered for " + silence.toSeconds() + " s, so nobody looks after its services"));
+        }
+    }
+}

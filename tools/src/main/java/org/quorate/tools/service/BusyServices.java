@@ -1,0 +1,45 @@
+package org.quorate.tools.service;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.util.List;
+import org.quorate.api.rgmanager.RgClient;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.system.Paths;
+import org.quorate.tools.cli.WaitReporter;
+import org.quorate.wire.RefusedException;
+
+/** The services that an update of cluster.conf may have to wait for. */
+public final class BusyServices {
+    /** A start or stop that has taken this long is worth a note. */
+    private static final long SLOW_SECONDS = 10;
+
+    private BusyServices() {}
+
+    /**
+     * Waits until the managers have exchanged their states. Each update makes them begin anew, so updates in a row
+     * would otherwise keep them from moving any service.
+     *
+     * @return a note for each service whose start or stop is slow
+     */
+    public static List<String> beforeUpdate(Paths paths, PrintStream err) {
+        try (var _ = WaitReporter.start("ccs_tool", err, () -> "the rgmanagers have not agreed on the services yet");
+                var rgmanager = RgClient.connect(paths, "ccs_tool")) {
+            return notes(rgmanager.agreedServices(), Instant.now());
+        } catch (IOException | RefusedException _) {
+            // An update needs no rgmanager, and may be what repairs it.
+            return List.of();
+        }
+    }
+
+    static List<String> notes(List<ServiceRecord> services, Instant now) {
+        return services.stream().filter(service -> service.is(ServiceState.STARTING, ServiceState.STOPPING))
+                .filter(service -> now.getEpochSecond() - service.transition() >= SLOW_SECONDS)
+                .map(service -> "Note: " + service.name() + " has been " + service.state().text() + " for "
+                        + (now.getEpochSecond() - service.transition()) + " s. If this update changes it, its node"
+                        + " applies the update when that is over; see clustat --why.")
+                .toList();
+    }
+}
