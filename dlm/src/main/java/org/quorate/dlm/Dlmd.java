@@ -96,7 +96,7 @@ public final class Dlmd {
             loop.set(new DlmdLoop(reactor, new NodeId(status.nodeId()), tuning, paths.socket("dlmd")));
             var self = new Hello(Hello.PROTOCOL, cluster, status.nodeName(), "dlmd");
             var local = new InetSocketAddress(InetAddress.ofLiteral(status.addresses().getFirst()), port);
-            var peers = new Peers(reactor, sockets, local, self, loop.get()::handle);
+            var peers = new Peers(reactor, sockets, local, self, loop.get()::handle, loop.get()::handle);
             loop.get().start(cman, peers);
             cman.subscribe(true);
             cman.joinGroup(EpochMembers.GROUP, false);

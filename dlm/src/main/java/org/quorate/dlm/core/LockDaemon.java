@@ -23,6 +23,7 @@ import org.quorate.dlm.core.state.LockEvent.ClientGone;
 import org.quorate.dlm.core.state.LockEvent.DeadlockCheckDue;
 import org.quorate.dlm.core.state.LockEvent.EpochInstalled;
 import org.quorate.dlm.core.state.LockEvent.Heard;
+import org.quorate.dlm.core.state.LockEvent.LinkChanged;
 import org.quorate.dlm.core.state.LockEvent.LookDue;
 import org.quorate.dlm.core.state.LockEvent.NodeFenced;
 import org.quorate.dlm.core.state.LockEvent.SliceDue;
@@ -93,10 +94,10 @@ public final class LockDaemon {
     /** Takes one event; gives back what is to be done, in this order. */
     public List<LockEffect> on(LockEvent event, Moment now) {
         switch (event) {
-            case EpochInstalled(var epoch) -> install(epoch);
+            case EpochInstalled(var epoch) -> install(epoch, now);
             case NodeFenced(var node, var through) -> recovery.settle(node, through);
             case StateHeld(var number) -> lockspaces.stateHeld(number);
-            case Heard heard -> hear(heard);
+            case Heard heard -> hear(heard, now);
             case Asked asked -> ask(asked, now);
             case ClientGone(var client) -> clients.gone(client);
             case ClientConnected(var client, var pid, var user) -> clients.connected(client, pid, user);
@@ -108,6 +109,7 @@ public final class LockDaemon {
                 rollCall.heard(from, said, now);
             case Told _ -> { /* of an epoch that is over */ }
             case LookDue(var number) -> rollCall.look(number, now);
+            case LinkChanged(var peer, var state) -> rollCall.linkChanged(peer, state);
         }
         settleDown(now);
         return outbox.drain();
@@ -136,7 +138,7 @@ public final class LockDaemon {
     private void hearSelf(Moment now) {
         deadlocks.advance(now);
         for (var next = outbox.nextToSelf(); next.isPresent(); next = outbox.nextToSelf()) {
-            hear(new Heard(outbox.self(), recovery.epoch(), next.get()));
+            hear(new Heard(outbox.self(), recovery.epoch(), next.get()), now);
             deadlocks.advance(now);
         }
     }
@@ -164,22 +166,22 @@ public final class LockDaemon {
         }
     }
 
-    private void install(Epoch epoch) {
+    private void install(Epoch epoch, Moment now) {
         unopened.clear();
         early.keySet().removeIf(number -> number < epoch.number());
         recovery.install(epoch);
-        rollCall.install();
+        rollCall.install(now);
         deadlocks.interrupt();
         if (!epoch.quorate()) {
             clients.quorumLost();
         }
         var waiting = early.remove(epoch.number());
         if (waiting != null) {
-            waiting.forEach(this::hear);
+            waiting.forEach(heard -> hear(heard, now));
         }
     }
 
-    private void hear(Heard heard) {
+    private void hear(Heard heard, Moment now) {
         if (heard.epoch() > recovery.epoch()) {
             early.computeIfAbsent(heard.epoch(), _ -> new ArrayList<>()).add(heard);
             return;
@@ -195,7 +197,7 @@ public final class LockDaemon {
                     PeerMessage.Answer _, PeerMessage.Blocking _, PeerMessage.NotMaster _, PeerMessage.Spaces _,
                     PeerMessage.Extension _ -> {
                 if (recovery.isOpen()) {
-                    act(heard.from(), heard.message());
+                    act(heard.from(), heard.message(), now);
                 } else {
                     unopened.add(heard);
                 }
@@ -204,11 +206,11 @@ public final class LockDaemon {
         if (recovery.isOpen() && !unopened.isEmpty()) {
             var waiting = List.copyOf(unopened);
             unopened.clear();
-            waiting.forEach(one -> act(one.from(), one.message()));
+            waiting.forEach(one -> act(one.from(), one.message(), now));
         }
     }
 
-    private void act(NodeId from, PeerMessage message) {
+    private void act(NodeId from, PeerMessage message, Moment now) {
         switch (message) {
             case PeerMessage.Here _, PeerMessage.Report _, PeerMessage.Ready _ ->
                 throw new AssertionError("duplicate message: " + message);
@@ -227,7 +229,7 @@ public final class LockDaemon {
             case PeerMessage.NotMaster(var lock, var turn) -> localLocks.notMaster(from, lock, turn);
             case PeerMessage.Spaces(var open) -> recovery.spaces(from, open);
             case PeerMessage.Ping() -> outbox.send(from, new PeerMessage.Pong());
-            case PeerMessage.Pong() -> rollCall.pingAnswered(from);
+            case PeerMessage.Pong() -> rollCall.pingAnswered(from, now);
             case PeerMessage.Purge(var lockspace, var pid) -> abandoned.purge(lockspace, pid);
             case PeerMessage.Survey(var lockspace) -> deadlocks.answer(from, lockspace);
             case PeerMessage.Surveyed part -> deadlocks.heard(from, part);

@@ -66,11 +66,6 @@ final class PendingRequests {
         lookupsBefore = List.of();
     }
 
-    /** Whether anybody may owe an answer. */
-    boolean isAny() {
-        return !lastSent.isEmpty() || !lookups.isEmpty();
-    }
-
     /**
      * Nodes that have not answered what they had been asked when this was called last.
      *

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.dlm.core.message.GroupMessage.Present;
+import org.quorate.dlm.core.state.LinkState;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.core.state.Outbox;
@@ -24,11 +25,15 @@ import org.quorate.time.Moment;
  * of the common order. So a node has two rounds to say that it lives, and all come to the same result.
  */
 final class RollCall {
+    /** The extra time for the first exchange with a dlmd. */
+    private static final int FIRST_EXCHANGE_ROUNDS = 6;
+
     private final Outbox outbox;
     private final Recovery recovery;
     private final PendingRequests unanswered;
     private final LocalLocks localLocks;
     private final Pings pings;
+    private final PeerConnections connections;
     private final Duration length;
 
     /** Whether timer number {@link #looks} is pending and still wanted. */
@@ -61,10 +66,12 @@ final class RollCall {
         this.localLocks = localLocks;
         this.length = length;
         pings = new Pings(outbox, recovery);
+        connections = new PeerConnections(length.multipliedBy(FIRST_EXCHANGE_ROUNDS));
     }
 
     /** A new epoch: what was said is void. */
-    void install() {
+    void install(Moment now) {
+        connections.install(recovery.roster(), now);
         looking = false;
         phase = recovery.phase();
         awaited = recovery.awaited();
@@ -77,10 +84,13 @@ final class RollCall {
         earlier = new TreeMap<>();
     }
 
-    /** Sees to it that somebody looks as long as this node may wait for others. */
+    /** Keeps a look pending while there are peers, so that a hung dlmd is found before anybody needs it. */
     void keepLooking(Moment now) {
+        if (recovery.isOpen()) {
+            connections.allMet();
+        }
         boolean waits = recovery.isQuorate() && recovery.phase() != Recovery.Phase.OUT
-                && (!recovery.isOpen() || unanswered.isAny() || complained || !localLocks.isEmpty());
+                && recovery.roster().members().size() > 1;
         if (waits && !looking) {
             lookLater(now);
         }
@@ -103,11 +113,11 @@ final class RollCall {
             // This daemon itself stood still, and has not read yet what the others said meanwhile.
             silent = new TreeSet<>();
         }
-        if (!silent.isEmpty()) {
-            say(round + 1);
+        if (!missed(now).isEmpty()) {
+            say(round + 1, now);
         } else if (complained) {
             // What was missed has come: the next round, whenever that is, must not hold it against anybody.
-            say(round);
+            say(round, now);
         }
     }
 
@@ -121,10 +131,14 @@ final class RollCall {
         pings.send(now);
     }
 
-    void pingAnswered(NodeId from) {
+    void linkChanged(NodeId peer, LinkState state) {
+        connections.linkChanged(peer, state);
+    }
+
+    void pingAnswered(NodeId from, Moment now) {
         pings.answered(from);
         if (silent.remove(from) && complained) {
-            say(round);
+            say(round, now);
         }
     }
 
@@ -146,14 +160,22 @@ final class RollCall {
         return found;
     }
 
-    private void say(int inRound) {
-        List<NodeId> missed = phase == recovery.phase() ? List.copyOf(silent) : List.of();
+    /** Decided anew for each word, since other nodes' rounds can put off this node's next look for long. */
+    private List<NodeId> missed(Moment now) {
+        return silent.stream().filter(peer -> !connections.isExcused(peer, now)).toList();
+    }
+
+    private void say(int inRound, Moment now) {
+        List<NodeId> missed = phase == recovery.phase() ? missed(now) : List.of();
         complained = !missed.isEmpty();
         outbox.add(new LockEffect.Say(recovery.epoch(), new Present(inRound, recovery.phase().ordinal(),
                 !localLocks.isEmpty(), missed)));
     }
 
     void heard(NodeId from, Present said, Moment now) {
+        if (said.silent().contains(outbox.self())) {
+            connections.missedBy(from);
+        }
         if (said.round() == round - 1) {
             earlier.put(from, said);
         } else if (said.round() == round + 1) {
@@ -166,7 +188,7 @@ final class RollCall {
             answers = new TreeMap<>();
             if (!from.equals(outbox.self())) {
                 ping(now);
-                say(round);
+                say(round, now);
             }
             if (looking) {
                 lookLater(now);
@@ -186,7 +208,7 @@ final class RollCall {
         var gone = epoch.members().stream().filter(member -> absent.nodes().contains(member.id())).toList();
         int votes = epoch.votes() - gone.stream().mapToInt(member -> member.votes()).sum();
         var names = gone.stream().map(member -> member.name()).toList();
-        var why = why(names, absent.areSilent());
+        var why = why(names, absent);
         if (votes >= epoch.quorum()) {
             names.forEach(name -> outbox.add(new LockEffect.Kill(name, why)));
         } else if (!why.equals(warned)) {
@@ -196,12 +218,13 @@ final class RollCall {
         }
     }
 
-    private String why(List<NodeName> names, boolean areSilent) {
-        return areSilent
+    private String why(List<NodeName> names, Absentees absent) {
+        return absent.areSilent()
                 ? "locking is blocked: dlmd of " + text(names) + " has not answered for "
                         + length.multipliedBy(2).toSeconds() + " s, though its heartbeats arrive"
                 : "locking is blocked: dlmd of " + text(names) + " and its peers cannot reach each other, though"
-                        + " heartbeats arrive; check the firewall for dlmd's TCP port";
+                        + " heartbeats arrive; " + connections.faultTowards(absent.nodes()).map(LinkState::text)
+                                .orElse("dlmd.log on these nodes says why");
     }
 
     private static String text(List<NodeName> names) {

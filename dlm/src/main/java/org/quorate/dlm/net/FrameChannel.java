@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /** A connection on the {@link Reactor}: it exchanges greetings, decodes frames and batches output. Not thread-safe. */
 public abstract class FrameChannel extends ByteToMessageDecoder {
     private static final Logger LOG = LoggerFactory.getLogger(FrameChannel.class);
-    private static final int GREETING_SECONDS = 10;
+    private static final Duration GREETING_LIMIT = Duration.ofSeconds(10);
 
     /** The longest that a frame which nobody waits for is kept back to share a packet with the next one. */
     private static final int LINGER_MILLIS = 5;
@@ -44,6 +44,14 @@ public abstract class FrameChannel extends ByteToMessageDecoder {
     protected int admit() throws IOException {
         return Frame.MAXIMUM_BYTES;
     }
+
+    /** The time for the TLS handshake, if any, and the greeting. */
+    protected Duration greetingLimit() {
+        return GREETING_LIMIT;
+    }
+
+    /** An outgoing connection could not be made; {@link #ended} follows. */
+    protected void unreachable(boolean timedOut) {}
 
     /** The other side has identified itself. An exception closes the connection. */
     protected abstract void opened(Hello other) throws IOException;
@@ -145,7 +153,7 @@ public abstract class FrameChannel extends ByteToMessageDecoder {
         }
         longestFrame = admit();
         send(Greeting.of(self));
-        reactor.schedule(Duration.ofSeconds(GREETING_SECONDS), () -> {
+        reactor.schedule(greetingLimit(), () -> {
             if (!greeted) {
                 close();
             }

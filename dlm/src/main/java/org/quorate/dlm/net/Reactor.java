@@ -10,6 +10,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslHandler;
@@ -17,6 +18,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.SocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,7 +136,11 @@ public final class Reactor implements Closeable {
                 .addListener(result -> {
                     if (!result.isSuccess()) {
                         LOG.debug("cannot connect to {}: {}", to, result.cause().getMessage());
-                        execute(connection::close);
+                        execute(() -> {
+                            connection.unreachable(result.cause() instanceof ConnectTimeoutException
+                                    || result.cause() instanceof NoRouteToHostException);
+                            connection.close();
+                        });
                     }
                 });
     }
@@ -146,7 +152,12 @@ public final class Reactor implements Closeable {
             protected void initChannel(Channel channel) {
                 channel.config().setAllocator(buffers).setRecvByteBufAllocator(
                         new AdaptiveRecvByteBufAllocator(2048, 2048, readBytes).maxMessagesPerRead(1));
-                tls.get().ifPresent(engine -> channel.pipeline().addLast(new SslHandler(engine)));
+                tls.get().ifPresent(engine -> {
+                    var handler = new SslHandler(engine);
+                    // The connection's own limit for its greeting covers the handshake.
+                    handler.setHandshakeTimeoutMillis(0);
+                    channel.pipeline().addLast(handler);
+                });
                 channel.pipeline().addLast(connections.get());
             }
         };

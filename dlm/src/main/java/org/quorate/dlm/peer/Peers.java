@@ -3,6 +3,7 @@ package org.quorate.dlm.peer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.net.FrameChannel;
 import org.quorate.dlm.net.Reactor;
@@ -34,6 +36,7 @@ public final class Peers implements Closeable {
     private final InetSocketAddress local;
     private final Hello self;
     private final Consumer<LockEvent.Heard> receiver;
+    private final Consumer<LockEvent.LinkChanged> linkStates;
     private final Closeable listener;
     private final Map<NodeId, PeerLink> links = new HashMap<>();
 
@@ -45,27 +48,29 @@ public final class Peers implements Closeable {
     /**
      * Starts listening.
      *
-     * @param local    this node's cluster address, and the port that all dlmds use
-     * @param receiver gets each message once and in order, on the reactor's thread
+     * @param local      this node's cluster address, and the port that all dlmds use
+     * @param receiver   gets each message once and in order, on the reactor's thread
+     * @param linkStates told, on the same thread, how far each attempt to connect comes
      * @throws IOException if the port is in use
      */
     public Peers(Reactor reactor, PeerSockets sockets, InetSocketAddress local, Hello self,
-            Consumer<LockEvent.Heard> receiver) throws IOException {
+            Consumer<LockEvent.Heard> receiver, Consumer<LockEvent.LinkChanged> linkStates) throws IOException {
         this.reactor = reactor;
         this.sockets = sockets;
         this.local = local;
         this.self = self;
         this.receiver = receiver;
+        this.linkStates = linkStates;
         listener = reactor.listen(local, sockets, Incoming::new);
     }
 
-    /** Enters an epoch, and closes the links to nodes that are not in it. */
+    /** Enters an epoch, and closes the links to dlmds that are not in it. */
     public void enter(Epoch installed) {
         epoch = installed;
         members.clear();
         installed.members().forEach(member -> members.put(member.name().name(), member));
         for (var node : List.copyOf(links.keySet())) {
-            if (!installed.has(node)) {
+            if (installed.member(node).filter(member -> member.isIn(EpochMembers.GROUP)).isEmpty()) {
                 links.remove(node).close();
             }
         }
@@ -80,7 +85,7 @@ public final class Peers implements Closeable {
 
     private PeerLink link(NodeId to) {
         return new PeerLink(reactor, self, () -> epoch.member(to).map(member -> member.name().name()).orElse(""),
-                connection -> dial(to, connection));
+                connection -> dial(to, connection), state -> linkStates.accept(new LockEvent.LinkChanged(to, state)));
     }
 
     private void dial(NodeId to, FrameChannel connection) {
@@ -105,6 +110,11 @@ public final class Peers implements Closeable {
 
         Incoming() {
             super(reactor, self);
+        }
+
+        @Override
+        protected Duration greetingLimit() {
+            return PeerLink.FIRST_OPENING_LIMIT;
         }
 
         @Override

@@ -5,7 +5,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
@@ -35,6 +38,10 @@ final class ScriptedCluster {
     private final List<LockEffect> effects = new ArrayList<>();
     /** The epoch in which each restarted node joined. */
     private final Map<Integer, Long> starts = new TreeMap<>();
+    /** Whether the connection from one node to another carries nothing for now. */
+    private BiPredicate<Integer, Integer> blocked = (_, _) -> false;
+    private final List<Runnable> heldBack = new ArrayList<>();
+    private final Set<Integer> hung = new TreeSet<>();
     private long epoch;
 
     ScriptedCluster(Tuning tuning) {
@@ -99,16 +106,36 @@ final class ScriptedCluster {
         return new DlmRequest.Unlock(number, LockFlags.of(flags), ValueBlock.ZERO);
     }
 
+    /** Holds back the messages on these connections, and sends what was held back before. */
+    void block(BiPredicate<Integer, Integer> fromTo) {
+        blocked = fromTo;
+        underWay.addAll(heldBack);
+        heldBack.clear();
+        deliver(Integer.MAX_VALUE);
+    }
+
+    /** From now on, the node takes no events. */
+    void hang(int node) {
+        hung.add(node);
+    }
+
     void pass(Duration time) {
         timeline.runUntil(timeline.now().plus(time));
     }
 
     /** Gives an event to one node. Its messages stay under way. */
     void handle(int node, LockEvent event) {
+        if (hung.contains(node)) {
+            return;
+        }
         for (var effect : daemons.get(node).on(event, timeline.now())) {
             effects.add(effect);
             if (effect instanceof LockEffect.SendTo(var to, var sentIn, var message)) {
-                underWay.add(() -> handle(to.number(), new LockEvent.Heard(new NodeId(node), sentIn, message)));
+                (blocked.test(node, to.number()) ? heldBack : underWay)
+                        .add(() -> handle(to.number(), new LockEvent.Heard(new NodeId(node), sentIn, message)));
+            } else if (effect instanceof LockEffect.Say(var saidIn, var message)) {
+                daemons.keySet().forEach(to ->
+                        underWay.add(() -> handle(to, new LockEvent.Told(saidIn, new NodeId(node), message))));
             } else if (effect instanceof LockEffect.WakeAt wake) {
                 timeline.at(wake.when(), () -> feed(node, wake.then()));
             }

@@ -16,9 +16,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -28,12 +30,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.dlm.core.state.EpochMembers;
+import org.quorate.dlm.core.state.LinkState;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.net.Reactor;
 import org.quorate.dlm.net.Transport;
@@ -48,6 +54,7 @@ class PeersTest {
     private static final NodeId TWO = new NodeId(2);
 
     private final Reactor reactor = new Reactor("test", Transport.available());
+    private final BlockingQueue<LinkState> states = new LinkedBlockingQueue<>();
 
     @AfterEach
     void stopReactor() {
@@ -56,11 +63,12 @@ class PeersTest {
 
     private Peers peers(PeerSockets sockets, InetSocketAddress local, Hello self, Consumer<LockEvent.Heard> receiver)
             throws IOException {
-        return new Peers(reactor, sockets, local, self, receiver);
+        return new Peers(reactor, sockets, local, self, receiver, changed -> states.add(changed.state()));
     }
 
     private static Member member(NodeId id, String address) {
-        return new Member(id, new NodeName("node" + id), 1, 1, 1, new TreeMap<>(), List.of(address), 0);
+        return new Member(id, new NodeName("node" + id), 1, 1, 1, new TreeMap<>(Map.of(EpochMembers.GROUP, 1L)),
+                List.of(address), 0);
     }
 
     private static Epoch epoch(long number, Member... members) {
@@ -186,6 +194,36 @@ class PeersTest {
             reactor.executeAndWait(() -> sender.send(TWO, 3, new PeerMessage.Ready()));
             assertThat(heard.poll(200, TimeUnit.MILLISECONDS)).isNull();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"nobody, REFUSED", "full queue, NO_ANSWER", "mute, HANDSHAKING", "other key, HANDSHAKING CLOSED",
+        "same key, HANDSHAKING CONNECTED"})
+    void reportsHowFarAConnectionComes(String listener, String expected, @TempDir Path directory) throws Exception {
+        var far = new InetSocketAddress("127.0.0.32", freePort("127.0.0.32"));
+        var ours = keyed(directory.resolve("ours"));
+        try (Closeable _ = switch (listener) {
+                    case "nobody" -> () -> { };
+                    case "full queue" -> dropping(far);
+                    case "mute" -> new ServerSocket(far.getPort(), 10, far.getAddress());
+                    case "other key" -> peers(keyed(directory.resolve("other")), far, node(TWO), _ -> { });
+                    default -> peers(ours, far, node(TWO), _ -> { });
+                };
+                var sender = peers(ours, new InetSocketAddress("127.0.0.31", far.getPort()), node(ONE), _ -> { })) {
+            reactor.executeAndWait(() -> sender.enter(epoch(1, member(ONE, "127.0.0.31"), member(TWO, "127.0.0.32"))));
+            reactor.executeAndWait(() -> sender.send(TWO, 1, new PeerMessage.Ready()));
+            for (var state : expected.split(" ")) {
+                assertThat(states.take()).isEqualTo(LinkState.valueOf(state));
+            }
+        }
+    }
+
+    /** A port that drops connects as a firewall does: Linux does so once a backlog of 1 holds two connections. */
+    private static Closeable dropping(InetSocketAddress address) throws IOException {
+        var server = new ServerSocket(address.getPort(), 1, address.getAddress());
+        new Socket(address.getAddress(), address.getPort()).close();
+        new Socket(address.getAddress(), address.getPort()).close();
+        return server;
     }
 
     @Test

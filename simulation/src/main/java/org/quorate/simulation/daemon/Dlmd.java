@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.quorate.api.cman.CmanEvent;
@@ -16,6 +18,7 @@ import org.quorate.api.dlm.DlmRequest;
 import org.quorate.dlm.core.LockDaemon;
 import org.quorate.dlm.core.Tuning;
 import org.quorate.dlm.core.message.GroupMessage;
+import org.quorate.dlm.core.state.LinkState;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.simulation.world.LocalConnection;
@@ -34,6 +37,8 @@ final class Dlmd {
     private final CmanLink cman;
     private final SortedMap<Long, Client> clients = new TreeMap<>();
     private final SortedMap<NodeId, ArrayDeque<PeerEnvelope>> outgoing = new TreeMap<>();
+    /** The peers to which the last attempt did not get through. */
+    private final SortedSet<NodeId> blocked = new TreeSet<>();
     private long lastClient;
     private boolean holdsState;
 
@@ -116,6 +121,13 @@ final class Dlmd {
         var self = node.machine().id();
         var waiting = outgoing.get(to);
         boolean passes = node.site().world().firewall().passes(PROGRAM, self, to);
+        if (!passes) {
+            blocked.add(to);
+        }
+        if (!passes || blocked.remove(to)) {
+            var changed = new LockEvent.LinkChanged(to, passes ? LinkState.CONNECTED : LinkState.NO_ANSWER);
+            process.at(node.now(), () -> on(changed));
+        }
         while (passes && !waiting.isEmpty()) {
             node.site().lockPeers().send(self, to, waiting.remove());
         }

@@ -51,6 +51,9 @@ public sealed interface LockEvent {
     /** Another dlmd, or this one, said something through cmand. */
     record Told(long epoch, NodeId from, GroupMessage message) implements LockEvent {}
 
+    /** An attempt to connect to another dlmd has come this far. */
+    record LinkChanged(NodeId peer, LinkState state) implements LockEvent {}
+
     /** It is time to look who keeps this node waiting; the number is that of the looking. */
     record LookDue(long number) implements LockEvent {}
 }

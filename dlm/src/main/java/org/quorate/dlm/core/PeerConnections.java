@@ -1,0 +1,66 @@
+package org.quorate.dlm.core;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.api.cman.NodeId;
+import org.quorate.dlm.core.state.EpochMembers;
+import org.quorate.dlm.core.state.LinkState;
+import org.quorate.time.Moment;
+
+/**
+ * What is known of the connections to other dlmds. A dlmd that has just started gets extra time for its first exchange:
+ * on a loaded node, loading classes and a first TLS handshake take far longer than a ping.
+ */
+final class PeerConnections {
+    private final Duration extraTime;
+    /** The dlmds of the current epoch. */
+    private EpochMembers roster = EpochMembers.NONE;
+    /** The end of the extra time of each dlmd in {@code roster} with which no exchange has been completed yet. */
+    private final SortedMap<NodeId, Moment> unmet = new TreeMap<>();
+    /** The last state that the shell has reported; kept only for dlmds of {@code roster}. */
+    private final SortedMap<NodeId, LinkState> links = new TreeMap<>();
+
+    PeerConnections(Duration extraTime) {
+        this.extraTime = extraTime;
+    }
+
+    void install(EpochMembers next, Moment now) {
+        unmet.keySet().retainAll(next.members().keySet());
+        links.keySet().retainAll(next.members().keySet());
+        next.members().forEach((node, joining) -> {
+            if (!joining.equals(roster.members().get(node))) {
+                unmet.put(node, now.plus(extraTime));
+            }
+        });
+        roster = next;
+    }
+
+    /** The exchange of this epoch is complete, so all connections have worked. */
+    void allMet() {
+        unmet.clear();
+    }
+
+    void linkChanged(NodeId peer, LinkState state) {
+        links.put(peer, state);
+    }
+
+    /** A peer gives this node no extra time, perhaps because it cannot reach the port. Waiting here would not help. */
+    void missedBy(NodeId peer) {
+        unmet.remove(peer);
+    }
+
+    /** Whether a peer's silence is not held against it yet. */
+    boolean isExcused(NodeId peer, Moment now) {
+        return unmet.containsKey(peer) && now.isBefore(unmet.get(peer))
+                && !links.getOrDefault(peer, LinkState.CONNECTED).isBlocked();
+    }
+
+    /** The first fault on a connection from this node to one of these. */
+    Optional<LinkState> faultTowards(Collection<NodeId> peers) {
+        return peers.stream().map(peer -> links.getOrDefault(peer, LinkState.CONNECTED))
+                .filter(state -> state != LinkState.CONNECTED).findFirst();
+    }
+}

@@ -1,0 +1,70 @@
+package org.quorate.dlm.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.api.cman.NodeId;
+import org.quorate.dlm.core.state.LinkState;
+import org.quorate.dlm.core.state.LockEffect;
+import org.quorate.dlm.core.state.LockEvent;
+
+/** Three dlmds with the default token timeout. None holds a lock. */
+class RollCallTest {
+    private final ScriptedCluster cluster = new ScriptedCluster(ScriptedCluster.USUAL);
+
+    @Test
+    void findsAHungDaemonThatNobodyNeeds() {
+        assertThat(killsAfter(61)).isEmpty();
+        assertThat(cluster.take(LockEffect.Say.class)).as("roll calls on an ordinary day").isEmpty();
+        cluster.hang(3);
+        assertThat(killsAfter(14)).isEmpty();
+        assertThat(killsAfter(6)).isNotEmpty().allMatch(line -> line.contains("dlmd of node3 has not answered"));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # towards node 3 | it is removed after | the advice
+          HANDSHAKING    | 40                  | handshake is too slow; check the load on both nodes
+          CLOSED         | 40                  | the same cluster key
+          CONNECTED      | 40                  | dlmd.log on these nodes says why
+          REFUSED        | 20                  | is refused; check the firewall for dlmd's TCP port
+          NO_ANSWER      | 20                  | no answer; check the firewall for dlmd's TCP port
+        """)
+    void aNewcomerGetsMoreTimeUnlessItsPortIsBlocked(LinkState state, int seconds, String advice) {
+        joinUnreached(state);
+        assertThat(killsAfter(seconds - 6)).isEmpty();
+        assertThat(killsAfter(6)).isNotEmpty()
+                .allMatch(line -> line.startsWith("killing node3") && line.endsWith(advice));
+    }
+
+    @Test
+    void theExtraTimeEndsWithTheFirstExchange() {
+        joinUnreached(LinkState.HANDSHAKING);
+        cluster.block((_, _) -> false);
+        cluster.hang(3);
+        assertThat(killsAfter(20)).isNotEmpty();
+    }
+
+    @Test
+    void aSlowFirstConnectionCostsNobody() {
+        joinUnreached(LinkState.HANDSHAKING);
+        assertThat(killsAfter(34)).isEmpty();
+        cluster.block((_, _) -> false);
+        assertThat(killsAfter(120)).isEmpty();
+    }
+
+    private void joinUnreached(LinkState state) {
+        cluster.block((from, to) -> from != 3 && to == 3);
+        cluster.beginEpoch(true, List.of(1, 2, 3), List.of(3), List.of());
+        List.of(1, 2).forEach(node -> cluster.feed(node, new LockEvent.LinkChanged(new NodeId(3), state)));
+    }
+
+    private List<String> killsAfter(int seconds) {
+        cluster.pass(Duration.ofSeconds(seconds));
+        return cluster.take(LockEffect.Kill.class).stream().map(LockEffect.Kill::line).toList();
+    }
+}
