@@ -141,10 +141,12 @@ all_there() {
     case $1 in
         quorate)
             [ "$(site enter "$host" clustat 2>/dev/null | grep -c 'Online.*rgmanager')" = "$nodes" ] || return 1
-            # For a few seconds after its start, a node has not timed the fence devices, and assumes slow ones.
-            [ "$nodes" != 2 ] || for host in q1 q2; do
-                site enter "$host" fence_tool dump | grep -q 'can fence it within' || return 1
-            done
+            # For a few seconds after its start, a node has not tested the fence devices: it assumes slow ones, and does
+            # not believe their "off".
+            for host in "${hosts[@]:0:nodes}"; do
+                site enter "$host" fence_tool dump | grep -q 'devices checked' || return 1
+                [ "$(site enter "$host" grep -c ' q[0-9]' /var/lib/cluster/fenced.devices)" = $((nodes - 1)) ] || return 1
+            done 2>/dev/null
             ;;
         pacemaker)
             site enter "$host" crm_mon -1 2>/dev/null > "$work/crm_mon" || return 1

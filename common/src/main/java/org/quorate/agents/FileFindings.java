@@ -14,20 +14,30 @@ import org.quorate.config.validation.SettingAdvice;
 import org.quorate.config.validation.UnusedSettings;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
+import org.quorate.fencing.AgentCatalogue;
+import org.quorate.fencing.FenceFindings;
 import org.quorate.system.Paths;
 
 /** All findings about a cluster.conf on this node. The commands and the log of ccsd show the same ones. */
 public final class FileFindings {
     private FileFindings() {}
 
-    /** Errors, warnings and notices, those about installed resource agents among them. */
+    /** Errors, warnings and notices, those about installed agents among them. */
     public static ClusterValidation of(ClusterFile file, Paths paths) {
+        return of(file, paths, AgentCatalogue.of(paths));
+    }
+
+    /** The same for a caller that validates often, and keeps the fence agents' metadata. */
+    public static ClusterValidation of(ClusterFile file, Paths paths, AgentCatalogue fenceAgents) {
         var agents = InstalledAgents.of(paths);
         // A file may name a type thousands of times.
         Map<String, Optional<ResourceType>> asked = new HashMap<>();
         var validation = ClusterValidation.of(file, name -> asked.computeIfAbsent(name, agents::own))
                 .and(file.root().map(root -> OcfProblems.of(root, OcfFolder.of(paths))).orElse(List.of()));
         return validation.and(validation.config().map(SettingAdvice::of).orElse(List.of()))
+                .and(validation.config().map(config -> FenceFindings.faults(config, fenceAgents::metadataIfInstalled))
+                        .orElse(List.of()))
+                .and(validation.config().map(FenceFindings::advice).orElse(List.of()))
                 .and(validation.config().filter(config -> config.hasQuorumDisk() && !isQdiskdRunning(paths))
                         .map(SettingAdvice::withoutQdiskd).orElse(List.of()));
     }

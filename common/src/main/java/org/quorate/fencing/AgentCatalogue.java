@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
@@ -13,15 +14,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.quorate.config.fence.FenceDevice;
 import org.quorate.system.Paths;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Where agents are and what they say of themselves, asked once for each version of a program. Any thread may ask. */
 public final class AgentCatalogue {
-    private static final Logger LOG = LoggerFactory.getLogger(AgentCatalogue.class);
-    private static final Duration ANSWER = Duration.ofSeconds(5);
+    /** Most agents are Python programs, which need several seconds to start on a slow node. */
+    private static final Duration ANSWER = Duration.ofSeconds(20);
+    /** The names of agents: all programs {@code fence_*} except commands and daemons. */
+    private static final String AGENT_NAME = "fence_(?!(node|tool|check|ack_manual|virtd|xvmd|sanlockd)$)\\w+";
 
     private final List<Path> folders;
     private final Duration patience;
@@ -58,10 +58,10 @@ public final class AgentCatalogue {
         return folders.stream().map(folder -> folder.resolve(agent)).filter(AgentCatalogue::isProgram).findFirst();
     }
 
-    /** The sorted names of the installed agents: all programs {@code fence_*} except commands and daemons. */
+    /** The sorted names of the installed agents. */
     public List<String> names() {
         return folders.stream().flatMap(folder -> Stream.ofNullable(folder.toFile().list())).flatMap(Stream::of)
-                .filter(name -> name.matches("fence_(?!(node|tool|check|ack_manual|virtd|xvmd|sanlockd)$)\\w+"))
+                .filter(name -> name.matches(AGENT_NAME))
                 .filter(name -> find(name).isPresent()).distinct().sorted().toList();
     }
 
@@ -74,20 +74,11 @@ public final class AgentCatalogue {
         return String.join(", ", folders.stream().map(Path::toString).toList());
     }
 
-    /** What the program says of itself; nothing if it did not answer, which it may do another time. */
+    /** The program's metadata; empty if it did not answer, which it may do another time. */
     public Optional<AgentMetadata> metadata(Path agent) {
         try {
-            var version = new Known(agent, Files.getLastModifiedTime(agent));
-            var before = known.get(version);
-            if (before != null) {
-                return Optional.of(before);
-            }
-            // Asked outside of the map: agents take their time, and asking twice does no harm.
-            var asked = ask(agent);
-            asked.ifPresent(said -> known.put(version, said));
-            return asked;
-        } catch (IOException unreadable) {
-            LOG.warn("{}: {}", agent, unreadable.getMessage());
+            return Optional.of(read(agent));
+        } catch (IOException unanswered) {
             return Optional.empty();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -95,25 +86,58 @@ public final class AgentCatalogue {
         }
     }
 
-    /** Logs what a device's settings were translated to, once for each. */
-    void tellOnce(FenceDevice device, String translation) {
-        if (told.add(device.name() + " " + device.agent() + " " + translation)) {
-            LOG.info("fence device {}: {}: {}", device.name(), device.agent(), translation);
+    /**
+     * The metadata of an agent that a file names. The file may be the draft of a user without rights on this node, so
+     * no program is run but a fence agent that root, or the caller, has installed.
+     */
+    public Optional<AgentMetadata> metadataIfInstalled(String agent) {
+        return find(agent).filter(AgentCatalogue::isInstalledAgent).flatMap(this::metadata);
+    }
+
+    private static boolean isInstalledAgent(Path program) {
+        try {
+            var real = program.toRealPath();
+            var owner = Files.getOwner(program, LinkOption.NOFOLLOW_LINKS).getName();
+            return real.getFileName().toString().matches(AGENT_NAME) && Stream.of(owner, Files.getOwner(real).getName())
+                    .allMatch(name -> name.equals("root") || name.equals(System.getProperty("user.name")));
+        } catch (IOException gone) {
+            return false;
         }
     }
 
-    private Optional<AgentMetadata> ask(Path agent) throws IOException, InterruptedException {
+    /**
+     * The program's metadata, or {@link AgentMetadata#NONE} if it has none.
+     *
+     * @throws IOException if it cannot be started or does not answer in time
+     */
+    AgentMetadata read(Path agent) throws IOException, InterruptedException {
+        var version = new Known(agent, Files.getLastModifiedTime(agent));
+        var metadata = known.get(version);
+        if (metadata == null) {
+            // Asked outside of the map: agents take their time, and asking twice does no harm.
+            metadata = ask(agent);
+            known.put(version, metadata);
+        }
+        return metadata;
+    }
+
+    /** Whether a log line is new, so that it is logged once. */
+    boolean isNews(String line) {
+        return told.add(line);
+    }
+
+    private AgentMetadata ask(Path agent) throws IOException, InterruptedException {
         var end = FenceAgentProcess.start(agent, List.of("-o", "metadata"), "").await(patience);
         var said = metadataIn(end);
-        // One that hangs will hang again, and somebody may be waiting for a node to be cut off.
+        // One that hangs will hang again, and somebody may be waiting for a node to be fenced.
         if (said.isEmpty() && end.status() >= 0) {
             end = FenceAgentProcess.start(agent, List.of(), "action=metadata\n").await(patience);
             said = metadataIn(end);
         }
-        if (said.isEmpty() && told.add(agent.toString())) {
-            LOG.info("{} has no metadata; its attributes are passed unchanged", agent);
+        if (end.status() < 0) {
+            throw new IOException("did not print its metadata within " + patience.toSeconds() + " s");
         }
-        return end.status() < 0 ? Optional.empty() : said.or(() -> Optional.of(AgentMetadata.NONE));
+        return said.orElse(AgentMetadata.NONE);
     }
 
     private static Optional<AgentMetadata> metadataIn(FenceAgentProcess.End end) {

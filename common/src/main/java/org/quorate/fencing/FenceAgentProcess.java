@@ -10,8 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.system.ChildProcess;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One running agent. It cannot hold anybody up: its output is read while it runs and kept only as far as it is of use,
@@ -21,7 +19,8 @@ public final class FenceAgentProcess {
     /** Bytes of output that are kept, the last ones. */
     static final int KEPT_BYTES = 256 * 1024;
 
-    private static final Logger LOG = LoggerFactory.getLogger(FenceAgentProcess.class);
+    /** The exit status of {@code status} for a node that is off; 0 is on. */
+    private static final int OFF = 2;
     /** What is left in the pipe after an agent has ended is there at once; children that keep it open do not count. */
     private static final Duration LAST_WORDS = Duration.ofSeconds(1);
 
@@ -41,6 +40,26 @@ public final class FenceAgentProcess {
         /** Whether it did what it was told. */
         public boolean success() {
             return status == 0;
+        }
+
+        /** Whether this is the answer "off" to {@code status}. Shells, Python and Perl also fail with status 2. */
+        public boolean isStatusOff() {
+            return status == OFF && printed("Status: OFF");
+        }
+
+        /** Whether it may mean "off": as an answer to {@code status}, or because {@code off} had nothing to do. */
+        boolean hintsAtOff() {
+            return status == OFF || printed("Success: Already OFF");
+        }
+
+        /** Whether {@code off} found the node running, in the words of fence-agents. */
+        boolean cutThePower() {
+            return printed("Success: Powered OFF");
+        }
+
+        private boolean printed(String line) {
+            return new String(output, StandardCharsets.UTF_8).lines().map(String::strip)
+                    .anyMatch(line::equalsIgnoreCase);
         }
     }
 
@@ -64,8 +83,8 @@ public final class FenceAgentProcess {
         var builder = new ProcessBuilder(command).redirectErrorStream(true).directory(Path.of("/").toFile());
         builder.environment().put("LC_ALL", "C");
         var child = ChildProcess.start(builder);
-        // Its exit status says whether that was a failure.
-        child.feed(input, unread -> LOG.debug("an agent did not read its input: {}", unread.getMessage()));
+        // If it does not read its input, its exit status says whether that was a failure.
+        child.feed(input, _ -> { });
         return new FenceAgentProcess(child, agent.getFileName().toString());
     }
 
@@ -76,7 +95,7 @@ public final class FenceAgentProcess {
                 output.add(buffer, read);
             }
         } catch (IOException closed) {
-            LOG.debug("an agent's output ended: {}", closed.getMessage());
+            // The agent was killed. Its exit status reports that.
         }
     }
 

@@ -1,54 +1,65 @@
 package org.quorate.fencing;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.xml.Setting;
 import org.quorate.fencing.DeviceResult.Result;
+import org.quorate.fencing.StatusCheck.State;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One method of cutting a node off, device by device in order; all must succeed, the first that does not ends it.
+ * One run of a fence method, device by device in order. All must succeed; the first failure ends the run.
  *
  * <p>Several devices may be the node's redundant power supplies: all are switched off before the first is switched on
  * again, or the node would never lose power.
+ *
+ * <p>A device that calls the node off before it was switched is never told to switch it on; see {@link Switching}.
  */
 public final class MethodRun {
     private static final Logger LOG = LoggerFactory.getLogger(MethodRun.class);
+    /** For a status query beside the fencing. A device that is down must not hold up the next method for long. */
+    private static final Duration QUERY_LIMIT = Duration.ofSeconds(10);
+    private static final Optional<String> OFF = Optional.of("off");
 
     private final AgentCatalogue catalogue;
     private final String victim;
     private final List<FenceDevice> devices;
-    private final Optional<String> action;
     private final Consumer<DeviceResult> each;
-    /** What the agents say of themselves, each asked once, so that all that is decided here rests on one answer. */
-    private final Map<String, Optional<AgentMetadata>> said = new HashMap<>();
+    /** Each agent's metadata, read once, so that all decisions of a run rest on one answer. */
+    private final Map<String, AgentMetadata> metadata = new HashMap<>();
+    /** Why an agent's metadata is missing, for those that did not answer. */
+    private final Map<String, String> unanswered = new HashMap<>();
+    /** The state of each plug that this run would switch on, as found before it switched anything. */
+    private final Map<FenceDevice, State> before = new LinkedHashMap<>();
     private FenceAgentProcess running;
     private boolean stopped;
 
-    /** One call of an agent; what comes after the node is off must not undo the success. */
-    private record Step(int device, Optional<String> action, boolean afterwards) {}
+    /** One call of an agent; an empty action is the configured one. */
+    private record Step(int device, Optional<String> action) {}
 
     /**
      * Prepares it.
      *
      * @param victim  as cluster.conf calls it
      * @param devices of the method
-     * @param action  what to do instead of what is configured, such as {@code status}
      * @param each    is told of each device when it is done
      */
-    public MethodRun(AgentCatalogue catalogue, String victim, List<FenceDevice> devices, Optional<String> action,
-            Consumer<DeviceResult> each) {
+    public MethodRun(AgentCatalogue catalogue, String victim, List<FenceDevice> devices, Consumer<DeviceResult> each) {
         this.catalogue = catalogue;
         this.victim = victim;
         this.devices = List.copyOf(devices);
-        this.action = action;
         this.each = each;
     }
 
@@ -56,119 +67,212 @@ public final class MethodRun {
      * How a method ended.
      *
      * @param success whether the node is off
-     * @param status  exit status of the last agent; -1 if none ended by itself
+     * @param leftOff whether the method would have switched it on again, had it not been off already
      * @param why     one line about a failure; empty after success
      */
-    public record Outcome(boolean success, int status, String why) {
+    public record Outcome(boolean success, boolean leftOff, String why) {
+        /** Explains {@link #leftOff} to the administrator, after the node's name. */
+        public static final String LEFT_OFF = "was off already and is not switched on, because it may only be"
+                + " suspended; make sure that it boots afresh, and switch it on";
+
+        private static Outcome failed(String why) {
+            return new Outcome(false, false, why);
+        }
+
         /** For the fence domain, without passwords. */
         public String line() {
             return success ? "success" : why;
         }
     }
 
-    /** Runs it to its end. */
-    public Outcome run() throws InterruptedException {
+    /** Runs the first device alone, with this action or the configured one: for a status query or to unfence. */
+    public FenceAgentProcess.End call(Optional<String> action) throws InterruptedException {
+        readMetadata();
+        return call(new Step(0, action));
+    }
+
+    /**
+     * Fences the node.
+     *
+     * @param switchedOff the plugs that earlier runs for this failure have switched off and not on again; a run that
+     *                    fails adds to them
+     */
+    public Outcome fence(Set<FenceDevice> switchedOff) throws InterruptedException {
         if (devices.isEmpty()) {
             var result = new DeviceResult(0, "", Optional.empty(), Result.NO_DEVICE, "the method has no device");
             each.accept(result);
-            return new Outcome(false, -1, result.detail());
+            return Outcome.failed(result.detail());
         }
-        int status = 0;
-        for (var step : steps()) {
-            if (isStopped()) {
-                return new Outcome(false, -1, "stopped");
+        readMetadata();
+        for (var device : devices) {
+            if (switchesOn(device) && !before.containsKey(device.plug())) {
+                before.put(device.plug(), switchedOff.contains(device.plug()) ? State.ON : query(device));
             }
+        }
+        var later = new ArrayList<Step>();
+        for (var step : steps(later)) {
+            var device = devices.get(step.device());
             var end = call(step);
-            status = end.status();
-            if (!end.success() && step.afterwards()) {
-                LOG.warn("{} is off, but {} failed to switch it on: {}", victim, agentOf(step), end.why());
-            } else if (!end.success()) {
-                return new Outcome(false, status, agentOf(step) + ": " + end.why());
+            if (!end.success()) {
+                noteSwitchedOff(switchedOff);
+                return Outcome.failed(device.agent() + ": " + end.why());
+            }
+            if (end.hintsAtOff()) {
+                before.replace(device.plug(), State.UNKNOWN, State.OFF);
+            } else if (end.cutThePower()) {
+                before.replace(device.plug(), State.OFF, State.ON);
             }
         }
-        return new Outcome(true, status, "");
+        switchOn(later);
+        return new Outcome(true, before.containsValue(State.OFF), "");
     }
 
-    /** Does only what the method does after the node is off: gives it its power back, or nothing. */
-    public void switchOn() throws InterruptedException {
-        for (int device = 0; device < devices.size() && !isStopped(); device++) {
-            if (List.of("reboot", "on", "enable").contains(whatDoes(devices.get(device)))) {
-                var step = new Step(device, Optional.of("on"), true);
+    /** The steps that fence; those that switch on again are added to {@code later}, whatever their configured order. */
+    private List<Step> steps(List<Step> later) {
+        var steps = new ArrayList<Step>();
+        for (int index = 0; index < devices.size(); index++) {
+            var device = devices.get(index);
+            if (!switchesOn(device) || switching(device) == Switching.REBOOT) {
+                steps.add(new Step(index, Optional.empty()));
+            } else if (actionOf(device).equals("reboot")) {
+                steps.add(new Step(index, OFF));
+                later.add(new Step(index, Optional.of("on")));
+            } else {
+                later.add(new Step(index, Optional.empty()));
+            }
+        }
+        return steps;
+    }
+
+    private Switching switching(FenceDevice device) {
+        var agent = metadataOf(device);
+        boolean whole = devices.size() == 1 || agent.isKnown() && !agent.canSwitch();
+        return Switching.of(before.get(device.plug()), whole && actionOf(device).equals("reboot"));
+    }
+
+    private void switchOn(List<Step> steps) throws InterruptedException {
+        for (var step : steps) {
+            var device = devices.get(step.device());
+            if (switching(device) != Switching.OFF_ONLY) {
                 var end = call(step);
                 if (!end.success()) {
-                    LOG.warn("{} was found off, and {} failed to switch it on: {}", victim, agentOf(step), end.why());
+                    LOG.warn("{} is off, but {} failed to switch it on: {}", victim, device.agent(), end.why());
                 }
             }
         }
     }
 
-    private String agentOf(Step step) {
-        return devices.get(step.device()).agent();
-    }
-
-    /** All that is to be off is off before anything is on again, in whatever order the devices are configured. */
-    private List<Step> steps() {
-        var off = new ArrayList<Step>();
-        var on = new ArrayList<Step>();
-        for (int device = 0; device < devices.size(); device++) {
-            boolean alone = action.isPresent() || devices.size() == 1;
-            switch (alone ? "" : whatDoes(devices.get(device))) {
-                case "reboot" -> {
-                    off.add(new Step(device, Optional.of("off"), false));
-                    on.add(new Step(device, Optional.of("on"), true));
-                }
-                case "on", "enable" -> on.add(new Step(device, action, true));
-                default -> off.add(new Step(device, action, false));
+    /** After a failure: a plug that was on and is off now was switched by this run, so the next may switch it on. */
+    private void noteSwitchedOff(Set<FenceDevice> switchedOff) throws InterruptedException {
+        for (var plug : before.entrySet()) {
+            if (plug.getValue() == State.ON && query(plug.getKey()) == State.OFF) {
+                switchedOff.add(plug.getKey());
             }
         }
-        off.addAll(on);
-        return off;
     }
 
-    /** What a device does unless told otherwise; nothing where that is unknown, or a reboot only as a whole. */
-    private String whatDoes(FenceDevice device) {
-        var metadata = metadata(device).orElse(AgentMetadata.NONE);
-        var configured = AgentInput.of(device, victim, Optional.empty(), metadata).value("action");
-        var does = configured.orElse(metadata.isKnown() ? metadata.defaultAction() : "").toLowerCase(Locale.ROOT);
-        boolean whole = does.equals("reboot") && metadata.isKnown() && !metadata.canSwitch();
-        return whole ? "" : does;
+    /** Any hint of "off" counts here, because it only keeps the node off. */
+    private State query(FenceDevice device) throws InterruptedException {
+        var program = catalogue.find(device.agent());
+        if (program.isEmpty() || !metadataOf(device).knowsStatus()) {
+            return State.UNASKED;
+        }
+        try {
+            var end = run(program.get(), AgentInput.of(device, victim, Optional.of("status"), metadataOf(device)),
+                    QUERY_LIMIT);
+            return end.success() ? State.ON : end.hintsAtOff() ? State.OFF : State.UNKNOWN;
+        } catch (IOException unstartable) {
+            return State.UNKNOWN;
+        }
     }
 
-    private Optional<AgentMetadata> metadata(FenceDevice device) {
-        return said.computeIfAbsent(device.agent(), agent -> catalogue.find(agent).flatMap(catalogue::metadata));
+    /** Whether the device ends by switching the node on, in a way that can be left out. */
+    private boolean switchesOn(FenceDevice device) {
+        var action = actionOf(device);
+        var agent = metadataOf(device);
+        return action.equals("on") || action.equals("enable")
+                || action.equals("reboot") && (!agent.isKnown() || agent.actions().contains("off"));
+    }
+
+    /** The configured or default action; empty where that is unknown. */
+    private String actionOf(FenceDevice device) {
+        var agent = metadataOf(device);
+        return AgentInput.of(device, victim, Optional.empty(), agent).value("action")
+                .orElse(agent.isKnown() ? agent.defaultAction() : "").toLowerCase(Locale.ROOT);
+    }
+
+    private void readMetadata() throws InterruptedException {
+        for (var agent : devices.stream().map(FenceDevice::agent).distinct().toList()) {
+            var program = catalogue.find(agent);
+            try {
+                if (program.isPresent()) {
+                    metadata.put(agent, catalogue.read(program.get()));
+                }
+            } catch (IOException failed) {
+                unanswered.put(agent, failed.getMessage());
+            }
+        }
+    }
+
+    private AgentMetadata metadataOf(FenceDevice device) {
+        return metadata.getOrDefault(device.agent(), AgentMetadata.NONE);
     }
 
     private FenceAgentProcess.End call(Step step) throws InterruptedException {
         var device = devices.get(step.device());
         var program = catalogue.find(device.agent());
         if (program.isEmpty()) {
-            var why = "not found in " + catalogue.places();
-            each.accept(new DeviceResult(step.device(), device.agent(), Optional.empty(), Result.FORK, why));
-            return new FenceAgentProcess.End(-1, new byte[0], why);
+            return refuse(step, Optional.empty(), Result.FORK, "not found in " + catalogue.places());
         }
-        var metadata = metadata(device).orElse(AgentMetadata.NONE);
-        var input = AgentInput.of(device, victim, step.action(), metadata);
-        if (devices.size() > 1 && metadata(device).isEmpty() && input.value("action").isEmpty()) {
-            // It may reboot: one supply after the other, and the node would never lose power.
-            var why = "its metadata timed out, so its default action is unknown; give device " + device.name()
-                    + " an action";
-            each.accept(new DeviceResult(step.device(), device.agent(), Optional.of(input), Result.AGENT, why));
-            return new FenceAgentProcess.End(-1, new byte[0], why);
+        var input = AgentInput.of(device, victim, step.action(), metadataOf(device));
+        var needed = Optional.ofNullable(unanswered.get(device.agent()))
+                .flatMap(why -> needForMetadata(device, input).map(need -> why + ", so " + need));
+        if (needed.isPresent()) {
+            return refuse(step, Optional.of(input), Result.AGENT, needed.get());
         }
-        input.translations().forEach(translation -> catalogue.tellOnce(device, translation));
-        LOG.debug("input for {}: {}", program.get(), input);
+        logSpelling(device, input);
         try {
-            var process = begin(FenceAgentProcess.start(program.get(), List.of(), input.text()));
-            var end = process.await(input.limit(metadata));
+            var end = run(program.get(), input, input.limit(metadataOf(device)));
             var shown = new FenceAgentProcess.End(end.status(), end.output(), input.withoutSecrets(end.why()));
             each.accept(new DeviceResult(step.device(), device.agent(), Optional.of(input),
                     end.success() ? Result.SUCCESS : Result.AGENT, end.success() ? "" : shown.why()));
             return shown;
         } catch (IOException unstartable) {
-            each.accept(new DeviceResult(
-                    step.device(), device.agent(), Optional.of(input), Result.FORK, unstartable.getMessage()));
-            return new FenceAgentProcess.End(-1, new byte[0], unstartable.getMessage());
+            return refuse(step, Optional.of(input), Result.FORK, unstartable.getMessage());
         }
+    }
+
+    /** Why it is not safe to run a device without its agent's metadata; empty if it is. */
+    private Optional<String> needForMetadata(FenceDevice device, AgentInput input) {
+        if (devices.size() > 1 && input.value("action").isEmpty()) {
+            // It may reboot: one supply after the other, and the node would never lose power.
+            return Optional.of("its default action is unknown; give device " + device.name() + " an action");
+        }
+        return input.lines().stream().map(Setting::name).filter(OldSpellings::isObsolete).findFirst()
+                .map(old -> "it may ignore " + old + " of device " + device.name() + "; write "
+                        + OldSpellings.current(old) + " instead");
+    }
+
+    private void logSpelling(FenceDevice device, AgentInput input) {
+        var notes = unanswered.containsKey(device.agent()) ? List.of(unanswered.get(device.agent()))
+                : metadataOf(device).document().isEmpty()
+                        ? List.of("has no metadata; its attributes are passed unchanged") : input.translations();
+        notes.stream().map(note -> "fence device " + device.name() + ": " + device.agent() + ": " + note)
+                .filter(catalogue::isNews).forEach(line -> LOG.info("{}", line));
+    }
+
+    private FenceAgentProcess.End refuse(Step step, Optional<AgentInput> input, Result result, String why) {
+        each.accept(new DeviceResult(step.device(), devices.get(step.device()).agent(), input, result, why));
+        return new FenceAgentProcess.End(-1, new byte[0], why);
+    }
+
+    private FenceAgentProcess.End run(Path program, AgentInput input, Duration limit)
+            throws IOException, InterruptedException {
+        if (isStopped()) {
+            return new FenceAgentProcess.End(-1, new byte[0], "stopped");
+        }
+        LOG.debug("input for {}: {}", program, input);
+        return begin(FenceAgentProcess.start(program, List.of(), input.text())).await(limit);
     }
 
     private synchronized FenceAgentProcess begin(FenceAgentProcess process) {
@@ -183,7 +287,7 @@ public final class MethodRun {
         return stopped;
     }
 
-    /** Ends it at once with the agent that runs, from any thread; {@link #run} returns without success. */
+    /** Ends it at once with the agent that runs, from any thread; {@link #fence} returns without success. */
     public synchronized void stop() {
         stopped = true;
         if (running != null) {

@@ -46,12 +46,22 @@ public final class OldSpellings {
         return pair(name).map(List::getFirst).orElse(name);
     }
 
+    /** Today's name for an argument, however old its spelling is. */
+    static String current(String name) {
+        return canonical(FORMERLY.getOrDefault(name, name));
+    }
+
+    /** Whether today's agents ignore this spelling. */
+    static boolean isObsolete(String name) {
+        return FORMERLY.containsKey(name) || name.equals("option");
+    }
+
     /** The spelling that an agent knows; the name itself where it does, or nothing is better. */
     static String as(String name, Set<String> known) {
         if (known.contains(name)) {
             return name;
         }
-        var newest = canonical(FORMERLY.getOrDefault(name, name));
+        var newest = current(name);
         var spellings = pair(newest).orElse(List.of(newest));
         return spellings.stream().filter(known::contains).findFirst().orElse(name);
     }

@@ -44,8 +44,7 @@ public final class ReservationKey {
     }
 
     private static boolean needsKey(FenceDevice device) {
-        var agent = device.agent().substring(device.agent().lastIndexOf('/') + 1);
-        return agent.equals("fence_scsi") && Stream.concat(device.own().stream(), device.shared().stream())
+        return device.agentName().equals("fence_scsi") && Stream.concat(device.own().stream(), device.shared().stream())
                 .noneMatch(setting -> setting.name().equals("key"));
     }
 

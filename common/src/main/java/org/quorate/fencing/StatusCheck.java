@@ -1,12 +1,11 @@
 package org.quorate.fencing;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
 
@@ -20,8 +19,8 @@ import org.quorate.config.fence.FenceMethod;
 public final class StatusCheck {
     /** Longer than any device that is of use takes to say whether it is on. */
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    /** By which agents tell a node that is off; 0 is one that is on, all else that they do not know. */
-    private static final int OFF = 2;
+    /** Fencing logs in twice, for the status and for the action, and the action takes as long again. */
+    public static final int QUERIES_PER_FENCING = 3;
 
     private final AgentCatalogue catalogue;
     private final String node;
@@ -62,12 +61,7 @@ public final class StatusCheck {
     /** Asks all devices of a method, each once though it may be named for off and for on. */
     public List<Answer> ask(FenceMethod method) throws InterruptedException {
         var answers = new ArrayList<Answer>();
-        Set<FenceDevice> plugs = new LinkedHashSet<>();
-        for (var device : method.devices()) {
-            plugs.add(new FenceDevice(device.name(), device.agent(), device.own().stream()
-                    .filter(own -> !OldSpellings.canonical(own.name()).equals("action")).toList(), device.shared()));
-        }
-        for (var plug : plugs) {
+        for (var plug : method.devices().stream().map(FenceDevice::plug).distinct().toList()) {
             answers.add(ask(plug));
         }
         return List.copyOf(answers);
@@ -82,29 +76,37 @@ public final class StatusCheck {
                 ? State.OFF : State.UNKNOWN;
     }
 
+    /** Whether no device says "on" and one says "off", given the answers of all methods for a node that runs. */
+    public static boolean deniesRunning(List<Answer> answers) {
+        return together(answers) != State.ON && answers.stream().anyMatch(answer -> answer.state() == State.OFF);
+    }
+
     /** Asks one device. */
     public Answer ask(FenceDevice device) throws InterruptedException {
         var program = catalogue.find(device.agent());
         if (program.isEmpty()) {
             return failed(device, State.UNKNOWN, "not found in " + catalogue.places());
         }
-        var metadata = catalogue.metadata(program.get()).orElse(AgentMetadata.NONE);
-        if (!metadata.knowsStatus()) {
-            return failed(device, State.UNASKED, "does not list the action status in its metadata");
+        try {
+            var metadata = catalogue.read(program.get());
+            return metadata.knowsStatus() ? ask(device, program.get(), metadata)
+                    : failed(device, State.UNASKED, "does not list the action status in its metadata");
+        } catch (IOException unanswered) {
+            return failed(device, State.UNKNOWN, unanswered.getMessage());
         }
+    }
+
+    private Answer ask(FenceDevice device, Path program, AgentMetadata metadata)
+            throws IOException, InterruptedException {
         var input = AgentInput.of(device, node, Optional.of("status"), metadata);
         long began = System.nanoTime();
-        FenceAgentProcess.End end;
-        try {
-            end = begin(FenceAgentProcess.start(program.get(), List.of(), input.text())).await(LIMIT);
-        } catch (IOException unstartable) {
-            return failed(device, State.UNKNOWN, unstartable.getMessage());
+        var end = begin(FenceAgentProcess.start(program, List.of(), input.text())).await(LIMIT);
+        if (!end.success() && !end.isStatusOff()) {
+            return failed(device, State.UNKNOWN, input.withoutSecrets(end.why())
+                    + (end.hintsAtOff() ? " (not taken for off without the line \"Status: OFF\")" : ""));
         }
-        if (!end.success() && end.status() != OFF) {
-            return failed(device, State.UNKNOWN, input.withoutSecrets(end.why()));
-        }
-        // Cutting off wants a login as this did, the question besides, and what the device is told to wait before.
-        var needed = Duration.ofNanos(System.nanoTime() - began).multipliedBy(2).plus(input.delay(metadata));
+        var needed = Duration.ofNanos(System.nanoTime() - began).multipliedBy(QUERIES_PER_FENCING)
+                .plus(input.delay(metadata));
         return new Answer(device, end.success() ? State.ON : State.OFF, needed, "");
     }
 

@@ -5,6 +5,7 @@
  * <p>{@link org.quorate.fencing.MethodRun} takes one method through its devices in order;
  * {@link org.quorate.fencing.AgentInput} says what an agent is told, {@link org.quorate.fencing.FenceAgentProcess} runs
  * it, {@link org.quorate.fencing.AgentCatalogue} knows what agents say of themselves.
+ * {@link org.quorate.fencing.FenceFindings} checks the methods in cluster.conf against each other and their agents.
  *
  * <p><b>Must not know:</b> who is a victim, when, and who may cut it off.
  *

@@ -9,8 +9,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -21,6 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.xml.Setting;
+import org.quorate.fencing.StatusCheck.Answer;
+import org.quorate.fencing.StatusCheck.State;
 
 /** Agents here are real programs: little shell scripts. */
 class MethodRunTest {
@@ -79,15 +81,6 @@ class MethodRunTest {
     }
 
     @Test
-    void aNodeThatWasFoundOffIsOnlySwitchedOn() throws Exception {
-        script("fence_switch", SWITCH);
-
-        method(device("fence_switch", "plug=1"), device("fence_switch", "plug=2 action=off")).switchOn();
-
-        assertThat(calls()).containsExactly("action=on plug=1 ");
-    }
-
-    @Test
     void slowMetadataDoesNotCauseSuppliesToRebootSeparately() throws Exception {
         script("fence_busy", """
                 [ "$1" = -o ] && [ ! -e "$(dirname "$0")/idle" ] && exec sleep 300
@@ -95,12 +88,19 @@ class MethodRunTest {
         var catalogue = new AgentCatalogue(List.of(folder), Duration.ofMillis(300));
         var supplies = List.of(device("fence_busy", "plug=1"), device("fence_busy", "plug=2"));
 
-        assertThat(new MethodRun(catalogue, "n2", supplies, Optional.empty(), results::add).run().line()).isEqualTo(
-                "fence_busy: its metadata timed out, so its default action is unknown; give device dev an action");
+        assertThat(new MethodRun(catalogue, "n2", supplies, results::add).fence(new HashSet<>()).line()).isEqualTo(
+                "fence_busy: did not print its metadata within 0 s, so its default action is unknown;"
+                        + " give device dev an action");
+        var old = device("fence_busy", "blade=1");
+        assertThat(new MethodRun(catalogue, "n2", List.of(old), results::add).fence(new HashSet<>()).line())
+                .endsWith("so it may ignore blade of device dev; write plug instead");
+        assertThat(new StatusCheck(catalogue, "n2").ask(old)).extracting(Answer::state, Answer::why)
+                .containsExactly(State.UNKNOWN, "fence_busy: did not print its metadata within 0 s");
         assertThat(folder.resolve("calls")).doesNotExist();
 
         Files.createFile(folder.resolve("idle"));
-        assertThat(new MethodRun(catalogue, "n2", supplies, Optional.empty(), results::add).run().success()).isTrue();
+        assertThat(new MethodRun(catalogue, "n2", supplies, results::add).fence(new HashSet<>()).success())
+                .isTrue();
         assertThat(calls()).startsWith("action=off plug=1 ", "action=off plug=2 ");
     }
 
@@ -193,7 +193,7 @@ class MethodRunTest {
         var method = method(device("fence_slow", "plug=1"), device("fence_slow", "plug=2"));
         var outcome = CompletableFuture.supplyAsync(() -> {
             try {
-                return method.run();
+                return method.fence(new HashSet<>());
             } catch (InterruptedException never) {
                 throw new AssertionError(never);
             }
@@ -202,7 +202,7 @@ class MethodRunTest {
 
         method.stop();
 
-        assertThat(outcome.get(5, TimeUnit.SECONDS)).isEqualTo(new MethodRun.Outcome(false, -1, "fence_slow: stopped"));
+        assertThat(outcome.get(5, TimeUnit.SECONDS).line()).isEqualTo("fence_slow: stopped");
     }
 
     @Test
@@ -221,12 +221,11 @@ class MethodRunTest {
     }
 
     private MethodRun.Outcome run(FenceDevice... devices) throws InterruptedException {
-        return method(devices).run();
+        return method(devices).fence(new HashSet<>());
     }
 
     private MethodRun method(FenceDevice... devices) {
-        return new MethodRun(new AgentCatalogue(List.of(folder)), "n2", List.of(devices), Optional.empty(),
-                results::add);
+        return new MethodRun(new AgentCatalogue(List.of(folder)), "n2", List.of(devices), results::add);
     }
 
     private static FenceDevice device(String agent, String own) {

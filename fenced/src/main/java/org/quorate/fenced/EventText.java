@@ -34,7 +34,11 @@ final class EventText {
             case FenceEvent.DevicesChecked(var times) -> "devices checked; estimated fencing times: "
                     + list(times.entrySet().stream().map(e -> e.getKey() + " " + e.getValue().toMillis() + " ms")
                             .toList());
-            case FenceEvent.Recalled(var count) -> "earlier fencings of a peer that this node had not met: " + count;
+            case FenceEvent.MethodChecked(var node, _, var power) ->
+                "first fence method of " + node + " checked: power is " + power.name().toLowerCase(Locale.ROOT);
+            case FenceEvent.Recalled(var count, var confirmed) ->
+                "earlier fencings of a peer that this node had not met: " + count
+                        + "; first fence methods that said on: " + list(List.copyOf(confirmed.keySet()));
             case FenceEvent.OperationAsked(var ask, var node) -> request(ask, "fence_node " + node);
             case FenceEvent.OperationOver(var ask, var success) -> request(ask, "fence_node " + outcome(success));
             case FenceEvent.JoinAsked(var ask) -> request(ask, "join the fence domain");

@@ -4,43 +4,84 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.quorate.api.cman.NodeName;
+import org.quorate.fenced.core.state.FenceEvent.Recalled;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How often this node has cut off one that it had not heard; kept over its starts, in {@code fenced.memory}. */
+/**
+ * The files that fenced keeps across reboots.
+ *
+ * <p>{@code fenced.memory} holds one number: how often this node has fenced a peer that it had not heard.
+ * {@code fenced.devices} has the line {@code format 1}, then a fingerprint and a node's name for each first fence
+ * method that said "on" of a member. A file that cannot be understood counts as empty.
+ */
 final class FenceMemory {
     private static final Logger LOG = LoggerFactory.getLogger(FenceMemory.class);
+    private static final String FORMAT = "format 1";
 
-    private final Path file;
+    private final Path count;
+    private final Path devices;
+    /** The newest text for each file that has yet to be written. */
+    private final Map<Path, String> unwritten = new ConcurrentHashMap<>();
 
     FenceMemory(Paths paths) {
-        file = paths.stateFolder().resolve("fenced.memory");
+        count = paths.stateFolder().resolve("fenced.memory");
+        devices = paths.stateFolder().resolve("fenced.devices");
     }
 
-    /** What was last kept; 0 where there is nothing, or nothing of use. */
-    int recall() {
+    Recalled recall() {
+        var number = String.join("", read(count)).strip();
+        var confirmed = new TreeMap<NodeName, String>();
+        var lines = read(devices);
+        if (lines.indexOf(FORMAT) == 0) {
+            lines.stream().skip(1).filter(line -> line.matches("\\S+ \\S.*")).map(line -> line.split(" ", 2))
+                    .forEach(words -> confirmed.put(new NodeName(words[1]), words[0]));
+        }
+        return new Recalled(number.matches("[0-9]{1,6}") ? Integer.parseInt(number) : 0, confirmed);
+    }
+
+    private static List<String> read(Path file) {
         try {
-            var text = Files.exists(file) ? Files.readString(file, StandardCharsets.US_ASCII).strip() : "0";
-            return text.matches("[0-9]{1,6}") ? Integer.parseInt(text) : 0;
+            return Files.exists(file) ? Files.readAllLines(file) : List.of();
         } catch (IOException unreadable) {
             LOG.warn("{}: cannot read: {}; ignoring the file", file, unreadable.getMessage());
-            return 0;
+            return List.of();
         }
     }
 
-    /** Keeps it, by a thread of its own: a disk that hangs must not hold up fencing. */
     void keep(int times) {
-        Thread.ofVirtual().name("fence-memory").start(() -> {
-            synchronized (this) {
-                try {
-                    Files.createDirectories(file.getParent());
-                    AtomicFile.write(file, (times + "\n").getBytes(StandardCharsets.US_ASCII), 0600);
-                } catch (IOException failed) {
-                    LOG.error("{}: cannot write: {}", file, failed.getMessage());
-                }
+        write(count, times + "\n");
+    }
+
+    void keep(SortedMap<NodeName, String> confirmed) {
+        write(devices, confirmed.entrySet().stream().map(one -> one.getValue() + " " + one.getKey() + "\n")
+                .collect(Collectors.joining("", FORMAT + "\n", "")));
+    }
+
+    /** On a thread of its own: a disk that hangs must not hold up fencing. */
+    private void write(Path file, String text) {
+        unwritten.put(file, text);
+        Thread.ofVirtual().name("fence-memory").start(() -> writeNewest(file));
+    }
+
+    private synchronized void writeNewest(Path file) {
+        var text = unwritten.remove(file);
+        try {
+            if (text != null) {
+                Files.createDirectories(file.getParent());
+                AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8), 0600);
             }
-        });
+        } catch (IOException failed) {
+            LOG.error("{}: cannot write: {}", file, failed.getMessage());
+        }
     }
 }

@@ -2,6 +2,8 @@ package org.quorate.fenced;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.quorate.api.cman.CmanClient;
@@ -74,17 +76,29 @@ public final class Fenced {
         }
     }
 
-    /** Asks on a connection of its own, because a cmand of release 0.1.0 closes it on an unknown request. */
-    private static boolean confirmsEpochs(Context context) {
+    /**
+     * Asks on a connection of its own, because a cmand of release 0.1.0 closes it on an unknown request.
+     *
+     * @throws IOException if cmand is exiting or does not answer, which says nothing about its release
+     */
+    private static boolean confirmsEpochs(Context context) throws IOException, RefusedException {
         try (var probe = CmanClient.connect(context.paths(), "fenced")) {
             probe.ask(new CmanRequest.SendConfirmed("", 0, new byte[0]));
             return true;
         } catch (RefusedException understood) {
             return true;
-        } catch (IOException unknown) {
-            LOG.info("cmand is older than fenced; restart cman to complete the upgrade");
-            return false;
+        } catch (IOException failed) {
+            if (failed instanceof SocketTimeoutException || failed.getCause() instanceof TimeoutException) {
+                throw failed;
+            }
         }
+        try (var again = CmanClient.connect(context.paths(), "fenced")) {
+            again.status();
+        } catch (IOException gone) {
+            throw new IOException("lost the connection to cmand: " + gone.getMessage(), gone);
+        }
+        LOG.info("cmand is older than fenced; restart cman to complete the upgrade");
+        return false;
     }
 
     private static ClusterConfig read(ConfigurationSource source) throws StartFailure {

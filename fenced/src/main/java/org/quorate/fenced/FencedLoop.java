@@ -26,12 +26,12 @@ import org.quorate.fenced.core.state.FenceEffect.JoinGroup;
 import org.quorate.fenced.core.state.FenceEffect.LeaveGroup;
 import org.quorate.fenced.core.state.FenceEffect.Refuse;
 import org.quorate.fenced.core.state.FenceEffect.Remember;
+import org.quorate.fenced.core.state.FenceEffect.RememberDevices;
 import org.quorate.fenced.core.state.FenceEffect.ReportFenced;
 import org.quorate.fenced.core.state.FenceEffect.ReportOff;
 import org.quorate.fenced.core.state.FenceEffect.RunMethod;
 import org.quorate.fenced.core.state.FenceEffect.Say;
 import org.quorate.fenced.core.state.FenceEffect.StopMethod;
-import org.quorate.fenced.core.state.FenceEffect.SwitchOn;
 import org.quorate.fenced.core.state.FenceEffect.WakeAt;
 import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FenceMessage;
@@ -89,7 +89,7 @@ final class FencedLoop implements Closeable {
         confirming = confirmsEpochs;
         cman = new GroupClient<>(link, DomainView.GROUP, GroupWire.ALL);
         loop.start();
-        loop.tell(new FenceEvent.Recalled(memory.recall()));
+        loop.tell(memory.recall());
         return this;
     }
 
@@ -151,9 +151,8 @@ final class FencedLoop implements Closeable {
         decisions.add(line);
         if (event instanceof FenceEvent.EpochInstalled(var installed)) {
             epoch = installed.number();
-            if (installed.victims().isEmpty()) {
-                checks.resume();
-            }
+            checks.install(installed);
+            agents.forgetAllBut(installed.victims());
         }
         return domain.on(event, now);
     }
@@ -169,7 +168,7 @@ final class FencedLoop implements Closeable {
                 checks.giveWay();
                 agents.ask(ask, loop::tell);
             }
-            case SwitchOn on -> agents.switchOn(on);
+            case RememberDevices(var confirmed) -> memory.keep(confirmed);
             case Remember(var times) -> memory.keep(times);
             case StopMethod stop -> agents.stop(stop.attempt());
             case ReportOff(var node) -> cman.tell(new CmanRequest.ReportOff(node.name()));

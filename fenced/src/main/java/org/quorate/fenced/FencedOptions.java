@@ -3,11 +3,8 @@ package org.quorate.fenced;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cli.CommandLine;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.NodeConfig;
 import org.quorate.daemon.DaemonOptions;
 import org.quorate.daemon.StartFailure;
 import org.quorate.fenced.core.state.FencePolicy;
@@ -31,10 +28,6 @@ record FencedOptions(Optional<Duration> postJoinDelay, Optional<Duration> postFa
               -c, -s       not supported; instead of -c, set <fence_daemon clean_start="1"/> in cluster.conf
             """;
 
-    private static final Duration LEAST_PAUSE = Duration.ofSeconds(3);
-    /** Ten heartbeats a token, and twenty looks for silence: two nodes notice a loss that far apart, in percent. */
-    private static final int NOTICING_PERCENT = 15;
-
     static FencedOptions of(List<String> arguments) throws StartFailure {
         var line = DaemonOptions.parse("fenced", "j:F:R:O:g:r:Lqcs", arguments);
         if (line.has('c') || line.has('s')) {
@@ -56,21 +49,7 @@ record FencedOptions(Optional<Duration> postJoinDelay, Optional<Duration> postFa
     /** The part of the configuration that the fence domain decides by. */
     FencePolicy policy(ClusterConfig config) {
         var fence = config.fence();
-        var pause = overrideTime.orElse(fence.overrideTime());
-        boolean written = config.root().child("fence_daemon").flatMap(f -> f.attribute("race_delay")).isPresent();
-        return new FencePolicy(
-                postJoinDelay.orElse(fence.postJoinDelay()),
-                postFailDelay.orElse(fence.postFailDelay()),
-                pause.compareTo(LEAST_PAUSE) < 0 ? LEAST_PAUSE : pause,
-                written ? Optional.of(fence.raceDelay()) : Optional.empty(),
-                config.totem().token().multipliedBy(NOTICING_PERCENT).dividedBy(100),
-                config.totem().token(),
-                config.cman().twoNode(),
-                config.nodes().stream().map(FencedOptions::node).toList(),
-                List.of());
-    }
-
-    private static FencePolicy.Node node(NodeConfig node) {
-        return new FencePolicy.Node(new NodeId(node.id()), new NodeName(node.name()), node.methods().size());
+        return FencePolicy.of(config, postJoinDelay.orElse(fence.postJoinDelay()),
+                postFailDelay.orElse(fence.postFailDelay()), overrideTime.orElse(fence.overrideTime()));
     }
 }

@@ -11,16 +11,23 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.TreeMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
+import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceClient;
 import org.quorate.config.ClusterConfig;
 import org.quorate.daemon.Context;
 import org.quorate.fenced.agent.DeviceChecks;
+import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FenceEvent.DevicesChecked;
+import org.quorate.fenced.core.state.FenceEvent.MethodChecked;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
 
@@ -45,7 +52,7 @@ class DeviceChecksTest {
     }
 
     @Test
-    void aCheckThatGaveWayToFencingIsResumed() throws Exception {
+    void aCheckResumesAfterFencingAndRepeatsWhenTheNodeJoins() throws Exception {
         var paths = new Paths(root);
         agent(paths, "fence_good", SAYS_WHAT_IT_IS + "cat > /dev/null\n");
         var config = ClusterConfig.read("""
@@ -59,13 +66,23 @@ class DeviceChecksTest {
                   <fencedevices><fencedevice name="good" agent="fence_good"/></fencedevices>
                 </cluster>
                 """.getBytes(StandardCharsets.UTF_8)).config().orElseThrow();
-        var checked = new CompletableFuture<DevicesChecked>();
-        try (var checks = new DeviceChecks(AgentCatalogue.of(paths), () -> config, 1, checked::complete, _ -> { })) {
+        var events = new LinkedBlockingQueue<FenceEvent>();
+        try (var checks = new DeviceChecks(AgentCatalogue.of(paths), () -> config, 1, events::add, _ -> { })) {
             checks.begin();
             checks.giveWay();
-            checks.resume();
-            assertThat(checked.get(60, TimeUnit.SECONDS).cutsWithin()).containsOnlyKeys(new NodeName("node2"));
+            checks.install(epoch(1));
+            assertThat(events.poll(60, TimeUnit.SECONDS)).isInstanceOf(MethodChecked.class);
+            assertThat(((DevicesChecked) events.take()).cutsWithin()).containsOnlyKeys(new NodeName("node2"));
+
+            checks.install(epoch(1, 2));
+            assertThat(events.poll(60, TimeUnit.SECONDS)).as("again when it joins").isInstanceOf(MethodChecked.class);
         }
+    }
+
+    private static Epoch epoch(int... ids) {
+        var members = IntStream.of(ids).mapToObj(id ->
+                new Member(new NodeId(id), new NodeName("node" + id), 1, 1, 1, new TreeMap<>(), List.of(), 0)).toList();
+        return new Epoch(ids.length, members, true, 1, ids.length, List.of(), List.of(), List.of());
     }
 
     @Test

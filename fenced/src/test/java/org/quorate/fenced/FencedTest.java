@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceClient;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.daemon.Context;
@@ -138,23 +139,68 @@ class FencedTest {
         assertThat(client.domain().victims()).isZero();
     }
 
-    @Test
-    void aSilentNodeThatIsOffIsReportedBeforeItCountsAsFailed() throws Exception {
-        configure(1, "fence_off");
-        var switched = Files.writeString(trace("fence_off"), """
-                #!/bin/sh
-                [ "$1" != -o ] || exec echo '<resource-agent><parameters><parameter name="action"><content \
-                type="string" default="reboot"/></parameter></parameters><actions><action name="status"/></actions>\
-                </resource-agent>'
-                grep -q action=status && exit 2
-                """);
-        Files.setPosixFilePermissions(switched, PosixFilePermissions.fromString("rwx------"));
+    /** Gives node2 two methods whose devices are files: {@code NAME.power} is read, {@code NAME.told} written. */
+    private void twoMethods(String first, String backup) throws Exception {
+        Files.writeString(paths.clusterConf(), Files.readString(paths.clusterConf())
+                .replace("fence_ok", "fence_first")
+                .replace("</method>", "</method><method name=\"2\"><device name=\"backup\"/></method>")
+                .replace("</fencedevices>", "<fencedevice name=\"backup\" agent=\"fence_backup\"/></fencedevices>"));
+        for (var name : List.of("fence_first", "fence_backup")) {
+            Files.setPosixFilePermissions(Files.writeString(trace(name), """
+                    #!/bin/sh
+                    [ "$1" != -o ] || exec echo '<resource-agent><parameters><parameter name="action"/></parameters>\
+                    <actions><action name="status"/><action name="off"/><action name="on"/></actions></resource-agent>'
+                    action=$(sed -n 's/^action=//p')
+                    echo "${action:-reboot}" >> "$0.told"
+                    [ "$action" != status ] || [ "$(cat "$0.power")" = on ] || { echo 'Status: OFF'; exit 2; }
+                    """), PosixFilePermissions.fromString("rwx------"));
+        }
+        Files.writeString(trace("fence_first.power"), first);
+        Files.writeString(trace("fence_backup.power"), backup);
         start();
         join();
+    }
+
+    private void awaitDecision(String text) {
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> client.decisions().stream().anyMatch(line -> line.contains(text)));
+    }
+
+    @Test
+    void offEndsTheWaitForASilentNodeWhichIsThenFencedAndLeftOff() throws Exception {
+        twoMethods("on", "on");
+        awaitDecision("devices checked");
+        Files.writeString(trace("fence_first.power"), "off");
         cmand.fallSilent();
         assertThat(asked()).isEqualTo(new CmanRequest.ReportOff("node2"));
         cmand.fail();
         assertThat(asked()).isEqualTo(new CmanRequest.ReportFenced(new NodeId(2), 3, "agent"));
+        assertThat(Files.readAllLines(trace("fence_first.told"))).endsWith("off").doesNotContain("on", "reboot");
+        await().atMost(Duration.ofSeconds(10)).until(() -> !new FenceMemory(paths).recall().confirmed().isEmpty());
+        assertThat(new FenceMemory(paths).recall().confirmed()).containsOnlyKeys(new NodeName("node2"));
+    }
+
+    @Test
+    void aBackupMethodsOffEndsNoWait() throws Exception {
+        twoMethods("on", "off");
+        awaitDecision("first fence method of node2 checked: power is on");
+        cmand.fallSilent();
+        awaitDecision("attempt 1: power is on");
+        assertThat(cmand.asked()).isEmpty();
+    }
+
+    @Test
+    void reportsAMemberThatNoMethodCallsOn() throws Exception {
+        twoMethods("off", "off");
+        awaitDecision("node2 is a running member, but no fence method says that it is on");
+        assertThat(new FenceMemory(paths).recall().confirmed()).isEmpty();
+    }
+
+    @Test
+    void anExitingCmandIsNotTakenForAnOldOne() {
+        cmand.exitWhenProbed();
+        assertThatThrownBy(() -> start()).isInstanceOf(StartFailure.class)
+                .hasMessageStartingWith("lost the connection to cmand");
     }
 
     @Test

@@ -87,7 +87,7 @@ class TwoNodeFencingTest {
             List.of(ONE, TWO).forEach(id -> site.node(id).machine().powerOff());
             site.node(ONE).machine().powerOn();
         })).tracedTo(started::add).run(MINUTE);
-        assertThat(started).anyMatch(line -> line.contains("fence node2 success: its fence device says that it is off"))
+        assertThat(started).anyMatch(line -> line.contains("fence node2 success: fenced by method 1"))
                 .noneMatch(line -> line.contains("is cut by"));
     }
 }

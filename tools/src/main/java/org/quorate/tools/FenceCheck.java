@@ -8,6 +8,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceClient;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.cli.CommandLine;
@@ -34,7 +35,8 @@ public final class FenceCheck {
               -V             print the version
 
             Exit status: 0 all work, 1 usage error or failure, 2 cmand is not running, 3 not the fencing node
-            or fencing in progress, 4 another check is running, 5 a device does not work.
+            or fencing in progress, 4 another check is running, 5 a device does not work, calls a
+            running member off, or is configured wrongly.
             """;
     private static final int NO_CMAN = 2;
     private static final int NOT_HERE = 3;
@@ -79,13 +81,15 @@ public final class FenceCheck {
         if (cman.isEmpty()) {
             return fail(NO_CMAN, "cannot connect to cman; start it: cman_tool join");
         }
+        List<String> members;
         try (var connection = cman.get()) {
             var why = line.has('f') ? Optional.<String>empty() : whyNotHere(connection);
             if (why.isPresent()) {
                 return fail(NOT_HERE, why.get());
             }
+            members = connection.status().present().names().stream().map(NodeName::name).toList();
         }
-        int status = report.check(hands.catalogue(), hands.configuration());
+        int status = report.check(hands.catalogue(), hands.configuration(), members);
         if (!line.has('d')) {
             Files.createDirectories(paths.logFolder());
             Files.write(paths.logFolder().resolve("fence_check.log"), report.lines(), StandardOpenOption.CREATE,

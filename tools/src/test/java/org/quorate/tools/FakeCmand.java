@@ -5,11 +5,16 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanProtocol;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
 import org.quorate.system.Paths;
 import org.quorate.wire.Hello;
 import org.quorate.wire.server.FrameServer;
@@ -20,9 +25,12 @@ import org.quorate.wire.server.Session;
 final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, CmanEvent>, Closeable {
     private final FrameServer<CmanRequest, CmanReply, CmanEvent> server;
     private final boolean quorate;
+    private final List<Member> members;
     private final List<CmanRequest> asked = Collections.synchronizedList(new ArrayList<>());
 
-    FakeCmand(Paths paths, boolean quorate) throws IOException {
+    FakeCmand(Paths paths, boolean quorate, int... memberIds) throws IOException {
+        members = IntStream.of(memberIds).mapToObj(id ->
+                new Member(new NodeId(id), new NodeName("node" + id), 1, 1, 1, new TreeMap<>(), List.of(), 0)).toList();
         this.quorate = quorate;
         server = FrameServer.open(
                 LocalAcceptor.at(paths.socket("cmand")), CmanProtocol.LOCAL, Hello.of("cmand"), this);
@@ -33,7 +41,7 @@ final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, Cma
         switch (request) {
             case CmanRequest.StatusQuery() -> session.reply(id, new CmanReply.Status("Cluster-Member", 1, "test", 1, 5,
                     2, -1, 1, List.of(), 1, List.of(0), "node1", 1, List.of(), List.of(),
-                    new Epoch(5, List.of(), quorate, 1, 1, List.of(), List.of(), List.of())));
+                    new Epoch(5, members, quorate, 1, 1, List.of(), List.of(), List.of())));
             case CmanRequest.NodesQuery() -> session.reply(id, new CmanReply.Nodes(List.of(
                     new CmanReply.Node(1, "node1", "Member", 1, 1, 2, 0, List.of(), 0, "", false),
                     new CmanReply.Node(2, "node2", "Dead", 1, 1, 2, 0, List.of(), 0, "", true))));

@@ -23,7 +23,7 @@ class FenceCheckTest {
     private static final String METADATA = """
             <resource-agent name="fence_x"><parameters>
               <parameter name="action"><content type="string" default="reboot"/></parameter>
-              <parameter name="port"><content type="string"/></parameter>
+              <parameter name="port" required="1"><content type="string"/></parameter>
               <parameter name="passwd"><content type="string"/></parameter>
             </parameters><actions><action name="on"/><action name="off"/>%s</actions></resource-agent>
             """;
@@ -46,7 +46,7 @@ class FenceCheckTest {
         Files.createDirectories(paths.configFolder());
     }
 
-    /** Writes down what it is asked besides its meta-data; plug 1 is on, 2 off, 9 does not answer. */
+    /** Writes down what it is asked besides its meta-data; plug 1 is on, 2 off, 8 and 9 fail. */
     private void agent(String name, String actions) throws IOException {
         var agent = Files.writeString(agents.resolve(name), """
                 #!/bin/sh
@@ -54,7 +54,8 @@ class FenceCheckTest {
                 case "$*$input" in *metadata*) echo '%s'; exit 0;; esac
                 echo "$input" | tr '\\n' ' ' >> %s
                 case "$input" in
-                  *port=2*) exit 2;;
+                  *port=2*) echo "Status: OFF"; exit 2;;
+                  *port=8*) echo "Cannot open file"; exit 2;;
                   *port=9*) echo "no route to the switch" >&2; exit 1;;
                 esac
                 """.formatted(METADATA.formatted(actions).replace("\n", ""), told));
@@ -115,6 +116,24 @@ class FenceCheckTest {
         assertThat(out.text()).contains("Testing node1 method 1: success\n", "Testing " + said);
         assertThat(paths.logFolder().resolve("fence_check.log")).hasContent(out.text());
         assertThat(Files.readString(told)).contains("action=status").doesNotContain("action=o", "action=reboot");
+    }
+
+    @ParameterizedTest(name = "{2}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # a method of the member node2 for each | status | what is said
+            port="3"          | 0 | status from device x: on
+            port="2"          | 5 | node2 method 1: FAILED: it says that a running member is off
+            port="2" port="3" | 0 | status from device x: off, although the node is a running member
+            port="8"          | 5 | node2 method 1: FAILED: fence_x: exit status 2: Cannot open file
+            port="1"          | 5 | has the same target as device "x" of clusternode "node1"
+            delay="1"         | 5 | lacks port, which fence_x requires
+            """)
+    void reportsMethodsThatWouldMissARunningMember(String devices, int status, String said) throws Exception {
+        configure(devices.replaceAll("\\S+", "<method name='m'><device name='x' $0/></method>"));
+        try (var _ = new FakeCmand(paths, true, 1, 2)) {
+            assertThat(run("-f")).as(out.text() + err.text()).isEqualTo(status);
+        }
+        assertThat(out.text()).contains(said);
     }
 
     @ParameterizedTest(name = "{0}")

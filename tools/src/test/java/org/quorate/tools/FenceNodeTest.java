@@ -41,7 +41,7 @@ class FenceNodeTest {
                 case "$told" in
                   action=metadata) exit 1;;
                   *port=9*) echo "no such plug" >&2; exit 1;;
-                  *action=status*port=1*) exit 2;;
+                  *action=status*port=1*) echo "Status: OFF"; exit 2;;
                 esac
                 exit 0
                 """);
@@ -101,6 +101,20 @@ class FenceNodeTest {
                     new FenceRequest.BeginOperation("node2.example.com"), new FenceRequest.EndOperation(true));
             assertThat(cmand.asked()).isEmpty();
         }
+    }
+
+    @Test
+    void leavesANodeOffThatWasOffBefore() throws IOException {
+        Files.writeString(agents.resolve("fence_x"), """
+                #!/bin/sh
+                [ "$1" != -o ] || exec echo '<resource-agent><parameters><parameter name="action"/></parameters>\
+                <actions><action name="status"/><action name="off"/><action name="on"/></actions></resource-agent>'
+                grep action= | tee -a "$0.told" | grep -q status && echo 'Status: OFF' && exit 2
+                exit 0
+                """);
+        assertThat(run("-O", "node3")).isZero();
+        assertThat(agents.resolve("fence_x.told")).hasContent("action=status\naction=off");
+        assertThat(err.text()).startsWith("node3 was off already").endsWith("\nfence node3 success\n");
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.quorate.config.fence;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.config.xml.Setting;
 
 /**
@@ -13,9 +14,30 @@ import org.quorate.config.xml.Setting;
  * @param shared what the {@code fencedevice} says, without its name, in document order
  */
 public record FenceDevice(String name, String agent, List<Setting> own, List<Setting> shared) {
+    /** Their {@code status} says "off" for a suspended or sleeping machine, and their {@code on} resumes it. */
+    private static final Set<String> CALL_SUSPENDED_OFF = Set.of("fence_amt", "fence_amt_ws", "fence_nutanix_ahv",
+            "fence_ovm", "fence_skalar", "fence_vbox", "fence_virsh", "fence_vmware", "fence_vmware_rest",
+            "fence_vmware_soap", "fence_vmware_vcloud");
+
     public FenceDevice {
         own = List.copyOf(own);
         shared = List.copyOf(shared);
+    }
+
+    /** The agent's name without its directory. */
+    public String agentName() {
+        return agent.substring(agent.lastIndexOf('/') + 1);
+    }
+
+    /** Whether the agent is known to report a suspended machine as off. */
+    public boolean callsSuspendedOff() {
+        return CALL_SUSPENDED_OFF.contains(agentName());
+    }
+
+    /** This use without its action: equal for the two elements that switch one outlet off and on. */
+    public FenceDevice plug() {
+        return new FenceDevice(name, agent, own.stream()
+                .filter(setting -> !List.of("action", "option").contains(setting.name())).toList(), shared);
     }
 
     /** A setting as the agent sees it: of two alike the last counts, so that the shared one wins (fenced(8)). */

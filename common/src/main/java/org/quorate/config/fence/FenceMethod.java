@@ -1,6 +1,9 @@
 package org.quorate.config.fence;
 
+import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
+import org.quorate.config.xml.Setting;
 
 /**
  * One way to fence a node: it succeeds when all its devices do, in this order.
@@ -11,5 +14,13 @@ import java.util.List;
 public record FenceMethod(String name, List<FenceDevice> devices) {
     public FenceMethod {
         devices = List.copyOf(devices);
+    }
+
+    /** Eight hexadecimal digits that change with the devices' settings, passwords aside. Equal in every process. */
+    public String fingerprint() {
+        var text = devices.stream().map(FenceDevice::plug).distinct()
+                .flatMap(plug -> Stream.of(plug.own(), plug.shared()))
+                .map(settings -> settings.stream().map(Setting::toString).sorted().toList()).toList().toString();
+        return HexFormat.of().toHexDigits(text.hashCode());
     }
 }

@@ -67,7 +67,7 @@ public final class NodeAgents {
                 .filter(device -> device.attribute("passwd").or(() -> device.attribute("password")).isPresent())
                 .limit(1).map(device -> new Finding(device.at().line(), device.at().column(), "notice",
                         "cluster.conf holds a password", "use password_script, or give the file mode 0600"));
-        return Stream.concat(Finding.of(FileFindings.of(file, paths)).stream(), advice).toList();
+        return Stream.concat(Finding.of(FileFindings.of(file, paths, fence)).stream(), advice).toList();
     }
 
     /** Runs the agent's status action. Nothing is switched. */

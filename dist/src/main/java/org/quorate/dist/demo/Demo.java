@@ -118,6 +118,8 @@ public final class Demo {
         figure("cluster started, service answers", began, first.nanos());
         Blade owner = site.blade(first.who());
         await("both nodes to join", REJOIN, () -> members(owner) == site.blades().size());
+        await("the first test of the fence devices", REJOIN,
+                () -> other(owner).run("test", "-e", "/var/lib/cluster/fenced.devices").success());
         show(owner, "clustat");
         return owner;
     }
@@ -137,6 +139,8 @@ public final class Demo {
             awaitLogged(watch);
         }
         show(survivor, "clustat");
+        victim.powerOn();
+        say("restored the power of " + victim + "; the cluster does not switch on a node that was off");
         await(node + " to rejoin", REJOIN, () -> members(survivor) == site.blades().size());
         figure(node + " rejoined", cut, System.nanoTime());
     }
@@ -145,7 +149,7 @@ public final class Demo {
     private static Map<String, String> failoverMilestones(String node) {
         Map<String, String> milestones = new LinkedHashMap<>();
         milestones.put("failure detected", "cmand .*epoch .*" + node + " failed");
-        milestones.put("fencing started", "fenced .*(fencing node|fence) " + node);
+        milestones.put("fencing started", "fenced .*fencing node " + node);
         milestones.put("node confirmed off or restarted", "cmand .*" + node + " (is fenced|needs no fencing)");
         milestones.put("locks released, service taken over",
                 "rgmanager .*(Taking over|Starting stopped) service");

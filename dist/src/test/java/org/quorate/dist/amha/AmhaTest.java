@@ -140,8 +140,9 @@ class AmhaTest {
         amha.begin("power cut");
         owner.powerOff();
         assertThat(amha.answer(other)).isPresent();
+        assertThat(amha.switched()).as("a node that was off is left off").isEmpty();
+        owner.powerOn();
         amha.settle();
-        assertThat(amha.switched()).endsWith(switched(owner, "on"));
         // Also the one that was fenced, which has heard it from the other.
         for (Blade blade : amha.blades()) {
             assertThat(blade.run("clustat", "--why", Amha.SERVICE)).matches(Output::success, "tells why")

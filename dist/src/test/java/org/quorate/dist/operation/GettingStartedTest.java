@@ -58,7 +58,7 @@ class GettingStartedTest {
         setupRefuses("-a fence_absent -o node1:plug=1 -o node2:plug=2 -o node3:plug=3", "fence_absent: not found");
         follow(guide.commands().subList(install.size() + firewall.size(), guide.commands().size()));
         List<String> switched = machines.switched();
-        assertThat(switched).startsWith("blade 2 off", "blade 2 on").endsWith("blade 1 on");
+        assertThat(switched).startsWith("blade 2 off", "blade 2 on").doesNotContain("blade 1 on");
         assertThat(addressHolders()).containsExactly(machines.machine(3));
 
         follow(Page.of("administration.md").commands());
@@ -124,7 +124,12 @@ class GettingStartedTest {
             if (command.where().equals("node")) {
                 machines.everywhere(machine -> run(machine, command));
             } else {
-                run(machines.machine(Integer.parseInt(command.where().substring("node".length()))), command);
+                var machine = machines.machine(Integer.parseInt(command.where().substring("node".length())));
+                if (!machine.isOn()) {
+                    // The guide tells the reader to switch on the node that was turned off.
+                    machine.powerOn();
+                }
+                run(machine, command);
             }
         }
     }

@@ -123,8 +123,8 @@ class ReplacedFilesTest {
         Blade owner = machines.owner();
         owner.powerOff();
         machines.await("the service on the other machine", () -> machines.running().size() == 1);
-        // A node that is found off counts as fenced at once, so the takeover can precede its power-on.
-        machines.await("the power-on", () -> machines.switched().contains("blade " + owner.number() + " on"));
+        assertThat(machines.sh(machines.other(owner), "cat /var/log/cluster/fenced.log"))
+                .contains("success: fenced by method 1");
     }
 
     private static void killTheService(Blade owner) {

@@ -58,7 +58,9 @@ class TwoNodesApartTest {
 
         other.powerOff();
         machines.sh(owner, CUT);
-        machines.await("the fence method gives it power again", () -> other.root().isPresent());
+        machines.await("it is fenced", () -> machines.sh(owner, "cat /var/log/cluster/fenced.log")
+                .contains("fence amcluster2 success"));
+        other.powerOn();
         machines.sh(other, "/etc/init.d/ccsd start && cman_tool join -w && fenced && fence_tool join");
         machines.await("it waits", () -> machines.sh(other, "cat /var/log/cluster/fenced.log").contains("has power"));
 

@@ -194,9 +194,8 @@ class SystemdTest {
         Blade other = nodes.other(owner);
         owner.powerOff();
         nodes.await("the unit on the other node", () -> nodes.process(other).isPresent());
-        // It is off already, which the other node sees and need not wait for; then it gets its power back.
-        nodes.await("the blade switched on again", () -> !nodes.switched().isEmpty());
-        assertThat(nodes.switched()).startsWith("blade " + owner.number() + " on");
+        assertThat(nodes.switched()).as("a node that was off is left off").isEmpty();
+        owner.powerOn();
     }
 
     @Test

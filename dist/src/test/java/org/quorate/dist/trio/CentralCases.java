@@ -51,5 +51,6 @@ interface CentralCases extends Cases {
         assertThat(trio().at(followed, "grep", "-h", "event master", "/var/log/cluster/rgmanager.log").out()
                 + trio().at(5 - followed, "grep", "-h", "event master", "/var/log/cluster/rgmanager.log").out())
                 .contains("this node is the event master");
+        trio().blade(1).powerOn();
     }
 }

@@ -81,8 +81,9 @@ interface PolicyCases extends Cases {
         trio().awaitOn(1, "guest:guest");
         assertThat(trio().where("work:cold")).isEmpty();
         trio().says(1, 0, "Resource groups locked", "-l");
+        assertThat(trio().switched()).as("a node that was off is left off").isEmpty();
+        trio().blade(3).powerOn();
         trio().settle();
-        assertThat(trio().switched()).containsExactly("blade 3 on");
         trio().says(3, 0, "Resource groups locked", "-S");
         trio().says(3, 245, "Local machine trying to enable service:cold...Failure: Service is frozen", "-e", "cold");
         trio().says(3, 0, "Local machine unfreezing service:cold...Success", "-U", "cold");

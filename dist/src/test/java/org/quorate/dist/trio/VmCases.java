@@ -34,6 +34,7 @@ interface VmCases extends Cases {
         trio().unshare("slow");
         trio().awaitOn(1, "guest:guest");
         asked.join();
+        trio().blade(3).powerOn();
         trio().settle();
     }
 
@@ -61,6 +62,7 @@ interface VmCases extends Cases {
         startManager(target);
         trio().await("it has not arrived, and is started", () -> trio().where("guest:guest").size() == 1);
         asked.join();
+        trio().blade(source).powerOn();
         trio().settle();
     }
 
@@ -84,6 +86,7 @@ interface VmCases extends Cases {
         trio().unshare("mute-am" + target);
         trio().awaitOn(target, "guest:guest");
         asked.join();
+        trio().blade(source).powerOn();
         trio().settle();
     }
 

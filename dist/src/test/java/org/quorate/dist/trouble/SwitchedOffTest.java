@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.dist.kit.Host;
 import org.quorate.dist.kit.NamespaceHosts;
 
-/** A member that loses its power, by itself or by fence_node, is not power-cycled again. */
+/** A member that is off, by itself or by fence_node, is fenced once. Only one that was on is switched on. */
 class SwitchedOffTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     /** Far longer than all that has to be done. */
@@ -35,7 +35,7 @@ class SwitchedOffTest {
                     echo '<parameter name="action"><content type="string" default="reboot"/></parameter>'
                     echo '</parameters><actions><action name="on"/><action name="off"/><action name="reboot"/>'
                     echo '<action name="status"/><action name="metadata"/></actions></resource-agent>' ;;
-                action=status) [ "$(cat "$folder/power")" = on ] || exit 2 ;;
+                action=status) [ "$(cat "$folder/power")" = on ] || { echo 'Status: OFF'; exit 2; } ;;
                 action=off) echo off > "$folder/power" ;;
                 *) echo on > "$folder/power" ;;
             esac
@@ -87,17 +87,23 @@ class SwitchedOffTest {
     }
 
     @Test
-    void isMissedAtOnceAndIsNotCutOffAgain() throws Exception {
+    void offIsReportedByFenceCheckEndsTheWaitAndLeavesTheNodeOff() throws Exception {
+        await().atMost(LIMIT).until(() -> hosts.getFirst().run("fence_tool", "dump").out().contains("power is on"));
         var told = Files.readAllLines(folder.resolve("told")).size();
         power("off");
+        var check = hosts.getFirst().run("fence_check", "-f");
+        assertThat(check.status()).isEqualTo(5);
+        assertThat(check.out()).contains("10.77.0.2 method 1: FAILED: it says that a running member is off");
+
         long began = System.nanoTime();
         hosts.getLast().signal("cmand", "STOP");
-        await().atMost(LIMIT).until(() -> hosts.getFirst().logs().contains("its fence device says that it is off"));
         awaitSettled();
+
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(TOKEN.dividedBy(4).multipliedBy(3));
-        await("its power comes back").atMost(LIMIT)
-                .until(() -> Files.readString(folder.resolve("power")).equals("on\n"));
-        assertThat(Files.readAllLines(folder.resolve("told")).stream().skip(told)).doesNotContain("off", "reboot");
+        assertThat(hosts.getFirst().logs()).contains("its fence device says that it is off",
+                "fence 10.77.0.2 success: fenced by method 1", "10.77.0.2 was off already");
+        assertThat(Files.readAllLines(folder.resolve("told")).stream().skip(told)).contains("off")
+                .doesNotContain("on", "reboot");
     }
 
     @Test

@@ -2,20 +2,27 @@ package org.quorate.fenced.agent;
 
 import java.io.Closeable;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.fence.FenceMethod;
+import org.quorate.config.xml.Problem;
+import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FenceEvent.DevicesChecked;
+import org.quorate.fenced.core.state.FenceEvent.MethodChecked;
 import org.quorate.fencing.AgentCatalogue;
+import org.quorate.fencing.FenceFindings;
 import org.quorate.fencing.ReservationKey;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.fencing.StatusCheck.Answer;
@@ -24,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks whether this node could cut off the others, while nobody has to be: when it enters the fence domain, after each
- * change of cluster.conf, and from time to time. Devices are asked one after the other, as many allow one login only.
+ * Routine tests of whether this node could fence the others: when it enters the fence domain, after each change of
+ * cluster.conf, when a node joins, and every hour. Devices are asked one after the other, as many allow one login only.
  */
 public final class DeviceChecks implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(DeviceChecks.class);
@@ -38,25 +45,29 @@ public final class DeviceChecks implements Closeable {
     private final AgentCatalogue catalogue;
     private final Supplier<ClusterConfig> config;
     private final int self;
-    private final Consumer<DevicesChecked> then;
+    private final Consumer<FenceEvent> then;
     private final Consumer<String> notes;
     private final AtomicReference<Thread> running = new AtomicReference<>();
-    /** What was last said of each device, so that it is said once; touched by one round at a time. */
-    private final Map<String, String> said = new HashMap<>();
-    /** Whether the round of the latest {@link #begin()} has not been completed yet. */
-    private volatile boolean owed;
-    /** Whether that round had to give way, and waits for {@link #resume}. */
+    /** The last line about each subject, so that it is logged once. */
+    private final Map<String, String> said = new ConcurrentHashMap<>();
+    /** How long fencing each node would take, for those whose first method answered at its last check. */
+    private final Map<NodeName, Duration> cutsWithin = new ConcurrentHashMap<>();
+    /** The nodes that the next round checks; each stays until its check is complete. */
+    private final Set<String> owed = ConcurrentHashMap.newKeySet();
+    /** The members of the current epoch. */
+    private volatile List<NodeName> members = List.of();
+    /** Whether a round had to give way, and waits for an epoch without victims. */
     private volatile boolean postponed;
 
     /**
      * Checks nothing yet.
      *
      * @param self  this node's number; it does not cut off itself
-     * @param then  is told the result of each round by a thread of its own
+     * @param then  is told the results by a thread of its own
      * @param notes gets a line for each device of each round
      */
     public DeviceChecks(AgentCatalogue catalogue, Supplier<ClusterConfig> config, int self,
-            Consumer<DevicesChecked> then, Consumer<String> notes) {
+            Consumer<FenceEvent> then, Consumer<String> notes) {
         this.catalogue = catalogue;
         this.config = config;
         this.self = self;
@@ -64,9 +75,17 @@ public final class DeviceChecks implements Closeable {
         this.notes = notes;
     }
 
-    /** Begins a round now, and others after it. */
+    /** Begins a round over all nodes soon, and others after it. */
     public void begin() {
-        owed = true;
+        oweAll();
+        beginSoon();
+    }
+
+    private void oweAll() {
+        config.get().nodes().stream().filter(node -> node.id() != self).map(NodeConfig::name).forEach(owed::add);
+    }
+
+    private void beginSoon() {
         postponed = false;
         begin(APART.multipliedBy(Math.min(self, 64)));
     }
@@ -74,15 +93,20 @@ public final class DeviceChecks implements Closeable {
     /** Ends a round at once, since a device is needed; the next one comes in its time. */
     public void giveWay() {
         if (running.get() != null) {
-            postponed = owed;
+            postponed = true;
             begin(EVERY);
         }
     }
 
-    /** No device is needed any more. Without its first round, a node of two could not shorten the fence race. */
-    public void resume() {
-        if (postponed && owed && running.get() != null) {
-            begin();
+    /** Follows the members. A device can only be seen to say "on" of a member, so each node is checked as it joins. */
+    public void install(Epoch epoch) {
+        var joined = epoch.members().stream()
+                .filter(member -> member.id().number() != self && !members.contains(member.name())).toList();
+        members = epoch.names();
+        joined.forEach(member -> owed.add(member.name().name()));
+        postponed |= !joined.isEmpty();
+        if (postponed && !owed.isEmpty() && epoch.victims().isEmpty() && running.get() != null) {
+            beginSoon();
         }
     }
 
@@ -96,95 +120,129 @@ public final class DeviceChecks implements Closeable {
     }
 
     private void rounds(Duration later) {
-        for (var pause = later; waited(pause); pause = EVERY) {
-            try {
-                round();
-            } catch (InterruptedException over) {
-                return;
-            }
-        }
-    }
-
-    private static boolean waited(Duration pause) {
         try {
-            Thread.sleep(pause);
-            return true;
-        } catch (InterruptedException over) {
-            return false;
+            for (var pause = later; true; pause = EVERY) {
+                Thread.sleep(pause);
+                if (pause.equals(EVERY)) {
+                    oweAll();
+                }
+                round();
+            }
+        } catch (InterruptedException replaced) {
+            Thread.currentThread().interrupt();
         }
     }
 
     private void round() throws InterruptedException {
-        SortedMap<NodeName, Duration> cutsWithin = new TreeMap<>();
-        Set<String> seen = new HashSet<>();
-        for (var node : ReservationKey.complete(config.get())) {
-            if (node.id() != self) {
-                check(node, seen, cutsWithin);
+        var cluster = config.get();
+        var others = ReservationKey.complete(cluster).stream().filter(node -> node.id() != self).toList();
+        var names = others.stream().map(NodeConfig::name).toList();
+        owed.retainAll(names);
+        cutsWithin.keySet().removeIf(node -> !names.contains(node.name()));
+        for (var node : others) {
+            if (owed.contains(node.name())) {
+                check(node);
+                owed.remove(node.name());
             }
         }
-        synchronized (said) {
-            said.keySet().retainAll(seen);
-        }
-        owed = false;
-        then.accept(new DevicesChecked(cutsWithin));
-    }
-
-    private void check(NodeConfig node, Set<String> seen, Map<NodeName, Duration> cutsWithin)
-            throws InterruptedException {
-        if (node.methods().isEmpty()) {
-            sayUndefined(node.name(), seen);
-        }
-        boolean first = true;
-        for (var method : node.methods()) {
-            var answers = new StatusCheck(catalogue, node.name()).ask(method);
-            if (answers.stream().anyMatch(answer -> answer.state() == State.UNKNOWN)) {
-                Thread.sleep(ONCE_MORE_AFTER);
-                answers = new StatusCheck(catalogue, node.name()).ask(method);
-            }
-            answers.forEach(answer -> say(node, answer, seen));
-            if (first && !answers.isEmpty() && answers.stream().allMatch(Answer::isKnown)) {
-                cutsWithin.put(new NodeName(node.name()),
-                        answers.stream().map(Answer::cutsWithin).reduce(Duration.ZERO, Duration::plus));
-            }
-            first = false;
+        then.accept(new DevicesChecked(new TreeMap<>(cutsWithin)));
+        var findings = FenceFindings.faults(cluster, catalogue::metadataIfInstalled).stream().map(Problem::toString)
+                .toList();
+        if (isNews("cluster.conf", findings.toString())) {
+            findings.forEach(this::error);
         }
     }
 
-    private void sayUndefined(String node, Set<String> seen) {
-        seen.add(node);
-        synchronized (said) {
-            if (said.put(node, "no method") == null) {
-                LOG.warn("cluster.conf has no fence method for {}: if it fails, its services stay down until it rejoins"
-                        + " or you run fence_ack_manual {}", node, node);
+    private void check(NodeConfig node) throws InterruptedException {
+        var name = new NodeName(node.name());
+        if (isNews(node.name() + " methods", Boolean.toString(node.methods().isEmpty())) && node.methods().isEmpty()) {
+            LOG.warn("cluster.conf has no fence method for {}: if it fails, its services stay down until it rejoins"
+                    + " or you run fence_ack_manual {}", name, name);
+        }
+        var all = new ArrayList<Answer>();
+        for (int level = 1; level <= node.methods().size(); level++) {
+            var method = node.methods().get(level - 1);
+            var answers = ask(node, method);
+            for (var answer : answers) {
+                say(node, level, answer);
             }
+            if (level == 1) {
+                then.accept(new MethodChecked(name, method.fingerprint(), MethodRuns.powerOf(answers)));
+                measure(name, answers);
+            }
+            all.addAll(answers);
+        }
+        if (members.contains(name)) {
+            sayCalledOff(name, all);
+        }
+    }
+
+    /** Asks again after a bad answer: the device may have been busy, or the member may have just lost its power. */
+    private List<Answer> ask(NodeConfig node, FenceMethod method) throws InterruptedException {
+        var answers = new StatusCheck(catalogue, node.name()).ask(method);
+        boolean member = members.contains(new NodeName(node.name()));
+        if (answers.stream().anyMatch(one -> one.state() == State.UNKNOWN || member && one.state() == State.OFF)) {
+            Thread.sleep(ONCE_MORE_AFTER);
+            return new StatusCheck(catalogue, node.name()).ask(method);
+        }
+        return answers;
+    }
+
+    private void measure(NodeName node, List<Answer> answers) {
+        if (!answers.isEmpty() && answers.stream().allMatch(Answer::isKnown)) {
+            cutsWithin.put(node, answers.stream().map(Answer::cutsWithin).reduce(Duration.ZERO, Duration::plus));
+        } else {
+            cutsWithin.remove(node);
+        }
+    }
+
+    private void sayCalledOff(NodeName member, List<Answer> answers) {
+        var off = answers.stream().filter(answer -> answer.state() == State.OFF).map(answer -> answer.device().name())
+                .distinct().collect(Collectors.joining(", "));
+        boolean denied = StatusCheck.deniesRunning(answers);
+        if (!isNews(member + " off", off + denied) || off.isEmpty()) {
+            return;
+        }
+        if (denied) {
+            error(member + " is a running member, but no fence method says that it is on, and fence device " + off
+                    + " says that it is off: fencing could report success and leave it running; correct the plug or"
+                    + " machine name, and run fence_check");
+        } else {
+            LOG.warn("fence device {} says that {} is off, but it is a running member; unless the device is a"
+                    + " hypervisor on which it does not run now, correct the plug or machine name", off, member);
         }
     }
 
     /** Once when it fails, once when it works again. */
-    private void say(NodeConfig node, Answer answer, Set<String> seen) {
-        var key = node.name() + " " + answer.device().name();
-        notes.accept("fence device " + answer.device().name() + " of " + node.name() + ": "
+    private void say(NodeConfig node, int level, Answer answer) {
+        var device = answer.device().name();
+        notes.accept("fence device " + device + " of " + node.name() + ": "
                 + (answer.isKnown() ? answer.state() + ", can fence it within " + answer.cutsWithin().toMillis() + " ms"
                         : answer.why()));
-        seen.add(key);
-        String before;
-        synchronized (said) {
-            before = said.put(key, answer.why());
-        }
+        var before = said.put(node.name() + " " + level + " " + device, answer.why());
         if (answer.why().equals(before)) {
             return;
         }
         switch (answer.state()) {
             case ON, OFF -> {
-                if (before != null && !before.isEmpty()) {
-                    LOG.info("fence device {} of {} works again", answer.device().name(), node.name());
+                if (before != null) {
+                    LOG.info("fence device {} of {} works again", device, node.name());
                 }
             }
             case UNKNOWN -> LOG.error("fence device {} does not work from here and could not fence {}: {}; fix it and"
-                    + " run fence_check", answer.device().name(), node.name(), answer.why());
+                    + " run fence_check", device, node.name(), answer.why());
             case UNASKED -> LOG.info("fence device {} of {} cannot be tested without fencing: {}",
-                    answer.device().name(), node.name(), answer.why());
+                    device, node.name(), answer.why());
         }
+    }
+
+    private void error(String line) {
+        notes.accept(line);
+        LOG.error("{}", line);
+    }
+
+    private boolean isNews(String subject, String text) {
+        return !text.equals(said.put(subject, text));
     }
 
     /** Ends all of it; {@link #begin} begins anew. */

@@ -1,14 +1,18 @@
 package org.quorate.fenced.agent;
 
 import java.io.Closeable;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Victim;
+import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.fenced.core.state.FenceEffect.AskPower;
 import org.quorate.fenced.core.state.FenceEffect.RunMethod;
-import org.quorate.fenced.core.state.FenceEffect.SwitchOn;
 import org.quorate.fenced.core.state.FenceEffect.Weight;
 import org.quorate.fenced.core.state.FenceEvent.MethodEnded;
 import org.quorate.fenced.core.state.FenceEvent.PowerTold;
@@ -28,6 +32,8 @@ public final class MethodRuns implements Closeable {
     private final KnownNodes nodes;
     private final Map<Long, MethodRun> running = new ConcurrentHashMap<>();
     private final Map<Long, StatusCheck> asking = new ConcurrentHashMap<>();
+    /** For each victim, the plugs that a failed attempt has switched off. The next attempt may switch them on. */
+    private final Map<NodeName, Set<FenceDevice>> switchedOff = new ConcurrentHashMap<>();
 
     /** Runs nothing yet; {@code nodes} says how at the moment of each attempt. */
     public MethodRuns(AgentCatalogue catalogue, KnownNodes nodes) {
@@ -42,12 +48,18 @@ public final class MethodRuns implements Closeable {
             then.accept(new MethodEnded(what.attempt(), false, "cluster.conf does not have it any more"));
             return;
         }
-        var run = new MethodRun(catalogue, what.victim().name(), method.get().devices(), Optional.empty(),
-                result -> log(what, result));
+        var run = new MethodRun(catalogue, what.victim().name(), method.get().devices(), result -> log(what, result));
+        var plugs = switchedOff.computeIfAbsent(what.victim(), _ -> ConcurrentHashMap.newKeySet());
         running.put(what.attempt(), run);
         Thread.ofVirtual().name("fence-" + what.victim() + "-" + what.level()).start(() -> {
             try {
-                var outcome = run.run();
+                var outcome = run.fence(plugs);
+                if (outcome.success()) {
+                    plugs.clear();
+                }
+                if (outcome.leftOff()) {
+                    LOG.warn("{} {}", what.victim(), MethodRun.Outcome.LEFT_OFF);
+                }
                 then.accept(new MethodEnded(what.attempt(), outcome.success(), outcome.line()));
             } catch (InterruptedException never) {
                 Thread.currentThread().interrupt();
@@ -58,12 +70,17 @@ public final class MethodRuns implements Closeable {
         });
     }
 
+    /** What was switched off for one failure says nothing about the next. */
+    public void forgetAllBut(List<Victim> victims) {
+        switchedOff.keySet().retainAll(victims.stream().map(Victim::name).toList());
+    }
+
     private Optional<FenceMethod> method(RunMethod what) {
         var methods = nodes.methods(what.victim().name());
         return what.level() <= methods.size() ? Optional.of(methods.get(what.level() - 1)) : Optional.empty();
     }
 
-    /** Asks whether a victim is off; {@code then} is told by another thread. */
+    /** Asks a node's first method whether it is off; {@code then} is told by another thread. */
     public void ask(AskPower what, Consumer<PowerTold> then) {
         var check = new StatusCheck(catalogue, what.victim().name());
         asking.put(what.attempt(), check);
@@ -80,40 +97,22 @@ public final class MethodRuns implements Closeable {
         });
     }
 
-    /** Gives a node its power back where its first method would have; nobody waits for it. */
-    public void switchOn(SwitchOn what) {
+    /** Only the first method counts: a backup may say "off" of a running node, and is harmless until its turn. */
+    private Power power(StatusCheck check, AskPower what) throws InterruptedException {
         var methods = nodes.methods(what.victim().name());
-        if (methods.isEmpty()) {
-            return;
-        }
-        var run = new MethodRun(catalogue, what.victim().name(), methods.getFirst().devices(), Optional.empty(),
-                result -> LOG.info("{}", result.line("switching on", what.victim().name(), 0)));
-        Thread.ofVirtual().name("switch-on-" + what.victim()).start(() -> {
-            try {
-                run.switchOn();
-            } catch (InterruptedException never) {
-                Thread.currentThread().interrupt();
-            }
-        });
+        var answers = methods.isEmpty() ? List.<StatusCheck.Answer>of() : check.ask(methods.getFirst());
+        answers.stream().filter(answer -> !answer.isKnown()).forEach(answer ->
+                LOG.info("cannot get the power status of {} from its fence device: {}", what.victim(), answer.why()));
+        return powerOf(answers);
     }
 
-    /** Off by one of its methods is off: it would count as cut off by that one, too. */
-    private Power power(StatusCheck check, AskPower what) throws InterruptedException {
-        var power = Power.UNKNOWN;
-        for (var method : nodes.methods(what.victim().name())) {
-            var answers = check.ask(method);
-            answers.stream().filter(answer -> !answer.isKnown()).forEach(answer ->
-                    LOG.info("cannot get the power status of {} from its fence device: {}",
-                            what.victim(), answer.why()));
-            switch (StatusCheck.together(answers)) {
-                case OFF -> {
-                    return Power.OFF;
-                }
-                case ON -> power = Power.ON;
-                case UNKNOWN, UNASKED -> { }
-            }
-        }
-        return power;
+    /** What the devices of one method say together. */
+    static Power powerOf(List<StatusCheck.Answer> answers) {
+        return switch (StatusCheck.together(answers)) {
+            case ON -> Power.ON;
+            case OFF -> Power.OFF;
+            case UNKNOWN, UNASKED -> Power.UNKNOWN;
+        };
     }
 
     private static void log(RunMethod what, DeviceResult result) {

@@ -31,6 +31,7 @@ import org.quorate.fenced.core.state.FenceEvent.FellSilent;
 import org.quorate.fenced.core.state.FenceEvent.Heard;
 import org.quorate.fenced.core.state.FenceEvent.JoinAsked;
 import org.quorate.fenced.core.state.FenceEvent.LeaveAsked;
+import org.quorate.fenced.core.state.FenceEvent.MethodChecked;
 import org.quorate.fenced.core.state.FenceEvent.MethodEnded;
 import org.quorate.fenced.core.state.FenceEvent.OperationAsked;
 import org.quorate.fenced.core.state.FenceEvent.OperationOver;
@@ -67,7 +68,8 @@ public final class FenceDomain {
     private final Claims claims = new Claims();
     private final FenceHistory history = new FenceHistory();
     private final HeardNodes heardNodes;
-    private final SilentMembers silentMembers = new SilentMembers(this::nextAttempt);
+    private final ConfirmedDevices confirmed = new ConfirmedDevices();
+    private final SilentMembers silentMembers = new SilentMembers(this::nextAttempt, confirmed);
     private final FencedMembers fencedMembers = new FencedMembers();
     private final Victims victims;
     private final ManualFencing manual;
@@ -87,7 +89,7 @@ public final class FenceDomain {
     public FenceDomain(NodeId self, FencePolicy policy) {
         view = new DomainView(self, policy, Epoch.NONE);
         heardNodes = new HeardNodes(self);
-        victims = new Victims(() -> ++lastTurn, this::nextAttempt, heardNodes, silentMembers);
+        victims = new Victims(() -> ++lastTurn, this::nextAttempt, heardNodes, silentMembers, confirmed);
         manual = new ManualFencing(() -> ++lastTurn, fencedMembers);
         race = new Race(self);
     }
@@ -115,7 +117,11 @@ public final class FenceDomain {
                 }
             }
             case DevicesChecked(var cutsWithin) -> measured(cutsWithin, todo);
-            case Recalled(var cutUnheard) -> heardNodes.recalled(cutUnheard);
+            case MethodChecked check -> confirmed.checked(view, check, todo);
+            case Recalled(var cutUnheard, var devices) -> {
+                heardNodes.recalled(cutUnheard);
+                confirmed.recalled(devices);
+            }
             case Acknowledged word -> overrides.said(view, victims, word, now, todo);
             case AskerGone(var ask) -> overrides.gone(ask);
             case OperationAsked(var ask, var node) -> begin(ask, node, todo);

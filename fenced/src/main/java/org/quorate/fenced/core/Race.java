@@ -44,10 +44,9 @@ final class Race {
      * @param later  how long to wait for the other to act
      * @param why    the reason if that is more than nothing
      * @param slot   how long each of the two then has for itself, in turns; zero where nobody else acts
-     * @param asking whether the other's fence device can say meanwhile that it is off
      */
-    record Turn(Duration later, Optional<Reason> why, Duration slot, boolean asking) {
-        static final Turn FIRST = new Turn(Duration.ZERO, Optional.empty(), Duration.ZERO, false);
+    record Turn(Duration later, Optional<Reason> why, Duration slot) {
+        static final Turn FIRST = new Turn(Duration.ZERO, Optional.empty(), Duration.ZERO);
     }
 
     Race(NodeId self) {
@@ -140,12 +139,11 @@ final class Race {
         assert lowestUnconfirmed <= count && count <= highestUnconfirmed : "service count outside its known range";
         boolean firstAtLeast = isFirst(lowestUnconfirmed, other);
         boolean firstAtMost = isFirst(highestUnconfirmed, other);
-        boolean asking = weCutWithin.containsKey(other);
         if (slot.isZero() || firstAtLeast) {
-            return new Turn(Duration.ZERO, Optional.empty(), slot, false);
+            return new Turn(Duration.ZERO, Optional.empty(), slot);
         }
-        return firstAtMost ? new Turn(unsure, Optional.of(Reason.RACE_UNSURE), slot, asking)
-                : new Turn(second, Optional.of(Reason.RACE_SECOND), slot, asking);
+        return firstAtMost ? new Turn(unsure, Optional.of(Reason.RACE_UNSURE), slot)
+                : new Turn(second, Optional.of(Reason.RACE_SECOND), slot);
     }
 
     private boolean isFirst(int own, NodeId other) {

@@ -8,25 +8,27 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEffect.AskPower;
 import org.quorate.fenced.core.state.FenceEffect.ReportOff;
+import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Power;
 import org.quorate.time.Moment;
 
 /**
- * Members that have fallen silent, but not for so long yet that they count as failed. Whoever would have to cut them
- * off asks their fence devices meanwhile: one that is off has failed for certain, so nobody waits for the rest of the
- * token timeout, nor for an agent afterwards.
+ * Members that have fallen silent, but do not count as failed yet. The node that would fence them queries their first
+ * fence method meanwhile. The answer "off" ends the wait for the token, and nothing else: fencing follows as usual.
  */
 final class SilentMembers {
     /** A node that is merely slow falls silent again and again, and its device has other things to do. */
     private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(10);
-    /** How long "off" counts before the member is removed. Any later, it may have started and failed again. */
+    /** A member that is removed so soon after "off" was removed because of it. */
     private static final Duration FRESH = Duration.ofSeconds(3);
 
     private final LongSupplier attempts;
+    private final ConfirmedDevices confirmed;
     /** Since when each has been silent, as last told; a member that speaks again stays here until the next epoch. */
     private final SortedMap<NodeId, Moment> since = new TreeMap<>();
     /** When each one's device was last asked. */
@@ -36,7 +38,8 @@ final class SilentMembers {
     /** When each was found off; only members, and those that the current epoch has removed. */
     private final SortedMap<NodeId, Moment> off = new TreeMap<>();
 
-    SilentMembers(LongSupplier attempts) {
+    SilentMembers(LongSupplier attempts, ConfirmedDevices confirmed) {
+        this.confirmed = confirmed;
         this.attempts = attempts;
     }
 
@@ -58,13 +61,18 @@ final class SilentMembers {
             var member = view.epoch().member(silent);
             boolean lately = Optional.ofNullable(asked.get(silent))
                     .filter(before -> now.isBefore(before.plus(BETWEEN_QUESTIONS))).isPresent();
-            if (member.isPresent() && !lately && view.policy().lastLevelOf(member.get().name()) > 0) {
+            if (member.isPresent() && !lately && isWorthAsking(view.policy(), member.get().name())) {
                 long attempt = attempts.getAsLong();
                 asked.put(silent, now);
                 open.put(attempt, silent);
                 todo.add(new AskPower(attempt, silent, member.get().name()));
             }
         }
+    }
+
+    /** A machine that may only be suspended gets the whole token timeout: fencing would not keep it from resuming. */
+    private boolean isWorthAsking(FencePolicy policy, NodeName node) {
+        return confirmed.has(policy, node) && policy.node(node).filter(FencePolicy.Node::offWhenSuspended).isEmpty();
     }
 
     /** Whether this node works the victims off if all that are silent have failed. */

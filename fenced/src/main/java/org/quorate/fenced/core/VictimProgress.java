@@ -51,12 +51,13 @@ final class VictimProgress {
     Optional<Moment> workedOnSince = Optional.empty();
     /** The node that the log last named as fencing it instead, so that this is logged once. */
     Optional<NodeId> deferredTo = Optional.empty();
-    /** The epoch in which its fence device was last asked; 0 before that. */
-    long askedIn;
-    /** The epoch up to which its failures are covered by the answer "off"; 0 without one. */
-    long offThrough;
-    /** What its fence device says of it; asked only where that can spare it, or spare us the wait. */
-    final PowerQuery power;
+    /** The long wait for a peer that this node has not heard since it started; empty for any other victim. */
+    final Optional<StrangerWait> stranger;
+    /**
+     * Whether its first method says "off", and may therefore run before the wait is over. The other methods may not: if
+     * the answer was wrong, they would hit a live node out of turn. Cleared when that method has failed.
+     */
+    boolean calledOff;
 
     /** Whether this node tries once before the master's next round; cleared when it claims. */
     boolean standsIn;
@@ -69,17 +70,20 @@ final class VictimProgress {
     /** Which delay applies; changes together with {@link #from}. */
     private Reason delayed;
     private final Race.Turn race;
+    /** Whether "off" removed it before the token timeout, so that it may not have noticed the partition yet. */
+    private boolean removedEarly;
     /** When the next pass may begin; empty exactly in the first {@link #round}. */
     private Optional<Moment> retryAt = Optional.empty();
     /** Somebody vouches that it is off: there is nothing to wait for. */
     private boolean hurried;
 
-    VictimProgress(Victim victim, Reason why, Reason delayed, Race.Turn race, PowerQuery power, Moment now) {
+    VictimProgress(Victim victim, Reason why, Reason delayed, Race.Turn race, Optional<StrangerWait> stranger,
+            Moment now) {
         this.victim = victim;
         this.why = why;
         this.delayed = delayed;
         this.race = race;
-        this.power = power;
+        this.stranger = stranger;
         this.seen = now;
         this.from = now;
     }
@@ -110,13 +114,44 @@ final class VictimProgress {
         if (retryAt.isPresent()) {
             return retryAt;
         }
+        var due = endOfDelay(policy);
+        if (calledOff) {
+            return due;
+        }
+        if (stranger.isPresent()) {
+            return due.flatMap(stranger.get()::notBefore);
+        }
+        return removedEarly && !race.later().isZero() ? due.map(end -> end.plus(policy.token())) : due;
+    }
+
+    /** When the configured delay and the wait for the turn in a race are over; empty: never. */
+    Optional<Moment> endOfDelay(FencePolicy policy) {
         var delay = delay(policy);
         if (delay.isNegative()) {
             return Optional.empty();
         }
         var latest = seen.plus(baseDelay(policy).multipliedBy(LONGEST_DELAYS)).plus(race.later());
         var due = from.plus(delay);
-        return power.notBefore(latest.isBefore(due) ? latest : due);
+        return Optional.of(latest.isBefore(due) ? latest : due);
+    }
+
+    /** Its device's "off" has ended the wait for the token. */
+    void removedEarly() {
+        removedEarly = true;
+        calledOff = true;
+    }
+
+    /** A method has failed. Returns whether it ran early because of "off"; the victim then waits again. */
+    boolean resumesWait(FencePolicy policy, Moment now) {
+        boolean early = calledOff;
+        calledOff = false;
+        if (!early || isDue(policy, now)) {
+            return false;
+        }
+        stage = Stage.WAITING;
+        level = 0;
+        workedOnSince = Optional.empty();
+        return true;
     }
 
     boolean isDue(FencePolicy policy, Moment now) {
@@ -174,11 +209,6 @@ final class VictimProgress {
         level = 0;
         stage = throughEpoch >= victim.failedAt() ? Stage.CUT : Stage.WAITING;
         workedOnSince = Optional.empty();
-    }
-
-    /** Whether its device has reported it off since its latest failure. */
-    boolean isOff() {
-        return offThrough > 0 && offThrough >= victim.failedAt();
     }
 
     boolean isCovered() {

@@ -1,5 +1,6 @@
 package org.quorate.fenced.core;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,6 @@ import org.quorate.fenced.core.state.FenceEffect.ReportFenced;
 import org.quorate.fenced.core.state.FenceEffect.RunMethod;
 import org.quorate.fenced.core.state.FenceEffect.Say;
 import org.quorate.fenced.core.state.FenceEffect.StopMethod;
-import org.quorate.fenced.core.state.FenceEffect.SwitchOn;
 import org.quorate.fenced.core.state.FenceEffect.Waiting;
 import org.quorate.fenced.core.state.FenceEffect.WakeAt;
 import org.quorate.fenced.core.state.FenceMessage.Claim;
@@ -41,8 +41,11 @@ final class Victims {
     private final LongSupplier attempts;
     private final HeardNodes heardNodes;
     private final SilentMembers silentMembers;
+    private final ConfirmedDevices confirmed;
 
-    Victims(LongSupplier turns, LongSupplier attempts, HeardNodes heardNodes, SilentMembers silentMembers) {
+    Victims(LongSupplier turns, LongSupplier attempts, HeardNodes heardNodes, SilentMembers silentMembers,
+            ConfirmedDevices confirmed) {
+        this.confirmed = confirmed;
         this.turns = turns;
         this.attempts = attempts;
         this.heardNodes = heardNodes;
@@ -89,10 +92,11 @@ final class Victims {
         var policy = view.policy();
         boolean stranger = heardNodes.isStranger(view, victim.id());
         var turn = view.isRace() && !stranger ? race.against(victim.id(), policy) : Race.Turn.FIRST;
-        var power = stranger ? PowerQuery.ofStranger(heardNodes.cutUnheard(), now)
-                : turn.asking() ? PowerQuery.ofRival(now) : PowerQuery.none();
-        var progress = new VictimProgress(victim, why, delayed, turn, power, now);
-        progress.offThrough = silentMembers.wasOff(victim.id(), now) ? view.epoch().number() : 0;
+        var progress = new VictimProgress(victim, why, delayed, turn,
+                stranger ? Optional.of(new StrangerWait(heardNodes.cutUnheard(), now)) : Optional.empty(), now);
+        if (silentMembers.wasOff(victim.id(), now)) {
+            progress.removedEarly();
+        }
         progressByVictim.put(victim.id(), progress);
         if (!progress.delay(policy).isZero() && view.isMaster() && !stranger) {
             todo.add(new Waiting(victim.name(), progress.delay(policy), progress.delayReason()));
@@ -134,16 +138,11 @@ final class Victims {
             if (progress.stage != Stage.WAITING) {
                 continue;
             }
-            if (view.mayFence() && progress.isOff()) {
-                foundOff(claims, progress, todo);
-                continue;
-            }
-            if (view.mayFence() && progress.power.isDue(now)) {
+            progress.stranger.filter(wait -> view.mayFence() && wait.isQueryDue(now)).ifPresent(wait -> {
                 long attempt = attempts.getAsLong();
-                progress.power.ask(attempt);
-                progress.askedIn = view.epoch().number();
+                wait.ask(attempt);
                 todo.add(new AskPower(attempt, progress.node(), progress.victim.name()));
-            }
+            });
             if (progress.standsIn && view.mayClaim()) {
                 progress.standsIn = false;
                 claim(view, claims, progress, todo);
@@ -204,7 +203,7 @@ final class Victims {
             run(progress, progress.level + 1, Reason.METHOD_FAILED, todo);
             return true;
         }
-        if (progress.power.isStranger() && progress.round == 1) {
+        if (progress.stranger.isPresent() && progress.round == 1 && !progress.calledOff) {
             heardNodes.cutting(todo);
         }
         run(progress, 1, progress.round == 1 ? progress.why : Reason.AGAIN, todo);
@@ -241,6 +240,12 @@ final class Victims {
     }
 
     private void nextAfterFailure(DomainView view, VictimProgress progress, Moment now, List<FenceEffect> todo) {
+        if (progress.resumesWait(view.policy(), now)) {
+            sayWaiting(view, progress, Reason.OFF_IN_DOUBT, now, todo);
+            todo.add(new Say(new Release(progress.node(), progress.turn, progress.through, false)));
+            wakeFor(view, progress, now, todo);
+            return;
+        }
         int last = view.policy().lastLevelOf(progress.victim.name());
         if (progress.level < last) {
             // This node may have been paused while the agent ran, and the victim may be a member again elsewhere.
@@ -264,39 +269,39 @@ final class Victims {
         }
     }
 
-    /** A fence device has told whether its node is off. */
+    /** The first fence method of a stranger has answered a status query. */
     void powerTold(DomainView view, long attempt, Power power, Moment now, List<FenceEffect> todo) {
-        var asked = progressByVictim.values().stream().filter(c -> c.power.awaits(attempt)).findFirst();
-        if (asked.isEmpty()) {
+        for (var progress : progressByVictim.values()) {
+            progress.stranger.filter(wait -> wait.awaits(attempt))
+                    .ifPresent(wait -> strangerTold(view, progress, wait, power, now, todo));
+        }
+    }
+
+    private void strangerTold(DomainView view, VictimProgress progress, StrangerWait wait, Power power, Moment now,
+            List<FenceEffect> todo) {
+        boolean off = power == Power.OFF && confirmed.has(view.policy(), progress.victim.name());
+        var endOfDelay = progress.endOfDelay(view.policy());
+        // The peer may be switched on during post_join_delay, so only an answer after that ends the wait.
+        todo.add(new WakeAt(wait.answered(off ? endOfDelay : Optional.empty(), now)));
+        if (progress.stage != Stage.WAITING) {
             return;
         }
-        var progress = asked.get();
-        boolean news = progress.power.told(power, now);
-        if (progress.stage != Stage.WAITING || !view.mayFence()) {
-            return;
+        progress.calledOff = off && endOfDelay.filter(end -> !now.isBefore(end)).isPresent();
+        var why = switch (power) {
+            case ON -> Reason.STRANGER_ON;
+            case OFF -> Reason.STRANGER_UNCONFIRMED;
+            case UNKNOWN -> Reason.STRANGER_UNKNOWN;
+        };
+        if (!off && wait.isNews(why)) {
+            sayWaiting(view, progress, why, now, todo);
         }
-        if (power == Power.OFF) {
-            progress.offThrough = progress.askedIn;
-        }
-        if (progress.isOff()) {
-            return;
-        }
-        if (news && progress.power.isStranger()) {
-            todo.add(new Waiting(progress.victim.name(), progress.power.patience(now),
-                    power == Power.ON ? Reason.STRANGER_ON : Reason.STRANGER_UNKNOWN));
-        }
-        progress.power.next().ifPresent(next -> todo.add(new WakeAt(next)));
         wakeFor(view, progress, now, todo);
     }
 
-    private static void foundOff(Claims claims, VictimProgress progress, List<FenceEffect> todo) {
-        progress.cutOff(progress.offThrough);
-        todo.add(new ReportFenced(progress.node(), progress.victim.name(), progress.through, "agent", Reason.FOUND_OFF,
-                ""));
-        // The agent of a running fence_node has switched it off, and waits to see it off.
-        if (claims.holder(progress.node()).isEmpty()) {
-            todo.add(new SwitchOn(progress.node(), progress.victim.name()));
-        }
+    private static void sayWaiting(DomainView view, VictimProgress progress, Reason why, Moment now,
+            List<FenceEffect> todo) {
+        var left = progress.due(view.policy()).map(due -> now.isBefore(due) ? now.until(due) : Duration.ZERO);
+        todo.add(new Waiting(progress.victim.name(), left.orElse(Duration.ofSeconds(-1)), why));
     }
 
     /** A person says that it is off: there is no use in waiting for it. */

@@ -9,8 +9,8 @@
  * has claimed it before in the domain's common order, so that nobody is cut off by two at once.
  *
  * <p><b>Knows:</b> {@code org.quorate.api.cman} (epochs, node names), {@code org.quorate.api.fence} (what is answered),
- * {@code org.quorate.time} (moments). <b>Must not know:</b> threads, clocks, files, sockets, processes, loggers; how
- * agents are run; who else listens to {@code ReportFenced}.
+ * {@code org.quorate.time} (moments), {@code org.quorate.config} (the policy's source). <b>Must not know:</b> threads,
+ * clocks, files, sockets, processes, loggers; how agents are run; who else listens to {@code ReportFenced}.
  *
  * <p>Source: fenced(8), fence_node(8), fence_ack_manual(8).
  */

@@ -114,7 +114,8 @@ class ManyDomainsTest {
     }
 
     private void boot(NodeId node) {
-        var nodes = ids().stream().map(id -> new FencePolicy.Node(id, name(id), 1 + id.number() % 2)).toList();
+        var nodes = ids().stream().map(id -> new FencePolicy.Node(id, name(id), 1 + id.number() % 2, "plug", false))
+                .toList();
         domains.put(node, new FenceDomain(node, new FencePolicy(Duration.ofSeconds(3), Duration.ZERO,
                 Duration.ofSeconds(3), Optional.of(Duration.ofSeconds(5)), Duration.ZERO, Duration.ofSeconds(10),
                 false, nodes, List.of())));

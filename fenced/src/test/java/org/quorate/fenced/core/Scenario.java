@@ -43,6 +43,9 @@ import org.quorate.time.Moment;
  * Wake-ups, and words that belong to every epoch, are not written down.
  */
 final class Scenario {
+    /** The fingerprint of every first method, unless the policy has {@code plug=OTHER}. */
+    private static final String PLUG = "usual";
+
     private final List<String> given = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private final Deque<FenceMessage> ownWords = new ArrayDeque<>();
@@ -142,7 +145,8 @@ final class Scenario {
         var nodes = new ArrayList<FencePolicy.Node>();
         for (var node : words.getOrDefault("methods", "1:1,2:1,3:1").split(",")) {
             var parts = node.split(":");
-            nodes.add(new FencePolicy.Node(id(parts[0]), name(parts[0]), Integer.parseInt(parts[1])));
+            nodes.add(new FencePolicy.Node(id(parts[0]), name(parts[0]), Integer.parseInt(parts[1]),
+                    words.getOrDefault("plug", PLUG), words.containsKey("suspends")));
         }
         var written = words.getOrDefault("race_delay", "5000");
         return new FencePolicy(millis(words, "post_join_delay", "6000"), millis(words, "post_fail_delay", "0"),
@@ -184,7 +188,13 @@ final class Scenario {
             case "told" -> List.of(new FenceEvent.PowerTold(second, Power.valueOf(w[2].toUpperCase(Locale.ROOT))));
             case "checked" -> List.of(new FenceEvent.DevicesChecked(
                     new TreeMap<>(Map.of(name(w[1]), Duration.ofMillis(Long.parseLong(w[2]))))));
-            case "recalled" -> List.of(new FenceEvent.Recalled((int) second));
+            case "status" -> ids(words(text), "of").stream().<FenceEvent>map(id -> new FenceEvent.MethodChecked(
+                    name(id.toString()), PLUG, Power.valueOf(w[1].toUpperCase(Locale.ROOT)))).toList();
+            case "recalled" -> {
+                var confirmed = new TreeMap<NodeName, String>();
+                ids(words(text), "confirmed").forEach(id -> confirmed.put(name(id.toString()), PLUG));
+                yield List.of(new FenceEvent.Recalled((int) second, confirmed));
+            }
             case "again" -> List.of(new FenceEvent.Acknowledged(second, new NodeName(w[2]), w[4],
                     Long.parseLong(w[6])));
             case "gone" -> List.of(new FenceEvent.AskerGone(second));

@@ -1,6 +1,8 @@
 package org.quorate.simulation.daemon;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -9,8 +11,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.quorate.api.cman.NodeId;
 import org.quorate.fenced.core.state.Power;
+import org.quorate.fencing.StatusCheck.State;
+import org.quorate.fencing.Switching;
+import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.World;
+import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Chance;
 
 /**
@@ -34,6 +40,10 @@ public final class FenceDevices {
     private final SortedSet<NodeId> fedByTheirNode = new TreeSet<>();
     /** Whom each machine's agents do not reach. */
     private final SortedMap<NodeId, SortedSet<NodeId>> cutOffFrom = new TreeMap<>();
+    /** For each machine, its methods that say "off" whatever it does and cannot switch it; 1 is the first. */
+    private final SortedMap<NodeId, List<Integer>> denying = new TreeMap<>();
+    /** The boot in which each machine was last suspended. It has that memory until it boots again. */
+    private final SortedMap<NodeId, Integer> suspendedIn = new TreeMap<>();
     private Duration late = Duration.ZERO;
     private int failurePermille;
     private boolean lying;
@@ -81,6 +91,29 @@ public final class FenceDevices {
         return () -> outages--;
     }
 
+    /**
+     * Makes a method say "off" of a machine and fail to switch it, like a hypervisor on which it does not run. Returns
+     * the action that ends this.
+     */
+    public Runnable deny(NodeId node, int level) {
+        var levels = denying.computeIfAbsent(node, _ -> new ArrayList<>());
+        levels.add(level);
+        return () -> levels.remove(Integer.valueOf(level));
+    }
+
+    /**
+     * Suspends a running machine. Nothing runs on it and its devices say "off", but their "on" would resume it. A
+     * person who switches it on discards its memory first.
+     */
+    public void suspend(NodeId node) {
+        suspendedIn.put(node, world.machine(node).boots());
+        world.machine(node).powerOff();
+    }
+
+    private boolean denies(NodeId node, int level) {
+        return denying.getOrDefault(node, List.of()).contains(level);
+    }
+
     private boolean answers(NodeId from, NodeId victim) {
         return outages == 0 && !cutOffFrom.getOrDefault(from, new TreeSet<>()).contains(victim)
                 && (world.machine(victim).isOn() || !fedByTheirNode.contains(victim));
@@ -94,10 +127,12 @@ public final class FenceDevices {
      * Runs the agents of a method, one device after the other; power goes with the last.
      *
      * @param by      the process whose child they are; they end with its machine, not with it
+     * @param level   of the method; 1 is the first
      * @param devices how many feed the machine by this method
      * @param result  whether it worked, and how it went
      */
-    SimulatedProcess run(SimulatedProcess by, NodeId victim, int devices, BiConsumer<Boolean, String> result) {
+    SimulatedProcess run(SimulatedProcess by, NodeId victim, int level, int devices,
+            BiConsumer<Boolean, String> result) {
         var agent = by.machine().start("fence-agent");
         var target = world.machine(victim);
         var login = login(victim);
@@ -105,18 +140,27 @@ public final class FenceDevices {
             end(agent, by, NO_ANSWER, () -> result.accept(false, "the fence device does not answer"));
             return agent;
         }
+        if (denies(victim, level)) {
+            end(agent, by, login.multipliedBy(2), () -> result.accept(false, "the fence device does not know it"));
+            return agent;
+        }
         var each = login.plus(chance.between(Duration.ZERO, login));
-        var cutAfter = each.multipliedBy(Math.max(1, devices)).plus(late);
+        // The status query comes first.
+        var cutAfter = login.plus(each.multipliedBy(Math.max(1, devices))).plus(late);
         boolean fails = chance.permille(failurePermille);
         boolean cuts = !fails || chance.permille(300);
         boolean returns = chance.permille(900);
         var off = chance.between(OFF_LEAST, OFF_MOST);
         if (cuts && !lying) {
             agent.at(world.time().now().plus(cutAfter), () -> {
-                world.trace().say("power", "of " + target + " is cut by " + by.machine());
-                target.powerOff();
-                if (returns) {
-                    world.time().after(off, target::powerOn);
+                var switching = Switching.of(target.isOn() ? State.ON : State.OFF, devices <= 1);
+                if (target.isOn()) {
+                    world.trace().say("power", "of " + target + " is cut by " + by.machine());
+                    target.powerOff();
+                }
+                if (returns && switching != Switching.OFF_ONLY) {
+                    int boot = target.boots();
+                    world.time().after(off, () -> switchOn(by.machine(), target, boot));
                 }
             });
         }
@@ -125,18 +169,17 @@ public final class FenceDevices {
         return agent;
     }
 
-    /** Gives a machine its power back. */
-    void switchOn(SimulatedProcess by, NodeId victim) {
-        var agent = by.machine().start("fence-agent");
-        agent.at(world.time().now().plus(login(victim)), () -> {
-            agent.end();
-            if (answers(by.machine().id(), victim)) {
-                world.machine(victim).powerOn();
-            }
-        });
+    private void switchOn(Machine by, Machine target, int boot) {
+        if (target.boots() != boot) {
+            return;
+        }
+        if (suspendedIn.getOrDefault(target.id(), -1) == boot) {
+            world.happened(new WorldEvent.Resumed(target.id(), by.id()));
+        }
+        target.powerOn();
     }
 
-    /** Asks whether a machine is off, which changes nothing. */
+    /** Asks a machine's first method whether it is off, which changes nothing. */
     void ask(SimulatedProcess by, NodeId victim, Consumer<Power> answer) {
         var agent = by.machine().start("fence-agent");
         if (!answers(by.machine().id(), victim) || chance.permille(failurePermille)) {
@@ -150,7 +193,7 @@ public final class FenceDevices {
     }
 
     private Power power(NodeId node) {
-        return world.machine(node).isOn() ? Power.ON : Power.OFF;
+        return world.machine(node).isOn() && !denies(node, 1) ? Power.ON : Power.OFF;
     }
 
     private void end(SimulatedProcess agent, SimulatedProcess by, Duration after, Runnable then) {

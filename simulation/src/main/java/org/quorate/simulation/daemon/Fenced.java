@@ -1,9 +1,7 @@
 package org.quorate.simulation.daemon;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.CmanEvent;
@@ -13,7 +11,6 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceReply;
-import org.quorate.config.ClusterConfig;
 import org.quorate.fenced.core.FenceDomain;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEffect;
@@ -21,13 +18,14 @@ import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FenceMessage;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Power;
+import org.quorate.fencing.StatusCheck;
 import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
 
 /** fenced: the fence domain core with agents that use simulated power switches. */
 final class Fenced {
     private static final Duration AGENT_START = Duration.ofMillis(1);
-    /** What survives a power cut: how often this node cut off one that it had not heard. */
+    /** The name on the disk of what fenced recalls at its start. */
     private static final String MEMORY = "fenced.memory";
 
     private final SimulatedNode node;
@@ -45,22 +43,27 @@ final class Fenced {
     Fenced(SimulatedNode node, SimulatedProcess process) {
         this.node = node;
         this.process = process;
-        core = new FenceDomain(node.machine().id(), policy(node.config()));
+        core = new FenceDomain(node.machine().id(), FencePolicy.of(node.config()));
         cman = node.cmand().orElseThrow().connect(process, this::heard, () -> {
             node.say("fenced", "lost cmand");
             process.end();
         });
         cman.tell(new CmanRequest.Subscribe(true));
         awaitQuiet();
-        on(new FenceEvent.Recalled((int) node.machine().disk().getOrDefault(MEMORY, 0)));
+        on(stored());
         process.at(node.now(), () -> on(new FenceEvent.JoinAsked(++asks)));
-        node.site().config().nodes().stream().map(one -> new NodeId(one.id()))
-                .filter(id -> !id.equals(node.machine().id())).forEach(this::check);
+        node.config().nodes().stream().map(one -> new NodeName(one.name()))
+                .filter(name -> !name.equals(node.machine().name())).forEach(this::check);
+    }
+
+    private FenceEvent.Recalled stored() {
+        return (FenceEvent.Recalled) node.machine().disk()
+                .getOrDefault(MEMORY, new FenceEvent.Recalled(0, new TreeMap<>()));
     }
 
     /** Reads the cluster.conf that is in force on its node then. */
     void reconfigure(Duration later) {
-        process.at(node.now().plus(later), () -> on(new FenceEvent.PolicyRead(policy(node.config()))));
+        process.at(node.now().plus(later), () -> on(new FenceEvent.PolicyRead(FencePolicy.of(node.config()))));
     }
 
     private void awaitQuiet() {
@@ -72,25 +75,21 @@ final class Fenced {
         });
     }
 
-    /** Measures how fast a node's fence device is; twice the time, as the daemon's own checks do. */
-    private void check(NodeId other) {
-        var began = node.now();
-        node.site().fences().ask(process, other, power -> {
-            if (power != Power.UNKNOWN) {
-                measured.put(node.site().node(other).machine().name(), began.until(node.now()).multipliedBy(2));
-                on(new FenceEvent.DevicesChecked(measured));
-            }
+    /** The routine check of a node's first method, with the daemon's estimate of how long fencing would take. */
+    private void check(NodeName other) {
+        if (node.site().config().node(other.name()).isEmpty()) {
+            return;
+        }
+        node.config().node(other.name()).map(FencePolicy.Node::of).filter(one -> one.methods() > 0).ifPresent(one -> {
+            var began = node.now();
+            node.site().fences().ask(process, node.site().machineOf(other), power -> {
+                on(new FenceEvent.MethodChecked(other, one.firstMethod(), power));
+                if (power != Power.UNKNOWN) {
+                    measured.put(other, began.until(node.now()).multipliedBy(StatusCheck.QUERIES_PER_FENCING));
+                    on(new FenceEvent.DevicesChecked(measured));
+                }
+            });
         });
-    }
-
-    private static FencePolicy policy(ClusterConfig config) {
-        var nodes = config.nodes().stream().map(one -> new FencePolicy.Node(
-                new NodeId(one.id()), new NodeName(one.name()), one.methods().size())).toList();
-        var fence = config.fence();
-        boolean written = config.root().child("fence_daemon").flatMap(f -> f.attribute("race_delay")).isPresent();
-        return new FencePolicy(fence.postJoinDelay(), fence.postFailDelay(), fence.overrideTime(),
-                written ? Optional.of(fence.raceDelay()) : Optional.empty(), config.totem().token().dividedBy(2),
-                config.totem().token(), config.cman().twoNode(), nodes, List.of());
     }
 
     SimulatedProcess process() {
@@ -116,7 +115,7 @@ final class Fenced {
     private void answered(long ask, FenceReply reply) {
         var target = manual.remove(ask);
         if (target != null && reply instanceof FenceReply.Granted) {
-            node.site().fences().run(process, target, 1,
+            node.site().fences().run(process, target, 1, 1,
                     (success, _) -> on(new FenceEvent.OperationOver(ask, success)));
         }
     }
@@ -130,8 +129,11 @@ final class Fenced {
     private void heard(CmanEvent event) {
         switch (event) {
             case CmanEvent.EpochInstalled(var installed) -> {
+                var before = epoch.names();
                 epoch = installed;
                 on(new FenceEvent.EpochInstalled(installed));
+                installed.names().stream().filter(name -> !before.contains(name) && !name.equals(node.machine().name()))
+                        .forEach(this::check);
                 var self = installed.member(node.machine().id());
                 if (leaving && self.filter(one -> one.isIn(DomainView.GROUP)).isEmpty()) {
                     process.end();
@@ -177,7 +179,7 @@ final class Fenced {
                         node.site().world().fencing(node.machine().id(), target);
                     }
                 });
-                agents.put(run.attempt(), node.site().fences().run(process, target, devices(run),
+                agents.put(run.attempt(), node.site().fences().run(process, target, run.level(), devices(run),
                         (success, result) -> {
                             agents.remove(run.attempt());
                             on(new FenceEvent.MethodEnded(run.attempt(), success, result));
@@ -186,9 +188,10 @@ final class Fenced {
             case FenceEffect.AskPower ask -> node.site().fences().ask(process, node.site().machineOf(ask.victim()),
                     power -> on(new FenceEvent.PowerTold(ask.attempt(), power)));
             case FenceEffect.ReportOff(var silent) -> cman.tell(new CmanRequest.ReportOff(silent.name()));
-            case FenceEffect.SwitchOn(_, var victim) ->
-                    node.site().fences().switchOn(process, node.site().machineOf(victim));
-            case FenceEffect.Remember(var times) -> node.machine().disk().put(MEMORY, times);
+            case FenceEffect.Remember(var times) ->
+                    node.machine().disk().put(MEMORY, new FenceEvent.Recalled(times, stored().confirmed()));
+            case FenceEffect.RememberDevices(var confirmed) ->
+                    node.machine().disk().put(MEMORY, new FenceEvent.Recalled(stored().cutUnheard(), confirmed));
             case FenceEffect.StopMethod stop -> {
                 var agent = agents.remove(stop.attempt());
                 if (agent != null) {

@@ -29,7 +29,7 @@ public final class Faults {
         return List.of(crashes(), daemonCrashes(), partitions(Partition.FULL), partitions(Partition.PARTIAL),
                 partitions(Partition.ONE_WAY), pauses(), slowNetwork(), badFenceAgents(), badServiceAgents(),
                 dyingResources(), shutDowns(), clockJumps(), Interruptions.hangingAgents(),
-                Interruptions.managerCrashes());
+                Interruptions.managerCrashes(), FenceDeviceFaults.wrongOff(), FenceDeviceFaults.suspensions());
     }
 
     /** Kinds that concern services alone and want more of people than putting things in order. */

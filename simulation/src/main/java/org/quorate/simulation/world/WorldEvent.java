@@ -50,6 +50,9 @@ public sealed interface WorldEvent {
     /** What explains something else, and breaks no rule while it happens. */
     sealed interface Explaining extends WorldEvent {}
 
+    /** A fence agent switched a suspended machine on, which goes on with the memory that it had. */
+    record Resumed(NodeId node, NodeId by) implements Explaining {}
+
     /** An agent failed, or took too long. */
     record AgentFailed(NodeId node, String service, String resource, String operation) implements Explaining {}
 

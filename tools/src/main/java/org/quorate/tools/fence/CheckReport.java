@@ -2,14 +2,16 @@ package org.quorate.tools.fence;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
-import org.quorate.config.fence.FenceMethod;
 import org.quorate.fencing.AgentCatalogue;
+import org.quorate.fencing.FenceFindings;
 import org.quorate.fencing.ReservationKey;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.fencing.StatusCheck.Answer;
+import org.quorate.fencing.StatusCheck.State;
 
 /** Tries the fence devices of all nodes and says what came out, to a person and for a log file. */
 public final class CheckReport {
@@ -50,40 +52,71 @@ public final class CheckReport {
         return failed.isEmpty() ? "all fence devices work" : "fencing would not work: " + String.join("; ", failed);
     }
 
-    /** Tries all; the exit status of the command. */
-    public int check(AgentCatalogue catalogue, ClusterConfig config) throws InterruptedException {
+    /**
+     * Tries all devices, and returns the exit status of the command.
+     *
+     * @param members the names of the nodes that are known to run
+     */
+    public int check(AgentCatalogue catalogue, ClusterConfig config, Collection<String> members)
+            throws InterruptedException {
         for (var node : ReservationKey.complete(config)) {
-            say("Testing " + node.name() + " fencing");
-            if (node.methods().isEmpty()) {
-                say("Testing " + node.name() + ": no method is configured, so it cannot be fenced");
-                failed.add(node.name() + " has no method");
-            }
-            for (int method = 0; method < node.methods().size(); method++) {
-                check(catalogue, node, method + 1, node.methods().get(method));
-            }
+            check(catalogue, node, members.contains(node.name()));
+        }
+        for (var fault : FenceFindings.faults(config, catalogue::metadataIfInstalled)) {
+            say("Testing cluster.conf: FAILED: " + fault);
+            failed.add(fault.what());
         }
         say(summary());
         return failed.isEmpty() ? 0 : SOME_FAILED;
     }
 
-    private void check(AgentCatalogue catalogue, NodeConfig node, int number, FenceMethod method)
-            throws InterruptedException {
-        var what = "Testing " + node.name() + " method " + number;
-        if (verbose) {
-            say(what + " status");
+    private void check(AgentCatalogue catalogue, NodeConfig node, boolean member) throws InterruptedException {
+        say("Testing " + node.name() + " fencing");
+        if (node.methods().isEmpty()) {
+            say("Testing " + node.name() + ": no method is configured, so it cannot be fenced");
+            failed.add(node.name() + " has no method");
         }
-        var answers = new StatusCheck(catalogue, node.name()).ask(method);
-        var why = answers.stream().filter(answer -> !answer.isKnown()).map(Answer::why).toList();
-        if (why.isEmpty() && !answers.isEmpty()) {
-            say(what + ": success");
+        var byMethod = new ArrayList<List<Answer>>();
+        for (var method : node.methods()) {
+            if (verbose) {
+                say("Testing " + node.name() + " method " + (byMethod.size() + 1) + " status");
+            }
+            byMethod.add(new StatusCheck(catalogue, node.name()).ask(method));
+        }
+        // With one method for each hypervisor, all but one are right to say "off".
+        boolean denied = member && StatusCheck.deniesRunning(byMethod.stream().flatMap(List::stream).toList());
+        for (int index = 0; index < byMethod.size(); index++) {
+            judge(node.name() + " method " + (index + 1), byMethod.get(index), denied);
+            byMethod.get(index).forEach(answer -> sayState(answer, member));
+        }
+    }
+
+    private void judge(String method, List<Answer> answers, boolean denied) {
+        var why = new ArrayList<String>();
+        if (answers.isEmpty()) {
+            why.add("the method has no device");
+        }
+        answers.stream().filter(answer -> !answer.isKnown()).map(Answer::why).forEach(why::add);
+        if (denied && answers.stream().anyMatch(answer -> answer.state() == State.OFF)) {
+            why.add("it says that a running member is off, and no method says that it is on");
+        }
+        if (why.isEmpty()) {
+            say("Testing " + method + ": success");
             return;
         }
-        var reason = answers.isEmpty() ? "the method has no device" : String.join("; ", why);
-        say(what + ": FAILED: " + reason);
-        failed.add(node.name() + " method " + number + ": " + reason);
+        say("Testing " + method + ": FAILED: " + String.join("; ", why));
+        failed.add(method + ": " + String.join("; ", why));
         if (detailed) {
-            answers.stream().filter(answer -> !answer.isKnown()).forEach(answer -> say("  device "
+            answers.stream().filter(answer -> answer.state() != State.ON).forEach(answer -> say("  device "
                     + answer.device().name() + ": " + answer.device().own() + " " + answer.device().shared()));
         }
+    }
+
+    private void sayState(Answer answer, boolean member) {
+        say("  status from device " + answer.device().name() + ": " + switch (answer.state()) {
+            case ON -> "on";
+            case OFF -> member ? "off, although the node is a running member" : "off";
+            case UNKNOWN, UNASKED -> "unknown";
+        });
     }
 }

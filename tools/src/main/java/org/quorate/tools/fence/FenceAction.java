@@ -2,15 +2,15 @@ package org.quorate.tools.fence;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.fence.FenceDevice;
-import org.quorate.config.fence.FenceMethod;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.DeviceResult;
+import org.quorate.fencing.FenceAgentProcess;
 import org.quorate.fencing.MethodRun;
 
 /**
@@ -66,7 +66,11 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
     /** Cuts the node off: by the first of these methods that works. */
     public Result fence(List<Integer> methods) throws InterruptedException {
         for (int method : methods) {
-            if (run(method, Optional.empty()).success()) {
+            var outcome = run(method, node.methods().get(method).devices(), run -> run.fence(new HashSet<>()));
+            if (outcome.leftOff()) {
+                err.println(node.name() + " " + MethodRun.Outcome.LEFT_OFF);
+            }
+            if (outcome.success()) {
                 return Result.SUCCESS;
             }
         }
@@ -80,11 +84,11 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
         boolean allOff = !methods.isEmpty();
         for (int method : methods) {
             for (var device : node.methods().get(method).devices()) {
-                int status = one(method, device, Optional.of("status")).status();
-                if (status == 0) {
+                var end = one(method, device, Optional.of("status"));
+                if (end.success()) {
                     return 0;
                 }
-                allOff &= status == 2;
+                allOff &= end.isStatusOff();
             }
         }
         return allOff ? 2 : 1;
@@ -104,26 +108,24 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
         return success ? Result.SUCCESS : Result.FAILED;
     }
 
-    private MethodRun.Outcome run(int number, Optional<String> action) throws InterruptedException {
-        FenceMethod method = node.methods().get(number);
-        return runDevices(method.devices(), action, result -> each.done(number, result));
-    }
-
-    private MethodRun.Outcome one(int method, FenceDevice device, Optional<String> action)
+    private FenceAgentProcess.End one(int method, FenceDevice device, Optional<String> action)
             throws InterruptedException {
-        return runDevices(List.of(device), action, result -> each.done(method, result));
+        return run(method, List.of(device), run -> run.call(action));
     }
 
-    private MethodRun.Outcome runDevices(List<FenceDevice> devices, Optional<String> action,
-            Consumer<DeviceResult> told) throws InterruptedException {
-        var run = new MethodRun(catalogue, node.name(), devices, action, told);
+    private interface Work<T> {
+        T with(MethodRun run) throws InterruptedException;
+    }
+
+    private <T> T run(int method, List<FenceDevice> devices, Work<T> work) throws InterruptedException {
+        var run = new MethodRun(catalogue, node.name(), devices, result -> each.done(method, result));
         var stopper = new Thread(run::stop, "stop-agent");
         // Whoever ends this command must not leave an agent behind that nobody watches.
         Runtime.getRuntime().addShutdownHook(stopper);
         String agents = devices.stream().map(device -> device.agent() + " (device " + device.name() + ")").distinct()
                 .collect(Collectors.joining(", "));
         try (var _ = WaitNotice.start(err, "Waiting for: " + agents + " to finish with " + node.name())) {
-            return run.run();
+            return work.with(run);
         } finally {
             Runtime.getRuntime().removeShutdownHook(stopper);
         }

@@ -1,7 +1,10 @@
 package org.quorate.fenced.core.state;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceReply;
@@ -60,7 +63,7 @@ public sealed interface FenceEffect {
     }
 
     /**
-     * Ask a victim's fence devices whether it is off, which changes nothing; the end is {@link FenceEvent.PowerTold}.
+     * Ask a node's first fence method whether it is off; the end is {@link FenceEvent.PowerTold}.
      *
      * @param attempt no two have the same, those of {@link RunMethod} included
      */
@@ -72,13 +75,18 @@ public sealed interface FenceEffect {
     }
 
     /**
-     * Give a victim its power back that was found without, where its method would have done so. It is settled by now,
-     * and may have been switched on by others: nothing but {@code on} may be said to its devices.
+     * Store which first methods have said "on" of a member; see {@link FenceEvent.Recalled}.
+     *
+     * @param confirmed the method's fingerprint, by node
      */
-    record SwitchOn(NodeId node, NodeName victim) implements FenceEffect {
+    record RememberDevices(SortedMap<NodeName, String> confirmed) implements FenceEffect {
+        public RememberDevices {
+            confirmed = Collections.unmodifiableSortedMap(new TreeMap<>(confirmed));
+        }
+
         @Override
         public String line() {
-            return "switching " + victim + " on again, if its method does so";
+            return "recording whose first fence method says on: " + confirmed.keySet();
         }
     }
 
@@ -158,7 +166,7 @@ public sealed interface FenceEffect {
         }
     }
 
-    /** Have a silent member that is off taken for failed at once. */
+    /** Have cmand count a silent member as failed at once. It becomes a victim like any other. */
     record ReportOff(NodeName node) implements FenceEffect {
         @Override
         public String line() {

@@ -77,8 +77,19 @@ public sealed interface FenceEvent {
         }
     }
 
-    /** What {@link FenceEffect.Remember} was last given before this start; said before all else. */
-    record Recalled(int cutUnheard) implements FenceEvent {}
+    /**
+     * A routine check has asked a node's first fence method for its status.
+     *
+     * @param method the fingerprint of that method, as in {@link FencePolicy.Node}
+     */
+    record MethodChecked(NodeName node, String method, Power power) implements FenceEvent {}
+
+    /** What {@link FenceEffect.Remember} and {@link FenceEffect.RememberDevices} stored; comes before all else. */
+    record Recalled(int cutUnheard, SortedMap<NodeName, String> confirmed) implements FenceEvent {
+        public Recalled {
+            confirmed = Collections.unmodifiableSortedMap(new TreeMap<>(confirmed));
+        }
+    }
 
     /** Somebody at this node wants to cut a node off with his own hands (fence_node(8)). */
     record OperationAsked(long ask, NodeName node) implements FenceEvent {}

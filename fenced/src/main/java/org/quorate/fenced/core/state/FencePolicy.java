@@ -7,6 +7,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
+import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.fence.FenceMethod;
 
 /**
  * The fencing settings that the core needs.
@@ -32,6 +36,10 @@ public record FencePolicy(
         boolean twoNode,
         List<Node> nodes,
         List<Node> former) {
+    private static final Duration LEAST_RETRY_DELAY = Duration.ofSeconds(3);
+    /** Ten heartbeats a token, and twenty looks for silence: two nodes notice a loss that far apart, in percent. */
+    private static final int NOTICING_PERCENT = 15;
+
     public FencePolicy {
         nodes = List.copyOf(nodes);
         former = List.copyOf(former);
@@ -43,9 +51,37 @@ public record FencePolicy(
     /**
      * A configured node.
      *
-     * @param methods how many methods of cutting it off there are, 0 or more
+     * @param methods          how many fence methods it has, 0 or more
+     * @param firstMethod      the fingerprint of the first one; empty without any
+     * @param offWhenSuspended whether that method is known to call a suspended machine off
      */
-    public record Node(NodeId id, NodeName name, int methods) {}
+    public record Node(NodeId id, NodeName name, int methods, String firstMethod, boolean offWhenSuspended) {
+        /** As cluster.conf has it. */
+        public static Node of(NodeConfig node) {
+            var first = node.methods().stream().findFirst();
+            return new Node(new NodeId(node.id()), new NodeName(node.name()), node.methods().size(),
+                    first.map(FenceMethod::fingerprint).orElse(""),
+                    first.stream().flatMap(one -> one.devices().stream()).anyMatch(FenceDevice::callsSuspendedOff));
+        }
+    }
+
+    /** The policy that cluster.conf sets. */
+    public static FencePolicy of(ClusterConfig config) {
+        var fence = config.fence();
+        return of(config, fence.postJoinDelay(), fence.postFailDelay(), fence.overrideTime());
+    }
+
+    /** The same with other delays, as from the command line. */
+    public static FencePolicy of(ClusterConfig config, Duration postJoinDelay, Duration postFailDelay,
+            Duration overrideTime) {
+        boolean written = config.root().child("fence_daemon").flatMap(f -> f.attribute("race_delay")).isPresent();
+        var token = config.totem().token();
+        return new FencePolicy(postJoinDelay, postFailDelay,
+                overrideTime.compareTo(LEAST_RETRY_DELAY) < 0 ? LEAST_RETRY_DELAY : overrideTime,
+                written ? Optional.of(config.fence().raceDelay()) : Optional.empty(),
+                token.multipliedBy(NOTICING_PERCENT).dividedBy(100), token, config.cman().twoNode(),
+                config.nodes().stream().map(Node::of).toList(), List.of());
+    }
 
     /** The same, which remembers the nodes that an earlier one had: one of them may be a victim. */
     FencePolicy after(FencePolicy earlier) {

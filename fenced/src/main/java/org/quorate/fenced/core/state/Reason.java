@@ -28,6 +28,11 @@ public enum Reason {
     /** The same where nobody can tell. */
     STRANGER_UNKNOWN("not heard since this node started, and its power status is unknown, so it may run the services;"
             + " if it is dead, run fence_node"),
+    /** The same where "off" comes from a device that may always say so. */
+    STRANGER_UNCONFIRMED("not heard since this node started, and its fence device, which says off, has not said on"
+            + " while it was a member, so it may run the services; if it is dead, run fence_node"),
+    /** A delay's reason: the wait that "off" had ended goes on. */
+    OFF_IN_DOUBT("its fence device said off but could not fence it, so it may be alive"),
 
     /** An end's reason: a minority cuts nobody off. */
     QUORUM_LOST("quorum is lost"),
@@ -38,8 +43,6 @@ public enum Reason {
 
     /** Success. */
     BY_AGENT("fenced by method"),
-    /** Success without doing anything. */
-    FOUND_OFF("its fence device says that it is off"),
     /** An administrator vouched for it. */
     BY_OVERRIDE("overridden by administrator intervention"),
     /** An administrator did it. */

@@ -1,0 +1,122 @@
+package org.quorate.fencing;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
+import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Problems;
+
+/** Warnings about fence methods that would hit the wrong node, would not work, or would not be final. */
+public final class FenceFindings {
+    /** Their metadata requires a plug, but they work without one. */
+    private static final Set<String> PLUG_IS_OPTIONAL = Set.of("fence_amt", "fence_amt_ws", "fence_drac5",
+            "fence_dummy", "fence_mpath", "fence_openstack", "fence_scsi");
+
+    private FenceFindings() {}
+
+    /** One {@code device} element of a node's fence method. */
+    private record Use(String node, FenceDevice device, Element element) {
+        String subject() {
+            return "device " + Problem.quoted(device.name()) + " of clusternode " + Problem.quoted(node);
+        }
+    }
+
+    private record Reach(Use use, FenceTarget target) {}
+
+    /**
+     * Two nodes with one target, and required parameters that are missing.
+     *
+     * @param metadata of an agent by its name in cluster.conf; empty if it is not installed here
+     */
+    public static List<Problem> faults(ClusterConfig config, Function<String, Optional<AgentMetadata>> metadata) {
+        var problems = new Problems();
+        var agents = new HashMap<String, AgentMetadata>();
+        var reached = new HashMap<FenceTarget.Place, List<Reach>>();
+        for (var use : uses(config)) {
+            var agent = agents.computeIfAbsent(use.device().agent(),
+                    name -> metadata.apply(name).orElse(AgentMetadata.NONE));
+            var missing = missing(use.device(), agent);
+            if (missing.isEmpty()) {
+                FenceTarget.of(use.device(), use.node(), agent)
+                        .forEach(target -> reach(new Reach(use, target), reached, problems));
+            } else {
+                problems.warning(use.element(), "fence-parameter-missing", use.subject() + " lacks "
+                        + String.join(", ", missing) + ", which " + use.device().agentName() + " requires",
+                        "set it on the device or its fencedevice, or this method cannot fence the node");
+            }
+        }
+        return problems.inOrder();
+    }
+
+    /** One warning for each fencedevice in use whose agent calls a suspended machine off. */
+    public static List<Problem> advice(ClusterConfig config) {
+        var problems = new Problems();
+        var devices = new HashSet<String>();
+        for (var use : uses(config)) {
+            if (use.device().callsSuspendedOff() && devices.add(use.device().name())) {
+                problems.warning(use.element(), "fence-suspended", use.subject() + " uses " + use.device().agentName()
+                        + ", which reports a suspended machine as off, so its services could run twice if it resumes",
+                        "do not suspend cluster nodes, and never resume one that was fenced");
+            }
+        }
+        return problems.inOrder();
+    }
+
+    /** Each plug once, even if a method names it for off and for on. */
+    private static List<Use> uses(ClusterConfig config) {
+        var elements = new HashMap<String, Element>();
+        config.root().children("clusternodes").flatMap(all -> all.children("clusternode"))
+                .forEach(node -> elements.putIfAbsent(node.attribute("name", ""), node));
+        var uses = new ArrayList<Use>();
+        for (NodeConfig node : ReservationKey.complete(config)) {
+            var written = Stream.ofNullable(elements.get(node.name())).flatMap(one -> one.child("fence").stream())
+                    .flatMap(fence -> fence.children("method")).flatMap(method -> method.children("device")).toList();
+            var devices = node.methods().stream().flatMap(method -> method.devices().stream()).toList();
+            var plugs = new HashSet<FenceDevice>();
+            for (int index = 0; index < Math.min(devices.size(), written.size()); index++) {
+                if (plugs.add(devices.get(index).plug())) {
+                    uses.add(new Use(node.name(), devices.get(index), written.get(index)));
+                }
+            }
+        }
+        return uses;
+    }
+
+    private static void reach(Reach reach, Map<FenceTarget.Place, List<Reach>> reached, Problems problems) {
+        var others = reached.computeIfAbsent(reach.target().place(), _ -> new ArrayList<>());
+        others.stream().filter(other -> !other.use().node().equals(reach.use().node()))
+                .filter(other -> other.target().isSameAs(reach.target())).findFirst()
+                .ifPresent(other -> problems.warning(reach.use().element(), "fence-target-shared",
+                        reach.use().subject() + " has the same target as " + other.use().subject() + " in line "
+                                + other.use().element().at().line() + ": " + reach.target().place(),
+                        "fencing one node would hit the other and report success; correct the address or the plug"));
+        others.add(reach);
+    }
+
+    private static List<String> missing(FenceDevice device, AgentMetadata agent) {
+        var given = new HashSet<>(FenceTarget.settings(device).keySet());
+        given.addAll(List.of("action", "nodename"));
+        if (PLUG_IS_OPTIONAL.contains(device.agentName()) || given.contains("uuid")) {
+            given.add("plug");
+        }
+        var required = new ArrayList<>(agent.required());
+        // Such metadata requires no address, but the agent does, unless the plug or an IPMI target stands in for it.
+        if (agent.arguments().contains("port_as_ip") && !given.containsAll(List.of("port_as_ip", "plug"))) {
+            required.add(List.of("ip", "target"));
+        }
+        return required.stream()
+                .filter(names -> names.stream().map(name -> OldSpellings.current(name.replace('-', '_')))
+                        .noneMatch(given::contains))
+                .map(List::getFirst).distinct().toList();
+    }
+}

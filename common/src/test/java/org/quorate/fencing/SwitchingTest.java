@@ -1,0 +1,106 @@
+package org.quorate.fencing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.xml.Setting;
+import org.quorate.fencing.StatusCheck.State;
+
+/** What an agent's "off" leads to: a machine that was off is never switched on, and one that we switched off is. */
+class SwitchingTest {
+    /** A plug's name says how it behaves. It is off if the name has "dark" in it, or after it was switched off. */
+    private static final String AGENT = """
+            #!/bin/sh
+            [ "$1" != -o ] || exec echo '<resource-agent><parameters><parameter name="action"/><parameter name="plug"/>\
+            </parameters><actions><action name="status"/><action name="off"/><action name="on"/></actions>\
+            </resource-agent>'
+            action=reboot
+            eval "$(grep -E '^(action|plug)=')"
+            [ $action = status ] || printf '%s, ' "$action $plug" >> "$0.calls"
+            [ ! -e "$0.$plug" ] || plug=dark
+            case $action:$plug in
+                status:*mute*) exit 1 ;;
+                status:*terse*) exit 2 ;;
+                status:broken) echo "Cannot open file"; exit 2 ;;
+                status:*dark*) echo "Status: OFF"; exit 2 ;;
+                off:*dark*booting*) echo "Success: Powered OFF" ;;
+                off:*dark*) echo "Success: Already OFF" ;;
+                reboot:slow) touch "$0.$plug"; exit 1 ;;
+                reboot:stuck) exit 1 ;;
+            esac
+            """;
+
+    @TempDir
+    private Path folder;
+    private final Set<FenceDevice> switchedOff = new HashSet<>();
+
+    @BeforeEach
+    void install() throws IOException {
+        Files.setPosixFilePermissions(Files.writeString(folder.resolve("fence_x"), AGENT),
+                PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # configured             | done                                 | left off
+          reboot lit             | reboot lit                           | false
+          reboot dark            | off dark                             | true
+          off dark               | off dark                             | false
+          off dark, on dark      | off dark                             | true
+          off lit, on lit        | off lit, on lit                      | false
+          reboot lit, reboot dark| off lit, off dark, on lit            | true
+          reboot terse           | off terse                            | true
+          reboot mute            | off mute, on mute                    | false
+          reboot mute_dark       | off mute_dark                        | true
+          reboot dark_booting    | off dark_booting, on dark_booting    | false
+        """)
+    void switchesOnOnlyWhatWasOn(String configured, String done, boolean leftOff) throws Exception {
+        assertThat(fence(configured)).isEqualTo(new MethodRun.Outcome(true, leftOff, ""));
+        assertThat(folder.resolve("fence_x.calls")).hasContent(done + ", ");
+    }
+
+    @ParameterizedTest(name = "{2}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # plug | second attempt | because
+          slow | reboot slow    | the failed attempt had switched it off
+          stuck| off stuck      | it was suspended after the failed attempt
+        """)
+    void remembersWhatAFailedAttemptSwitchedOff(String plug, String second, String because) throws Exception {
+        assertThat(fence("reboot " + plug).success()).isFalse();
+        Files.writeString(folder.resolve("fence_x." + plug), "");
+
+        assertThat(fence("reboot " + plug).success()).isTrue();
+        assertThat(folder.resolve("fence_x.calls")).as(because).hasContent("reboot " + plug + ", " + second + ", ");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"lit, ON", "dark, OFF", "terse, UNKNOWN", "broken, UNKNOWN", "mute, UNKNOWN"})
+    void offNeedsTheStatusLine(String plug, State state) throws Exception {
+        var check = new StatusCheck(new AgentCatalogue(List.of(folder)), "n2");
+        assertThat(check.ask(device("reboot " + plug)).state()).isEqualTo(state);
+    }
+
+    private MethodRun.Outcome fence(String configured) throws InterruptedException {
+        var devices = new ArrayList<FenceDevice>();
+        List.of(configured.split(", ")).forEach(one -> devices.add(device(one)));
+        return new MethodRun(new AgentCatalogue(List.of(folder)), "n2", devices, _ -> { }).fence(switchedOff);
+    }
+
+    private static FenceDevice device(String words) {
+        var parts = words.split(" ", 2);
+        return new FenceDevice("dev", "fence_x",
+                List.of(new Setting("action", parts[0]), new Setting("plug", parts[1])), List.of());
+    }
+}

@@ -1,0 +1,66 @@
+package org.quorate.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.api.cman.NodeId;
+import org.quorate.simulation.daemon.Site;
+import org.quorate.simulation.invariant.NobodyResumed;
+
+/** Fence devices that say "off" of a machine that runs, or would run on, under all invariants. */
+class WrongOffTest {
+    private static final NodeId ONE = new NodeId(1);
+    private static final NodeId TWO = new NodeId(2);
+    private static final Duration SETTLED = Duration.ofSeconds(30);
+
+    private static List<String> trace(long seed, String fixture, Duration time, Consumer<Site> change) {
+        var lines = new ArrayList<String>();
+        Scenario.always(Simulation.of(seed, fixture), fixture.startsWith("two")).always(new NobodyResumed())
+                .with(site -> site.fences().answerAtOnce()).with(change).tracedTo(lines::add).run(time);
+        return lines;
+    }
+
+    @ParameterizedTest(name = "{3}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # method | wrong from second | ends the wait | because
+          1      | 0                 | false         | a first method that has always said off is not believed
+          1      | 20                | true          | a first method that said on before ends the wait, and no more
+          2      | 0                 | false         | a backup method is not asked
+        """)
+    void aHungNodeIsFencedByTheMethodThatWorks(int level, int from, boolean endsWait, String because) {
+        var lines = trace(1, "three-nodes.conf", SETTLED.plusSeconds(10), site -> {
+            site.world().time().after(Duration.ofSeconds(from), () -> site.fences().deny(ONE, level));
+            site.world().time().after(SETTLED, site.node(ONE).machine()::pause);
+        });
+        assertThat(lines.stream().anyMatch(line -> line.contains("node1 is silent, and its fence device says")))
+                .as(because).isEqualTo(endsWait);
+        assertThat(lines).anyMatch(line -> line.contains("of node1 is cut by"))
+                .anyMatch(line -> line.contains("fence node1 success: fenced by method " + (3 - level)));
+    }
+
+    @Test
+    void exactlyOneOfTwoSurvivesAPartitionInWhichBothDevicesSayOff() {
+        for (long seed = 1; seed <= 10; seed++) {
+            var lines = trace(seed, "two-nodes.conf", Duration.ofMinutes(3), site ->
+                    site.world().time().after(SETTLED, () -> {
+                        List.of(ONE, TWO).forEach(node -> site.fences().deny(node, 1));
+                        site.links().cut(ONE, TWO);
+                        site.links().cut(TWO, ONE);
+                    }));
+            assertThat(lines).as("seed %d", seed).filteredOn(line -> line.contains("is cut by")).hasSize(1);
+        }
+    }
+
+    @Test
+    void aSuspendedNodeIsFencedAndNotResumed() {
+        var lines = trace(1, "three-nodes.conf", SETTLED.plusSeconds(10),
+                site -> site.world().time().after(SETTLED, () -> site.fences().suspend(ONE)));
+        assertThat(lines).anyMatch(line -> line.contains("fence node1 success: fenced by method 1"));
+    }
+}
