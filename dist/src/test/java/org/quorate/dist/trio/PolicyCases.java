@@ -31,6 +31,7 @@ interface PolicyCases extends Cases {
         trio().share("away.start", "");
         assertThat(trio().clusvcadm(1, "-e", "away").status()).isNotZero();
         assertThat(trio().state("service:away")).isEqualTo("stopped");
+        trio().says(1, 0, "Local machine disabling service:away...Success", "-d", "away");
         trio().unshare("away.start");
         for (String name : List.of("off", "away")) {
             trio().says(1, 0, "Local machine trying to enable service:" + name + "...Success\nservice:" + name
