@@ -25,6 +25,7 @@ final class SystemResources {
                 max_restarts | int | 0 | - | local restarts allowed before relocating; 0 is no limit
                 restart_expire_time | time | 0 | - | time after which a restart is forgotten
                 priority | int | 0 | - | start order; central processing only
+                stop_failure | word wait fence | - | live newer | overrides stop_failure of rm for this service
                 hardrecovery | truth | 0 | live | accepted for compatibility with RHCS 3.0.12, ignored
                 """).usedOnce().over("lvm 1/9", "fs 2/8", "clusterfs 3/7", "netfs 4/6", "nfsexport 5/5",
                         "nfsclient 6/4", "ip 7/2", "smb 8/3", "script 9/1");
@@ -54,6 +55,7 @@ final class SystemResources {
                 hypervisor_uri | text | auto | - | URI of the libvirt connection
                 migration_uri | text | auto | - | URI of the migration target
                 no_kill | truth | false | newer | do not destroy the VM if its shutdown times out
+                stop_failure | word wait fence | - | live newer | same as for service
                 hardrecovery | truth | 0 | live | accepted for compatibility with RHCS 3.0.12, ignored
                 """).usedOnce();
     }

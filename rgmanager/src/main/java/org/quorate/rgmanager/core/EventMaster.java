@@ -71,6 +71,8 @@ final class EventMaster {
         rules = new BuiltInRules(context, this::isToRecover, this::becameIdle);
         matching = new TriggerMatching(context);
         version = context.configuration().version();
+        context.stopsWaitIn(service -> queue.stream().anyMatch(one -> one instanceof Item.Asked(_, var user)
+                && user.service().equals(service) && (user.isStop() || user.request() == ServiceRequest.DISABLE)));
     }
 
     private boolean isToRecover(ServiceName service) {
@@ -222,7 +224,7 @@ final class EventMaster {
             // What a failed node ran may be started elsewhere once it is fenced.
             case Item.Occurred(var what) -> what.node() == 0 || what.up() || !context.members().isVictim(what.node());
             case Item.Own(CentralEvent.BecameIdle(ServiceName service)) -> !context.isUnderWay(service)
-                    && !context.record(service).frozen();
+                    && !context.record(service).frozen() && !rules.waitsForFencing(service);
             case Item.Own _, Item.Asked _ -> true;
         };
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.central.BuiltInRules;
 import org.quorate.rgmanager.core.central.CentralEvent;
 import org.quorate.rgmanager.core.central.EventStep;
@@ -188,7 +189,10 @@ final class EventRun {
                 + order.service() + ": " + event.line());
         long mine = numbers.getAsLong();
         awaited = mine;
-        peerCalls.ask(order.member(), order.request(), order.service(), order.target(), false,
+        boolean administratorStops = event instanceof CentralEvent.User user && user.isStop()
+                && user.service().equals(order.service())
+                && (order.request() == ServiceRequest.STOP || order.request() == ServiceRequest.STOP_USER);
+        peerCalls.ask(order.member(), order.request(), order.service(), order.target(), administratorStops,
                 "the event master decides: " + event.line(), answer -> {
             if (awaited == mine) {
                 if (!answer.why().isEmpty() && !ScriptCodes.isDone(answer.result())

@@ -15,6 +15,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
 import org.quorate.rgmanager.core.domain.Score;
+import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.Suitability;
 import org.quorate.rgmanager.core.request.RefusalReasons;
@@ -79,6 +80,13 @@ final class Explanations {
         var maintained = context.online().stream().filter(context::isMaintained).findFirst();
         if (atRest && nowhere && maintained.isPresent()) {
             return "a node that can run it: " + new RefusalReasons(service, context).maintained(maintained.get());
+        }
+        var retry = context.retries().due(service, context.records().version(service));
+        if (atRest && retry.isPresent()) {
+            return new MemberChoice(context).dependencyMet(service)
+                    ? "the next attempt to start it, in " + Math.max(0, context.now().until(retry.get()).toSeconds())
+                            + " s; clusvcadm -e " + service + " tries now, and -d ends the attempts"
+                    : new RefusalReasons(service, context).dependency();
         }
         return atRest ? "clusvcadm -e " + service + ", or a membership change; it does not start by itself"
                 : "";

@@ -7,12 +7,15 @@ import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
+import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.worker.Assignments;
 import org.quorate.rgmanager.core.worker.Job;
@@ -28,6 +31,8 @@ final class Maintenance {
     private final Workers workers;
     private final DeferredPlacements deferred;
     private final EventMaster events;
+    /** Whether this node is about to be fenced, and so gives its services away as if it were in maintenance. */
+    private final BooleanSupplier evacuating;
     /** How services that still run here were sent away last; of those alone. */
     private final SortedMap<ServiceName, ServiceRequest> sent = new TreeMap<>();
     /** Managers of this epoch that know nothing of it: only where there are none do the others go by it. */
@@ -37,7 +42,9 @@ final class Maintenance {
     /** What the others have heard of this node last, or will. */
     private boolean told;
 
-    Maintenance(CoreContext context, Workers workers, DeferredPlacements deferred, EventMaster events) {
+    Maintenance(CoreContext context, Workers workers, DeferredPlacements deferred, EventMaster events,
+            BooleanSupplier evacuating) {
+        this.evacuating = evacuating;
         this.context = context;
         this.workers = workers;
         this.deferred = deferred;
@@ -87,7 +94,7 @@ final class Maintenance {
         if (!context.agreed() || context.ending()) {
             return;
         }
-        boolean wanted = context.configuration().maintained().contains(context.self());
+        boolean wanted = context.configuration().maintained().contains(context.self()) || evacuating.getAsBoolean();
         if (wanted != told) {
             told = wanted;
             if (old.isEmpty()) {
@@ -106,7 +113,14 @@ final class Maintenance {
         if (leaving.isEmpty()) {
             return;
         }
-        for (var one : Assignments.alone(context).departures(leaving)) {
+        if (!context.victims().isEmpty()) {
+            leaving.forEach(service -> new Decisions(context).tellOnce(service, "postpone the move",
+                    new RefusalReasons(service, context).couldNotRestart()));
+            return;
+        }
+        String why = context.nameOf(context.self())
+                + (evacuating.getAsBoolean() ? " is to be fenced" : " is in maintenance");
+        for (var one : Assignments.alone(context).departures(leaving, why)) {
             boolean migrates = one.request() == RELOCATE && context.policy(one.service()).migratable()
                     && !sent.containsKey(one.service());
             var how = migrates ? MIGRATE : one.request();

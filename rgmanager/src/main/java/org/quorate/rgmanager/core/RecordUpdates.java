@@ -56,7 +56,7 @@ final class RecordUpdates {
     void written(int from, GroupMessage.Write write) {
         var service = write.record().name();
         var before = context.record(service);
-        boolean accepted = context.agreed() && context.records().write(write.record(), write.version());
+        boolean accepted = context.agreed() && context.records().write(write);
         if (accepted) {
             context.history().add(service, write.decided());
             stateLog.of(before, write, from == context.self()).forEach(context::put);

@@ -37,6 +37,10 @@ public final class Services {
     private final DeferredPlacements deferred;
     private final Reconfiguration reconfiguration;
     private final ManagerLifecycle part;
+    private final StartRetries retries;
+    private final StopFailureFencing fencing;
+    private final FailedServiceRecovery failed;
+    private final PostponedMoves moves;
     private final Maintenance maintenance;
     private final EpochSync agreement;
     private final Emergency emergency;
@@ -71,7 +75,11 @@ public final class Services {
         deferred = new DeferredPlacements(context, workers, events);
         records = new RecordUpdates(context, workers, reconfiguration, deferred, events);
         part = new ManagerLifecycle(context, workers);
-        maintenance = new Maintenance(context, workers, deferred, events);
+        retries = new StartRetries(context, workers, events);
+        fencing = new StopFailureFencing(context, workers);
+        failed = new FailedServiceRecovery(context);
+        moves = new PostponedMoves(context, workers);
+        maintenance = new Maintenance(context, workers, deferred, events, fencing::isUnderWay);
         agreement = new EpochSync(context, peerCalls, workers, records, part, deferred, events, maintenance);
         emergency = new Emergency(context, peerCalls, workers, records, reconfiguration, agreement, part);
         leftBehind = new StartupRecovery(context, workers, records, agreement, emergency, part);
@@ -106,6 +114,7 @@ public final class Services {
             case ServicesEvent.CheckDue(var service) -> workers.of(service).checkDue();
             case ServicesEvent.LockLate(var service, long number) -> workers.of(service).lockLate(number);
             case ServicesEvent.StartDue(var service) -> workers.of(service).startDue();
+            case ServicesEvent.RecoveryDue() -> { /* handled below, as after every event */ }
             case ServicesEvent.FailbackDue(var node) -> deferred.failbackDue(node);
             case ServicesEvent.WatchDue() -> watch();
             case ServicesEvent.CheckInTheWay(var service) -> workers.of(service).checkInTheWay();
@@ -122,9 +131,15 @@ public final class Services {
         router.look();
         reconfiguration.look();
         deferred.look();
+        failed.look();
+        retries.look();
+        moves.look();
+        fencing.look();
         maintenance.look();
         events.look();
-        part.endIfLeft();
+        if (!fencing.isUnderWay()) {
+            part.endIfLeft();
+        }
         if (leftBehind.isKnown()) {
             // What was stopped is not to be operated by its old configuration again.
             records.rememberKept();
@@ -147,12 +162,14 @@ public final class Services {
     private void jobEnded(ServiceName service, Job job, Answer answer) {
         router.jobEnded(service, job, answer);
         deferred.ended(service, job.request(), answer.result());
+        moves.ended(service, job, answer);
         reconfiguration.ended(service, job, answer.result());
         leftBehind.ended(service, answer.result());
     }
 
     private void install(Epoch epoch) {
         agreement.install(epoch);
+        failed.installed(epoch);
         if (epoch.quorate()) {
             agreement.begin();
             part.joinIfReady();
@@ -168,7 +185,10 @@ public final class Services {
         }
         switch (message) {
             case GroupMessage.Report report -> agreement.reported(from, report);
-            case GroupMessage.Write write -> records.written(from, write);
+            case GroupMessage.Write write -> {
+                records.written(from, write);
+                fencing.written(from, write);
+            }
             case GroupMessage.Ask ask -> {
                 if (from == context.self()) {
                     managers.delivered(ask.id());

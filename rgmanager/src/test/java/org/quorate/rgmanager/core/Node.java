@@ -106,7 +106,8 @@ public final class Node {
         joining = 0;
         var before = world.configuration(rememberedVersion);
         dropping.clear();
-        manager = Optional.of(new Services(id, before, time.now(), 1000));
+        manager = Optional.of(new Services(id, before, time.now(),
+                1000 + Moment.START.until(time.now()).toSeconds()));
         time.say("manager " + id + " starts");
         var orphans = world.locks.heldBy(this);
         var kept = new TreeMap<ServiceName, ServiceConfiguration>();

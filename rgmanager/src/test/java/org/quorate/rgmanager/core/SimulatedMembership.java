@@ -72,7 +72,8 @@ final class SimulatedMembership {
         }
         var victims = world.nodes().stream().filter(n -> n.victim && n != node)
                 .map(n -> new Victim(new NodeId(n.id), new NodeName("n" + n.id), n.failedAt)).toList();
-        return new Epoch(number, group, quorate, 1, here.size(), List.of(), List.of(), victims);
+        return new Epoch(number, group, quorate, world.nodes().size() / 2 + 1, here.size(), List.of(), List.of(),
+                victims);
     }
 
     /** Nobody hears a node any more. */
@@ -88,7 +89,7 @@ final class SimulatedMembership {
             if (!node.victim) {
                 return;
             }
-            if (world.nodes().stream().anyMatch(n -> n.up && n.epoch.quorate())) {
+            if (!world.fencingFails && world.nodes().stream().anyMatch(n -> n.up && n.epoch.quorate())) {
                 world.powerCycle(node);
             } else {
                 tryToFence(node);

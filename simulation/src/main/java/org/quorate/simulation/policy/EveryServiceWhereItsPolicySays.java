@@ -2,6 +2,7 @@ package org.quorate.simulation.policy;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
@@ -200,9 +201,11 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
 
     private Optional<String> disabled(Site site, ServiceRecord record) {
         var service = record.name().text();
+        // A service that could not be stopped or migrated is recovered by its policy once its node is fenced.
+        boolean failed = Stream.of("status", "stop", "migrate").anyMatch(action -> history.failed(service, action));
         boolean reason = site.versions().stream().map(ClusterConfig::root).map(Layout::new).anyMatch(one ->
                 one.attribute(service, "autostart", "1").equals("0")
-                || one.attribute(service, "recovery", "").contains("disable") && history.failed(service, "status"))
+                || one.attribute(service, "recovery", "").contains("disable") && failed)
                 || history.ordered(one -> one.service().equals(service) && one.order() == ServiceRequest.DISABLE);
         return reason ? Optional.empty() : Optional.of("nobody asked for that, and its policy does not say so");
     }

@@ -54,11 +54,18 @@ public sealed interface GroupMessage {
      * @param forChange whether it is disabled only while a change of cluster.conf is taken into use, or stopped to be
      *                  started by the new one, or again
      * @param decided   what was decided with it, for display
+     * @param intent    the purpose of the write
      */
-    record Write(ServiceRecord record, long version, boolean event, boolean forChange, List<Decision> decided)
-            implements GroupMessage {
+    record Write(ServiceRecord record, long version, boolean event, boolean forChange, List<Decision> decided,
+            Intent intent) implements GroupMessage {
         public Write {
             decided = decided == null ? List.of() : List.copyOf(decided);
+            intent = intent == null ? Intent.UNKNOWN : intent;
+        }
+
+        /** A write that no administrator asked for. */
+        public Write(ServiceRecord record, long version, boolean event, boolean forChange, List<Decision> decided) {
+            this(record, version, event, forChange, decided, Intent.RUN);
         }
     }
 
@@ -83,7 +90,7 @@ public sealed interface GroupMessage {
      * @param request what
      * @param service with which
      * @param target  node id of the member that it is about, 0 for none
-     * @param domain  whether the failover domain chooses the member
+     * @param domain  whether the failover domain chooses the member; with a stop, see {@link Intent#of}
      * @param decide  whether the one asked is to decide what is done, as the master of all events
      * @param why     what it is asked for, one line
      */

@@ -92,6 +92,11 @@ public final class ManagerMembers {
         return epoch.quorate();
     }
 
+    /** Whether the other members have enough votes to act without this one. */
+    public boolean isQuorateWithoutSelf() {
+        return epoch.votes() - epoch.member(self).map(Member::votes).orElse(0) >= epoch.quorum();
+    }
+
     /** Whether this node's fence daemon has joined the others. */
     public boolean inFenceDomain() {
         return epoch.member(self).map(m -> m.isIn(FENCE_GROUP)).orElse(false);

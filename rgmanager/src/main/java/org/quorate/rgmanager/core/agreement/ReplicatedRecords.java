@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -45,19 +46,33 @@ public final class ReplicatedRecords {
         return List.copyOf(records.values());
     }
 
+    /** The same, as far as it meets a condition. */
+    public List<VersionedRecord> where(Predicate<VersionedRecord> condition) {
+        return records.values().stream().filter(condition).toList();
+    }
+
+    /** What the recovery of a service depends on. */
+    public RecoveryNote note(ServiceName service) {
+        var written = records.get(service);
+        return written == null ? RecoveryNote.NONE : written.note();
+    }
+
     /** Writes, unless somebody else did since the writer last looked. */
-    public boolean write(ServiceRecord record, long version) {
-        if (version != version(record.name()) + 1) {
+    public boolean write(GroupMessage.Write write) {
+        var record = write.record();
+        if (write.version() != version(record.name()) + 1) {
             return false;
         }
-        records.put(record.name(), new VersionedRecord(record, version, startOfOwner(record)));
+        records.put(record.name(), new VersionedRecord(record, write.version(), startOfOwner(record),
+                note(record.name()).after(record(record.name()), write)));
         return true;
     }
 
     /** Writes what all members conclude alike at the same point. */
     public void conclude(ServiceName service, UnaryOperator<ServiceRecord> change) {
         var changed = change.apply(record(service));
-        records.put(service, new VersionedRecord(changed, version(service) + 1, startOfOwner(changed)));
+        records.put(service, new VersionedRecord(changed, version(service) + 1, startOfOwner(changed),
+                note(service).in(changed)));
     }
 
     /** The start of the owner's node, as of before when that is no member at present. */

@@ -14,7 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.config.xml.LeadingNumber;
+import org.quorate.rgmanager.core.request.RefusalReasons;
 
 /** The default handling of an event, unless a script stops processing: the default trigger. */
 public final class BuiltInRules {
@@ -27,6 +29,8 @@ public final class BuiltInRules {
     private final Consumer<ServiceName> later;
     /** Exclusive services that could not be placed; changes of other services do not retry them. */
     private final SortedSet<ServiceName> foundNoRoom = new TreeSet<>();
+    /** Running services whose move waits for fencing; each has been given to {@link #later}. */
+    private final SortedSet<ServiceName> postponed = new TreeSet<>();
 
     /**
      * Rules over these surroundings.
@@ -57,14 +61,26 @@ public final class BuiltInRules {
                 foundNoRoom.clear();
                 yield each(byPriority(), this::startIfNobodyRunsIt, over);
             }
-            case CentralEvent.BecameIdle(var service) -> isLeftAlone(service) ? orders.stop(service, false, over)
-                    : startIfNobodyRunsIt(service, over);
+            case CentralEvent.BecameIdle(var service) -> lookAgain(service, over);
             case CentralEvent.Service service -> recover(service, _ -> follow(service, over));
             case CentralEvent.User user -> {
                 foundNoRoom.remove(user.service());
                 yield requests.carryOut(user, over);
             }
         };
+    }
+
+    /** Whether a move of this service is postponed and still cannot be made. */
+    public boolean waitsForFencing(ServiceName service) {
+        return postponed.contains(service) && cluster.mustKeepRunning(service);
+    }
+
+    private EventStep lookAgain(ServiceName service, IntFunction<EventStep> then) {
+        boolean toMove = postponed.remove(service);
+        if (isLeftAlone(service)) {
+            return orders.stop(service, false, then);
+        }
+        return toMove && cluster.has(service) ? deferOrPlace(service, then) : startIfNobodyRunsIt(service, then);
     }
 
     private List<ServiceName> byPriority() {
@@ -100,7 +116,15 @@ public final class BuiltInRules {
     }
 
     private EventStep place(ServiceName service, IntFunction<EventStep> then) {
-        return placing.moveOrStart(service, candidates.allowed(service), false, then);
+        return placing.moveOrStart(service, candidates.allowed(service), false, code -> {
+            if (code != ServiceResult.FENCING.code() || !cluster.mustKeepRunning(service)) {
+                return then.apply(code);
+            }
+            postponed.add(service);
+            later.accept(service);
+            return new EventStep.Say(EventStep.Loudness.NOTICE, new RefusalReasons(service, cluster).couldNotRestart(),
+                    () -> then.apply(code));
+        });
     }
 
     private EventStep recover(CentralEvent.Service event, IntFunction<EventStep> then) {

@@ -60,6 +60,11 @@ public sealed interface CentralEvent {
         public String line() {
             return "clusvcadm asks for " + request.words() + " of " + service;
         }
+
+        /** Whether the service is to be stopped and stay so. */
+        public boolean isStop() {
+            return request == ServiceRequest.STOP || request == ServiceRequest.STOP_USER;
+        }
     }
 
     /** Everything that nobody runs is to be looked at again. */

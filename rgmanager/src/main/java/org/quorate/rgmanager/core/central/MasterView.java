@@ -67,6 +67,12 @@ public interface MasterView extends ClusterState {
                 ServiceState.MIGRATING) && isOnline(record.owner());
     }
 
+    /** Whether a service runs and might not start again if it were stopped now. */
+    default boolean mustKeepRunning(ServiceName service) {
+        var record = record(service);
+        return record.is(ServiceState.STARTED) && isOnline(record.owner()) && !record.frozen() && !victims().isEmpty();
+    }
+
     /** Whether a service was never started and is not to start by itself. */
     default boolean waitsForItsAdministrator(ServiceName service) {
         var record = record(service);

@@ -97,7 +97,7 @@ final class Placing {
     }
 
     private EventStep stopAndStart(ServiceName service, List<Integer> nodes, IntFunction<EventStep> then) {
-        return orders.stop(service, false,
+        return orders.interrupt(service,
                 code -> code == ScriptCodes.SUCCESS ? start(service, nodes, then) : then.apply(code));
     }
 
@@ -120,7 +120,7 @@ final class Placing {
             return then.apply(ScriptCodes.ERR_DOMAIN);
         }
         int node = cluster.ownerOf(weaker.get());
-        return orders.stop(weaker.get(), false, code -> code == ScriptCodes.SUCCESS
+        return orders.interrupt(weaker.get(), code -> code == ScriptCodes.SUCCESS
                 ? orders.start(service, List.of(node), then) : then.apply(ScriptCodes.ERR_DOMAIN));
     }
 }

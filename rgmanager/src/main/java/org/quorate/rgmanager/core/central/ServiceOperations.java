@@ -60,7 +60,9 @@ final class ServiceOperations {
     }
 
     private EventStep next(ServiceName service, List<Integer> nodes, Refusals refusals, IntFunction<EventStep> then) {
-        return nodes.isEmpty() ? then.apply(refusals.code()) : ask(service, nodes, PATIENCE, refusals, then);
+        boolean cancelled = refusals.any() && cluster.isStopWaiting(service);
+        return nodes.isEmpty() || cancelled ? then.apply(refusals.code())
+                : ask(service, nodes, PATIENCE, refusals, then);
     }
 
     private EventStep ask(ServiceName service, List<Integer> nodes, int timesLeft, Refusals refusals,
@@ -91,6 +93,14 @@ final class ServiceOperations {
     EventStep stop(ServiceName service, boolean disable, IntFunction<EventStep> then) {
         return cluster.has(service) ? stop(service, disable, FORWARDS, then)
                 : then.apply(ServiceResult.NO_SERVICE.code());
+    }
+
+    /**
+     * Stops a service in order to start it, or another one, again. A healthy one keeps running while there are
+     * victims, because its locks may stay frozen until they are fenced.
+     */
+    EventStep interrupt(ServiceName service, IntFunction<EventStep> then) {
+        return cluster.mustKeepRunning(service) ? then.apply(ServiceResult.FENCING.code()) : stop(service, false, then);
     }
 
     private EventStep stop(ServiceName service, boolean disable, int timesLeft, IntFunction<EventStep> then) {

@@ -71,7 +71,7 @@ final class UserRequests {
         if (owner == 0) {
             return preferred(user, nodes -> placing.moveOrStart(service, nodes, true, then));
         }
-        return preferred(user, nodes -> orders.stop(service, false, code -> code == ScriptCodes.SUCCESS
+        return preferred(user, nodes -> orders.interrupt(service, code -> code == ScriptCodes.SUCCESS
                 ? placing.moveOrStart(service, NodeLists.last(owner, nodes), true, moved -> then.apply(
                         moved == owner && owner != user.target() ? ServiceResult.ORIGINAL_OWNER.code() : moved))
                 : then.apply(code == ScriptCodes.FAIL ? ScriptCodes.ERR_ABORT : code)));
@@ -79,7 +79,7 @@ final class UserRequests {
 
     private EventStep restart(ServiceName service, IntFunction<EventStep> then) {
         int owner = cluster.ownerOf(service);
-        return orders.stop(service, false, code -> code == ScriptCodes.SUCCESS
+        return orders.interrupt(service, code -> code == ScriptCodes.SUCCESS
                 ? placing.moveOrStart(service, NodeLists.first(owner, candidates.allowed(service)), true, then)
                 : then.apply(code == ScriptCodes.FAIL ? ScriptCodes.ERR_ABORT : code));
     }

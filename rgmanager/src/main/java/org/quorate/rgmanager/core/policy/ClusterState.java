@@ -64,6 +64,21 @@ public interface ClusterState {
         return List.of();
     }
 
+    /** Nodes that failed and are not fenced yet. Locks that they mastered are granted to nobody until then. */
+    default List<Integer> victims() {
+        return List.of();
+    }
+
+    /** Whether a stopped service is going to be started again, because a failure stopped it. */
+    default boolean isStartDue(ServiceName service) {
+        return false;
+    }
+
+    /** Whether an administrator's request to disable or stop a service waits on this member. */
+    default boolean isStopWaiting(ServiceName service) {
+        return false;
+    }
+
     /** Whether cluster.conf has a node with this id. */
     default boolean isConfigured(int node) {
         return configuration().nodes().containsKey(node);

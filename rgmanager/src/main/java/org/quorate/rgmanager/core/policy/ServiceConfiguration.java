@@ -187,6 +187,11 @@ public final class ServiceConfiguration {
         return policies.getOrDefault(service, ServicePolicy.PLAIN);
     }
 
+    /** Whether a node that cannot stop this service is to be fenced. */
+    public boolean fencesAfterFailedStop(ServiceName service) {
+        return StopFailure.fences(cluster.root(), service);
+    }
+
     /** Names of the nodes by their ids. */
     public SortedMap<Integer, String> nodes() {
         return new TreeMap<>(nodes);

@@ -36,6 +36,11 @@ public record ServicePolicy(Optional<String> domain, boolean autostart, boolean 
                 migrates);
     }
 
+    /** Whether it is left to the administrator after any failure. */
+    public boolean waitsAfterFailure() {
+        return recovery.equalsIgnoreCase("disable");
+    }
+
     private static boolean on(String autostart) {
         boolean zero = !autostart.isEmpty() && Character.isDigit(autostart.charAt(0))
                 && LeadingNumber.of(autostart) == 0;

@@ -56,6 +56,17 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
                 + node + " is off and run fence_ack_manual " + node;
     }
 
+    /** Why a service that runs is not stopped for a move while there are victims. */
+    public String couldNotRestart() {
+        return service + " keeps running where it is: it might not start again before "
+                + cluster.victims().stream().map(cluster::nameOf).collect(Collectors.joining(" and "))
+                + " is fenced; see fence_tool ls";
+    }
+
+    String cancelled() {
+        return service + " is being disabled or stopped, so no other member is tried";
+    }
+
     /** The agent here answered, but not whether it runs. */
     public String cannotTell(String answer) {
         return "the agent on " + cluster.nameOf(cluster.self()) + " cannot tell whether " + service + " runs there: "
@@ -85,7 +96,8 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
         return switch (result) {
             case DOMAIN, EXCLUSIVE -> "no member can take " + service + " now: " + scores();
             case DEPENDENCY -> cluster.policy(service).depend().isPresent() ? dependency() : "";
-            case FENCING -> notFenced(record.owner());
+            case FENCING -> cluster.isOnline(record.owner()) && !cluster.victims().isEmpty() ? couldNotRestart()
+                    : notFenced(record.owner());
             case FROZEN -> frozen();
             case INVALID -> record.is(ServiceState.DISABLED) ? disabled() : isSo(record);
             default -> record.is(ServiceState.FAILED) ? failed(record) : "";
@@ -129,7 +141,9 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
 
     String didNotStop(String why) {
         return service + " could not be stopped on " + cluster.nameOf(cluster.self()) + because(why)
-                + "; stop its resources there, then run clusvcadm -d " + service;
+                + (cluster.configuration().fencesAfterFailedStop(service)
+                        ? "; unless that node is fenced now (see clustat --why)," : ";")
+                + " stop its resources there, then run clusvcadm -d " + service;
     }
 
     /** Nobody else may start it before somebody has looked. */

@@ -37,7 +37,8 @@ final class Relocating {
      * @param preferred node id of the member asked for, 0 for none
      */
     RequestStep relocate(int preferred, Function<Answer, RequestStep> then) {
-        return against(preferred).<RequestStep>map(then).orElseGet(() -> stopFirst(online(preferred), then));
+        return against(preferred).or(context::againstInterruption).<RequestStep>map(then)
+                .orElseGet(() -> stopFirst(online(preferred), then));
     }
 
     /**
@@ -85,6 +86,9 @@ final class Relocating {
      */
     private RequestStep place(int preferred, ServiceRequest how, List<String> refusals,
             Function<String, RequestStep> nowhere, Function<Answer, RequestStep> then) {
+        if (isCancelled()) {
+            return then.apply(context.cancelled());
+        }
         if (preferred == context.self() && context.isForbiddenHere()) {
             var no = Answer.because(ServiceResult.FAILURE,
                     context.reasons().mayNotRun(preferred, List.of(preferred)));
@@ -106,10 +110,16 @@ final class Relocating {
                 context.refused(refusals, preferred, answer), nowhere, then));
     }
 
+    /** A disable may wait here, or have succeeded on another member between two attempts. */
+    private boolean isCancelled() {
+        return context.isCancelled() || context.record().is(DISABLED);
+    }
+
     private RequestStep prefer(int preferred, ServiceRequest how, int timesLeft, Function<Answer, RequestStep> then,
             Function<Answer, RequestStep> refused) {
         return new RequestStep.Ask(preferred, how, answer -> switch (answer.result()) {
             case SUCCESS -> then.apply(new Answer(ServiceResult.SUCCESS, preferred, ""));
+            case INVALID -> then.apply(answer);
             case NO_SERVICE -> timesLeft == 0 ? refused.apply(answer)
                     : new RequestStep.Pause(BEFORE_ASKING_AGAIN,
                             () -> prefer(preferred, how, timesLeft - 1, then, refused));
@@ -123,6 +133,9 @@ final class Relocating {
 
     private RequestStep next(List<Integer> candidates, ServiceRequest how, List<String> refusals,
             Function<String, RequestStep> nowhere, Function<Answer, RequestStep> then) {
+        if (isCancelled()) {
+            return then.apply(context.cancelled());
+        }
         if (candidates.isEmpty()) {
             return nowhere.apply(context.reasons().nowhere(refusals));
         }
@@ -149,6 +162,7 @@ final class Relocating {
             case NO_SERVICE -> timesLeft == 0 ? refused.apply(answer)
                     : new RequestStep.Pause(BEFORE_ASKING_AGAIN, () -> ask(target, how, timesLeft - 1, then, refused));
             case FAILURE, DEPENDENCY, DEADLOCK -> refused.apply(answer);
+            case INVALID -> then.apply(answer);
             case ABORTED -> context.reportFailure(
                     () -> then.apply(Answer.because(ServiceResult.FAILURE, answer.why())));
             default -> then.apply(new Answer(ServiceResult.SUCCESS, 0, "node "

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.walk.Operation;
@@ -34,16 +35,14 @@ public final class RequestPlans {
      *
      * @param target node id of the member asked for, 0 for none
      * @param domain with ENABLE: whether the failover domain chooses the member; with DISABLE: whether who asks has
-     *               seen to it that nothing of the service runs
+     *               seen to it that nothing of the service runs; with a stop, see {@link Intent#of}
      */
     public RequestStep begin(ServiceRequest request, ServiceName service, int target, boolean domain) {
         var context = new ServiceContext(service, cluster);
         return switch (request) {
             case START, START_RECOVER, START_REMOTE, ENABLE -> start(request, context, target, domain);
-            case STOP, STOP_USER, STOP_RECOVER, STOP_EXITING, DISABLE ->
-                    new Stopping(context, domain).stop(request == ServiceRequest.STOP_EXITING ? STOP : request, a -> a);
-            case RESTART -> new Stopping(context).stop(STOP_USER, stopped -> stopped.isDone()
-                    ? new Starting(context).start(RESTART) : stopped);
+            case STOP, STOP_USER, STOP_RECOVER, STOP_EXITING, DISABLE -> stop(request, context, domain);
+            case RESTART -> restart(context);
             case RELOCATE -> new Relocating(context).relocate(target, answer -> answer);
             // With this member for its target it is the first check of what was left running here.
             case STATUS -> target == cluster.self() ? new Checking(context).checkAdopted()
@@ -77,6 +76,23 @@ public final class RequestPlans {
             }
             default -> starting.start(request);
         };
+    }
+
+    private RequestStep stop(ServiceRequest request, ServiceContext context, boolean flagged) {
+        boolean byAdministrator = Intent.of(request, cluster.central(), flagged) == Intent.STOP;
+        // If it is stopped already, a write is needed all the same: its intent ends the attempts to start it.
+        return new Stopping(context, flagged).stop(request == ServiceRequest.STOP_EXITING ? STOP : request, stopped ->
+                byAdministrator && stopped.isDone() && cluster.isStartDue(context.name())
+                        ? new RequestStep.Write(r -> Optional.of(r).filter(_ -> r.is(STOPPED)), false, () -> stopped,
+                                () -> stop(request, context, flagged))
+                        : stopped);
+    }
+
+    /** The locks stay here during a restart, but a VM also waits for victims that it may have been sent to. */
+    private static RequestStep restart(ServiceContext context) {
+        return context.againstInterruption().filter(_ -> context.policy().migratable()).<RequestStep>map(no -> no)
+                .orElseGet(() -> new Stopping(context).stop(STOP_USER,
+                        stopped -> stopped.isDone() ? new Starting(context).start(RESTART) : stopped));
     }
 
     private RequestStep inquire(ServiceContext context, Supplier<RequestStep> runsNotHere) {

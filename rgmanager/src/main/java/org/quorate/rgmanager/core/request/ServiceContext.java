@@ -76,6 +76,27 @@ record ServiceContext(ServiceName name, ClusterState cluster) {
                 .map(why -> why + " on " + cluster.nameOf(self()));
     }
 
+    /**
+     * The refusal to stop a healthy service that is to start again. Its locks, once released, may stay frozen until
+     * all victims are fenced.
+     */
+    Optional<Answer> againstInterruption() {
+        boolean healthy = record().is(ServiceState.STARTED) && record().owner() == self() && !record().frozen();
+        return healthy && !cluster.victims().isEmpty()
+                ? Optional.of(new Answer(ServiceResult.FENCING, self(), reasons().couldNotRestart()))
+                : Optional.empty();
+    }
+
+    /** Whether an administrator's request to disable or stop it waits here for the search for a member to end. */
+    boolean isCancelled() {
+        return cluster.isStopWaiting(name);
+    }
+
+    /** The end of a search for a member, which whoever coordinates it passes on as it is. */
+    Answer cancelled() {
+        return Answer.because(ServiceResult.INVALID, reasons().cancelled());
+    }
+
     /** The service runs here now. */
     Answer runsHere() {
         return new Answer(ServiceResult.SUCCESS, self(), "");

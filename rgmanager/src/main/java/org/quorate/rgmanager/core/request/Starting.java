@@ -159,6 +159,11 @@ final class Starting {
 
     /** Starts it here on behalf of another member, which goes on looking if it does not work. */
     RequestStep startFor(ServiceRequest asked) {
+        return RequestSteps.whenAnswered(attempt(asked), answer ->
+                answer.result() == ServiceResult.FAILURE && context.isCancelled() ? context.cancelled() : answer);
+    }
+
+    private RequestStep attempt(ServiceRequest asked) {
         var cluster = context.cluster();
         if (cluster.locked()) {
             return Answer.because(ServiceResult.FAILURE, context.reasons().locked());
@@ -195,6 +200,9 @@ final class Starting {
     }
 
     private RequestStep followDomain(List<Integer> candidates, List<String> refusals) {
+        if (!refusals.isEmpty() && context.isCancelled()) {
+            return context.cancelled();
+        }
         int target = context.choice().best(context.name(), candidates, 0);
         if (target == 0) {
             return Answer.because(ServiceResult.FAILURE, context.refusedBy(candidates, refusals));

@@ -10,8 +10,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.DecisionHistory;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ManagerMembers;
@@ -36,6 +38,9 @@ public final class CoreContext implements MasterView {
     private final RunningAgents calls = new RunningAgents(this);
     private final ReplicatedRecords records;
     private final DecisionHistory history = new DecisionHistory();
+    private final RetrySchedule retries = new RetrySchedule();
+    /** One test for each queue in which an administrator's stop may wait; fixed once the core is built. */
+    private final List<Predicate<ServiceName>> stopQueues = new ArrayList<>();
     /** The effects of the current event, in order; empty between events. */
     private List<ServicesEffect> effects = new ArrayList<>();
     /** Finds the record that this member has broadcast for a service and not yet seen delivered. */
@@ -208,6 +213,31 @@ public final class CoreContext implements MasterView {
     @Override
     public List<Integer> silent() {
         return configuration.nodes().keySet().stream().filter(n -> presence(n) == Presence.SILENT).toList();
+    }
+
+    @Override
+    public List<Integer> victims() {
+        return members.victims();
+    }
+
+    /** When the services that failed to start are tried again. */
+    public RetrySchedule retries() {
+        return retries;
+    }
+
+    @Override
+    public boolean isStartDue(ServiceName service) {
+        return record(service).is(ServiceState.STOPPED) && records.note(service).startDue();
+    }
+
+    /** Registers a queue for {@link #isStopWaiting}. */
+    public void stopsWaitIn(Predicate<ServiceName> queue) {
+        stopQueues.add(queue);
+    }
+
+    @Override
+    public boolean isStopWaiting(ServiceName service) {
+        return stopQueues.stream().anyMatch(queue -> queue.test(service));
     }
 
     @Override

@@ -37,7 +37,9 @@ public final class Notices {
     public void changed(ServiceRecord before, ServiceRecord after) {
         boolean rests = after.is(STARTED, STOPPED, DISABLED, FAILED, RECOVERING);
         boolean same = before.state() == after.state() && before.owner() == after.owner();
-        if (!rests || same) {
+        // A service that keeps failing to start is reported for its first round, and when it runs.
+        boolean retried = after.is(STOPPED, RECOVERING) && context.records().note(after.name()).rounds() > 1;
+        if (!rests || same || retried) {
             return;
         }
         int owner = MasterView.ownerOf(after);

@@ -259,7 +259,7 @@ public sealed interface ServicesEffect {
         }
     }
 
-    /** Another node's cmand is to end, so that the node is fenced: its manager hangs, and all others wait for it. */
+    /** Another node's cmand is to end, so that the node is fenced: its manager hangs, or cannot stop a service. */
     record KillNode(String node, String why) implements ServicesEffect {
         @Override
         public String line() {

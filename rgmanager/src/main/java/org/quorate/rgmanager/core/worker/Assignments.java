@@ -156,12 +156,11 @@ public final class Assignments {
     }
 
     /**
-     * Where these services, which run here, are to go since this node is in maintenance; what no other member can take
-     * is stopped.
+     * Where these services, which run here, are to go since this node takes none any more; what no other member can
+     * take is stopped.
      */
-    public List<Assignment> departures(Collection<ServiceName> services) {
+    public List<Assignment> departures(Collection<ServiceName> services, String why) {
         var assigned = new ArrayList<Assignment>();
-        String why = context.nameOf(context.self()) + " is in maintenance";
         for (var service : services) {
             Optional<Integer> target = context.online().stream().filter(n -> context.score(service, n, context.online())
                     != Score.ILLEGAL && choice.mayRunBeside(service, n) && hasRoom(service, n))

@@ -53,8 +53,8 @@ final class JobQueue {
             return switch (job.request()) {
                 case RELOCATE, START, START_REMOTE, START_RECOVER, ENABLE -> Optional.of(ServiceResult.DEADLOCK);
                 case INIT, STOP_EXITING -> Optional.empty();
-                // What this manager wants itself waits: it has nobody to answer to.
-                default -> job.isOwn() ? Optional.empty() : Optional.of(ServiceResult.TRY_AGAIN);
+                // This manager's own jobs have nobody to answer to, and an administrator's stop ends the relocation.
+                default -> job.isOwn() || job.endsWaiting() ? Optional.empty() : Optional.of(ServiceResult.TRY_AGAIN);
             };
         }
         boolean remoteStart = job.request() == START_REMOTE || job.request() == START_RECOVER;

@@ -8,6 +8,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.request.RefusalReasons;
@@ -47,6 +48,8 @@ final class StepRunner {
     private String cause = "";
     /** Whether the job is a DISABLE made by a change of configuration, not by an administrator. */
     private boolean forChange;
+    /** The purpose of the job's writes. */
+    private Intent intent = Intent.RUN;
     /** The number of the latest pause or peer call; only grows, so stale wake-ups are ignored. */
     private long numbers;
     /** {@link MigrationLock#expectations} when the job began; if that has grown, the VM may be on its way. */
@@ -138,6 +141,7 @@ final class StepRunner {
         request = job.request();
         cause = job.why();
         forChange = job.isForChange() && request == ServiceRequest.DISABLE;
+        intent = job.isForChange() ? Intent.RUN : Intent.of(request, context.central(), job.domain());
         expectations = permission.arrival().expectations();
         asking = job.origin() instanceof Job.Origin.Peer(var question) ? question.from() : 0;
         putOff = false;
@@ -231,7 +235,7 @@ final class StepRunner {
         long version = context.records().version(service) + 1;
         waiting = new WaitCondition.Written(write, changed.get(), version);
         context.tell(new GroupMessage.Write(changed.get(), version, write.event(), forChange,
-                decisions.of(record(), changed.get(), request, cause)));
+                decisions.of(record(), changed.get(), request, cause), intent));
         return Optional.empty();
     }
 

@@ -133,6 +133,11 @@ public final class Worker {
         return queue.current().filter(j -> j.request() != STATUS || !well).isPresent();
     }
 
+    /** Whether an administrator's request to disable or stop the service waits. */
+    boolean isStopWaiting() {
+        return queue.hasWaiting(Job::endsWaiting);
+    }
+
     /** The record that it has asked to be written, and not heard of yet. */
     Optional<ServiceRecord> proposed() {
         return runner.waiting() instanceof WaitCondition.Written(_, var record, _) ? Optional.of(record)

@@ -24,6 +24,7 @@ public final class Workers {
         this.peerCalls = peerCalls;
         this.endings = endings;
         context.proposals(service -> find(service).flatMap(Worker::proposed));
+        context.stopsWaitIn(service -> find(service).filter(Worker::isStopWaiting).isPresent());
     }
 
     /** The worker of a service. */

@@ -1,0 +1,185 @@
+package org.quorate.rgmanager.core;
+
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.Intent;
+import org.quorate.rgmanager.core.domain.Score;
+import org.quorate.rgmanager.core.policy.MemberChoice;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.Decisions;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.tree.ResourceState;
+import org.quorate.rgmanager.core.worker.Workers;
+import org.quorate.time.Moment;
+
+/**
+ * {@code stop_failure="fence"}: a node that cannot stop a service moves its other services away, and then asks the
+ * other members to remove it. They do so on hearing the request, so a survivor always knows of it afterwards.
+ *
+ * <p>Each failure is judged once. A node that waits keeps waiting, because an administrator may be at work on it.
+ */
+final class StopFailureFencing {
+    private static final Duration EVACUATION = Duration.ofSeconds(60);
+    /** The removal takes milliseconds, unless all other managers are too old to understand the request. */
+    private static final Duration REMOVAL = Duration.ofSeconds(15);
+    private static final Duration BETWEEN_FENCINGS = Duration.ofHours(1);
+
+    private final CoreContext context;
+    private final Workers workers;
+    /** Services that are failed on this node and were judged. */
+    private final SortedSet<ServiceName> judged = new TreeSet<>();
+    /** Those of {@link #judged} for which this node is to be fenced; empty exactly in stage IDLE, between events. */
+    private final SortedSet<ServiceName> causes = new TreeSet<>();
+    /** When this member last heard a request for each service. Unlike the record's note, it trusts no other clock. */
+    private final SortedMap<ServiceName, Moment> heard = new TreeMap<>();
+    /** Goes IDLE, EVACUATING, ASKING, and back to IDLE from either; changes together with {@link #deadline}. */
+    private Stage stage = Stage.IDLE;
+    /** The end of the present stage. */
+    private Moment deadline = Moment.START;
+    /** The epoch in which the request was last sent; 0 if it has to be sent. */
+    private long askedIn;
+
+    private enum Stage { IDLE, EVACUATING, ASKING }
+
+    StopFailureFencing(CoreContext context, Workers workers) {
+        this.context = context;
+        this.workers = workers;
+    }
+
+    /** Whether this node is about to be fenced: it gives its services away, and its manager must not exit. */
+    boolean isUnderWay() {
+        return stage != Stage.IDLE;
+    }
+
+    /** A member's write was applied, or found void. */
+    void written(int from, GroupMessage.Write write) {
+        if (write.intent() != Intent.FENCE) {
+            return;
+        }
+        var service = write.record().name();
+        if (!context.record(service).equals(write.record())) {
+            askedIn = from == context.self() ? 0 : askedIn;
+            return;
+        }
+        heard.put(service, context.now());
+        if (from != context.self()) {
+            context.put(new ServicesEffect.KillNode(context.nameOf(from),
+                    "it could not stop " + service + ", which has stop_failure=\"fence\""));
+        }
+    }
+
+    void look() {
+        if (!context.agreed()) {
+            return;
+        }
+        var failed = context.records().where(one -> one.record().is(FAILED)
+                && one.record().lastOwner() == context.self()).stream().map(one -> one.record().name()).toList();
+        judged.retainAll(failed);
+        causes.retainAll(failed);
+        // An update may remove the service, or change its setting.
+        failed.stream().filter(service -> !context.reconfiguring(service) && judged.add(service))
+                .filter(this::callsForFencing).forEach(this::judge);
+        boolean late = !context.now().isBefore(deadline);
+        if (stage == Stage.EVACUATING && (late || isEvacuated())) {
+            causes.removeIf(service -> waits(service, obstacle(service)));
+            enter(Stage.ASKING, REMOVAL);
+        } else if (stage == Stage.ASKING && late) {
+            causes.removeIf(service -> waits(service, Optional.of("no other member has removed this node; their"
+                    + " rgmanagers may be too old for stop_failure")));
+        }
+        if (stage == Stage.ASKING && askedIn != context.members().epoch()) {
+            askedIn = context.members().epoch();
+            causes.removeIf(service -> waits(service, useless(service)));
+            causes.forEach(this::ask);
+        }
+        if (causes.isEmpty()) {
+            stage = Stage.IDLE;
+        }
+    }
+
+    /** A failed migration makes a service failed too, and so does a failed stop on a node that did not run it. */
+    private boolean callsForFencing(ServiceName service) {
+        var worker = workers.of(service);
+        return context.configuration().fencesAfterFailedStop(service) && worker.lock().isHeld() && worker
+                .configuration().flatMap(by -> by.root(service)).filter(root -> root.state() == ResourceState.FAILED)
+                .isPresent();
+    }
+
+    private void judge(ServiceName service) {
+        if (waits(service, obstacle(service))) {
+            return;
+        }
+        causes.add(service);
+        new Decisions(context).tell(service, "fence " + here(), "its stop failed; the node's other services move away"
+                + " first, for at most " + EVACUATION.toSeconds() + " s");
+        if (stage == Stage.IDLE) {
+            enter(Stage.EVACUATING, EVACUATION);
+        }
+    }
+
+    private void enter(Stage next, Duration limit) {
+        stage = next;
+        askedIn = 0;
+        deadline = context.now().plus(limit);
+        context.wake(limit, new ServicesEvent.RecoveryDue());
+    }
+
+    private boolean isEvacuated() {
+        return workers.busy().isEmpty() && context.records()
+                .where(one -> one.record().owner() == context.self() && !one.record().frozen()).isEmpty();
+    }
+
+    private void ask(ServiceName service) {
+        context.tell(new GroupMessage.Write(context.record(service).in(FAILED, context.wallSeconds()),
+                context.records().version(service) + 1, false, false, List.of(), Intent.FENCE));
+    }
+
+    /** Whether there is a reason to wait for the administrator instead; it is then logged. */
+    private boolean waits(ServiceName service, Optional<String> reason) {
+        reason.ifPresent(why -> new Decisions(context).tell(service, "wait instead of fencing " + here(), why));
+        return reason.isPresent();
+    }
+
+    private Optional<String> obstacle(ServiceName service) {
+        if (context.records().note(service).intent() != Intent.RUN) {
+            return Optional.of("an administrator asked for the stop");
+        }
+        return hasFencedLately(service) ? Optional.of("it has had a node fenced within the last hour")
+                : useless(service);
+    }
+
+    private boolean hasFencedLately(ServiceName service) {
+        long fencedAt = context.records().note(service).fencedAt();
+        return fencedAt != 0 && Math.abs(context.wallSeconds() - fencedAt) < BETWEEN_FENCINGS.toSeconds()
+                || heard.containsKey(service) && context.now().isBefore(heard.get(service).plus(BETWEEN_FENCINGS));
+    }
+
+    /** Why the service would not come back after the fencing, if so. */
+    private Optional<String> useless(ServiceName service) {
+        if (!context.members().isQuorateWithoutSelf()) {
+            return Optional.of("the other members would lose quorum");
+        }
+        if (context.records().locked()) {
+            return Optional.of("no other member could run it, because starts are locked");
+        }
+        var others = context.online().stream().filter(node -> node != context.self()).toList();
+        boolean place = context.configuration().has(service) && others.stream().anyMatch(node ->
+                context.score(service, node, others) != Score.ILLEGAL
+                        && new MemberChoice(context).mayRunBeside(service, node));
+        return place ? Optional.empty() : Optional.of("no other member could run it");
+    }
+
+    private String here() {
+        return context.nameOf(context.self());
+    }
+}

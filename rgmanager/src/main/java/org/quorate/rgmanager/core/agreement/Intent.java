@@ -1,0 +1,31 @@
+package org.quorate.rgmanager.core.agreement;
+
+import org.quorate.api.rgmanager.ServiceRequest;
+
+/** The purpose of a write, which the record does not show: a stop may be an administrator's or part of a move. */
+public enum Intent {
+    /** The service is meant to run. */
+    RUN,
+    /** An administrator stops it. */
+    STOP,
+    /** It is being disabled. */
+    DISABLE,
+    /** It is meant to run, but could not be stopped. The writer asks the others to have its node fenced. */
+    FENCE,
+    /** The writer is an older rgmanager, which does not say. */
+    UNKNOWN;
+
+    /**
+     * The intent of a request.
+     *
+     * @param central whether an event master orders all stops, also those of its own moves
+     * @param flagged the request's {@code domain} flag, with which the event master marks an administrator's stop
+     */
+    public static Intent of(ServiceRequest request, boolean central, boolean flagged) {
+        if (request == ServiceRequest.DISABLE) {
+            return DISABLE;
+        }
+        boolean stops = request == ServiceRequest.STOP_USER || central && request == ServiceRequest.STOP;
+        return stops && (flagged || !central) ? STOP : RUN;
+    }
+}

@@ -1,0 +1,74 @@
+package org.quorate.rgmanager.core.agreement;
+
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.api.rgmanager.ServiceState.STARTING;
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+import static org.quorate.api.rgmanager.ServiceState.STOPPING;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.api.rgmanager.ServiceRecord;
+
+/**
+ * The part of a service's past that its recovery depends on. Every member derives it from the same writes, and reports
+ * it with the record, so it outlives any single node.
+ *
+ * @param intent       whether it is meant to run, or why not; never FENCE
+ * @param startDue     whether a failure has kept it from running, so that it is to be started whenever it is stopped
+ * @param failedStarts by node id, how often it failed to start there since it last ran
+ * @param fencedAt     when it last had a node fenced, in seconds since 1970; 0 for never
+ */
+public record RecoveryNote(Intent intent, boolean startDue, SortedMap<Integer, Integer> failedStarts, long fencedAt) {
+    /** Nothing has gone wrong, or the note went through an older rgmanager, which drops it. */
+    public static final RecoveryNote NONE = new RecoveryNote(Intent.RUN, false, null, 0);
+
+    /** Notes that say more come last. */
+    static final Comparator<RecoveryNote> BY_CONTENT = Comparator.comparingLong(RecoveryNote::fencedAt)
+            .thenComparing(RecoveryNote::intent).thenComparing(RecoveryNote::startDue)
+            .thenComparing(RecoveryNote::rounds);
+
+    public RecoveryNote {
+        intent = Objects.requireNonNullElse(intent, Intent.UNKNOWN);
+        failedStarts = Collections.unmodifiableSortedMap(
+                failedStarts == null ? new TreeMap<>() : new TreeMap<>(failedStarts));
+    }
+
+    /** How many times in a row the members were tried in vain. */
+    public int rounds() {
+        return failedStarts.values().stream().max(Integer::compare).orElse(0);
+    }
+
+    /** The note after a write that replaces {@code before}. */
+    RecoveryNote after(ServiceRecord before, GroupMessage.Write write) {
+        var record = write.record();
+        // A start that failed is written as started, but without an event.
+        if (before.is(STARTING) && record.is(STARTED) && !write.event()) {
+            var failed = new TreeMap<>(failedStarts);
+            failed.merge(record.owner(), 1, Integer::sum);
+            return new RecoveryNote(Intent.RUN, true, failed, fencedAt);
+        }
+        if (before.is(FAILED) && record.is(STOPPED)) {
+            return new RecoveryNote(intent, intent == Intent.RUN, null, fencedAt);
+        }
+        return switch (write.intent()) {
+            case STOP, DISABLE -> new RecoveryNote(write.intent(), false, null, fencedAt);
+            case FENCE -> new RecoveryNote(intent, startDue, failedStarts, record.transition());
+            case UNKNOWN -> record.is(STOPPING) ? new RecoveryNote(Intent.UNKNOWN, startDue, failedStarts, fencedAt)
+                    : in(record);
+            case RUN -> in(record);
+        };
+    }
+
+    /** The note once the service has this record, for whatever purpose. */
+    RecoveryNote in(ServiceRecord record) {
+        if (record.is(STARTED, DISABLED)) {
+            return new RecoveryNote(record.is(STARTED) ? Intent.RUN : Intent.DISABLE, false, null, fencedAt);
+        }
+        return record.is(STARTING) ? new RecoveryNote(Intent.RUN, startDue, failedStarts, fencedAt) : this;
+    }
+}
