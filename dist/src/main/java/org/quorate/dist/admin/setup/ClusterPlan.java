@@ -42,8 +42,8 @@ record ClusterPlan(String name, List<String> nodes) {
         var devices = NewElement.of("fencedevices");
         edit.append(edit.root(), fencing.equals(FencePlan.NONE) ? devices
                 : devices.with(device("fencedevice", fencing.shared()).with("agent", fencing.agent())));
-        edit.append(edit.root(), NewElement.of("rm").with(NewElement.of("failoverdomains"))
-                .with(NewElement.of("resources")));
+        edit.append(edit.root(), NewElement.of("rm").with("stop_failure", "fence")
+                .with(NewElement.of("failoverdomains")).with(NewElement.of("resources")));
 
         byte[] bytes = edit.bytes();
         for (var problem : ClusterValidation.of(ClusterFile.parse(bytes)).problems()) {
