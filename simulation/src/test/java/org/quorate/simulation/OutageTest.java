@@ -1,5 +1,6 @@
 package org.quorate.simulation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -24,8 +25,11 @@ class OutageTest {
 
     private void run(long seed, String fixture, Consumer<Site> trouble) {
         events.clear();
-        Scenario.always(Simulation.of(seed, fixture), fixture.startsWith("two")).eventually(new EveryServiceRuns())
-                .leftToItselfAfter(trouble, new EveryServiceRuns()).run(Duration.ofSeconds(20));
+        // One vote each, so that four nodes can split evenly.
+        var conf = new String(Simulation.resource(fixture), UTF_8).replaceAll(" votes=\"\\d+\"", "");
+        Scenario.always(Simulation.of(seed, seed + " of OutageTest", conf.getBytes(UTF_8)), fixture.startsWith("two"))
+                .eventually(new EveryServiceRuns()).leftToItselfAfter(trouble, new EveryServiceRuns())
+                .run(Duration.ofSeconds(20));
     }
 
     /** Cuts all links between two sets of nodes, and returns what mends them. */
