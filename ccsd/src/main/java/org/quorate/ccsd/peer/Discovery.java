@@ -13,7 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.quorate.api.ccs.CcsProtocol;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,39 +32,70 @@ public final class Discovery implements Closeable {
     private static final byte[] QUESTION = "quorate ccsd?".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] ANSWER = "quorate ccsd!".getBytes(StandardCharsets.US_ASCII);
     private static final int LONGEST = 64;
+    private static final Duration LOOK_AGAIN = Duration.ofSeconds(2);
 
-    private final MulticastSocket socket;
+    /** The indexes of the interfaces on which {@link #socket} has joined the group. */
+    private final Set<Integer> joined = new HashSet<>();
+    private volatile MulticastSocket socket;
+    private volatile boolean closed;
 
     private Discovery(MulticastSocket socket) {
         this.socket = socket;
     }
 
     /**
-     * Answers whoever asks, until it is closed.
+     * Answers whoever asks, also on interfaces that appear later, until it is closed.
      *
      * @throws IOException when the port cannot be had
      */
     public static Discovery answering() throws IOException {
-        var socket = new MulticastSocket(CcsProtocol.DISCOVERY_PORT);
-        for (var device : devices()) {
-            try {
-                socket.joinGroup(new InetSocketAddress(GROUP, CcsProtocol.DISCOVERY_PORT), device);
-            } catch (IOException without) {
-                LOG.debug("{}: no multicast: {}", device.getName(), without.getMessage());
-            }
-        }
-        var discovery = new Discovery(socket);
+        var discovery = new Discovery(open());
+        discovery.followInterfaces();
         Thread.ofVirtual().name("discovery").start(discovery::answer);
         return discovery;
     }
 
-    private void answer() {
-        while (!socket.isClosed()) {
+    private static MulticastSocket open() throws IOException {
+        var socket = new MulticastSocket(CcsProtocol.DISCOVERY_PORT);
+        socket.setSoTimeout(Math.toIntExact(LOOK_AGAIN.toMillis()));
+        return socket;
+    }
+
+    private synchronized void followInterfaces() throws IOException {
+        var devices = devices();
+        if (!closed && !devices.stream().map(NetworkInterface::getIndex).toList().containsAll(joined)) {
+            // A socket cannot leave the group on an interface that is gone, nor join it on a new one of the same name.
+            var old = socket;
+            socket = open();
+            old.close();
+            joined.clear();
+        }
+        for (var device : devices) {
             try {
+                if (!joined.contains(device.getIndex())) {
+                    socket.joinGroup(new InetSocketAddress(GROUP, CcsProtocol.DISCOVERY_PORT), device);
+                    joined.add(device.getIndex());
+                }
+            } catch (IOException without) {
+                LOG.trace("{}: no multicast: {}", device.getName(), without.getMessage());
+            }
+        }
+    }
+
+    private void answer() {
+        long looked = System.nanoTime();
+        while (!closed) {
+            try {
+                if (System.nanoTime() - looked >= LOOK_AGAIN.toNanos()) {
+                    looked = System.nanoTime();
+                    followInterfaces();
+                }
                 var asked = receive(socket);
                 if (is(asked, QUESTION)) {
                     socket.send(new DatagramPacket(ANSWER, ANSWER.length, asked.getSocketAddress()));
                 }
+            } catch (SocketTimeoutException quiet) {
+                LOG.trace("discovery: nobody has asked");
             } catch (IOException failed) {
                 LOG.debug("discovery: {}", failed.getMessage());
             }
@@ -117,7 +150,8 @@ public final class Discovery implements Closeable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        closed = true;
         socket.close();
     }
 }

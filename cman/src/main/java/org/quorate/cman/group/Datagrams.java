@@ -23,6 +23,7 @@ import org.jgroups.protocols.UDP;
 import org.jgroups.stack.IpAddress;
 import org.jgroups.util.MaxOneThreadPerSender;
 import org.jgroups.util.MessageBatch;
+import org.jgroups.util.Util;
 import org.quorate.config.network.Transport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,8 +60,10 @@ final class Datagrams extends UDP {
     private boolean toldOfBuffers;
     /** As it was last seen. */
     private volatile Link link;
-    /** Index of the interface on which multicasts are heard. */
+    /** Index of the interface on which multicasts are heard; 0 once that is gone. */
     private volatile int listening;
+    /** Whether the last attempt to listen on a new interface failed; only the first of a series is a warning. */
+    private volatile boolean deaf;
     /** The subnet's own, for transport udpb; null for others. */
     private InetAddress broadcast;
     /** Whether the last datagram to all was sent; only the first of a series of failures is a warning. */
@@ -138,9 +141,17 @@ final class Datagrams extends UDP {
     private void lookAtLink() {
         var before = link;
         link = Link.of(settings.source());
-        if (link.equals(before)) {
-            return;
+        if (!link.equals(before)) {
+            logLink();
         }
+        if (link.index() == 0) {
+            listening = 0;
+        } else if (settings.transport() == Transport.UDP && link.up() && link.index() != listening) {
+            listenAgain();
+        }
+    }
+
+    private void logLink() {
         var address = settings.source().getHostAddress();
         if (link.index() == 0) {
             LOG.warn("no interface has the address {} any more: this node cannot receive heartbeats", address);
@@ -148,21 +159,41 @@ final class Datagrams extends UDP {
             LOG.warn("the interface with {} has no link: this node cannot receive heartbeats", address);
         } else {
             LOG.info("the interface with {} has its link again", address);
-            if (settings.transport() == Transport.UDP && link.index() != listening) {
-                listenAgain();
-            }
         }
     }
 
-    /** An interface that was removed and made anew does not know who listened on the old one. */
-    private void listenAgain() {
+    /**
+     * Joins the group on an interface that was created anew. That takes a new socket: Java counts the old one as a
+     * member on any interface of the same name and address, and the kernel refuses to drop that membership.
+     */
+    private synchronized void listenAgain() {
+        if (mcast_sock == null) {
+            return;
+        }
+        MulticastSocket fresh = null;
         try {
             var device = NetworkInterface.getByInetAddress(settings.source());
-            mcast_sock.joinGroup(mcast_addr.getSocketAddress(), device);
+            if (device == null) {
+                return;
+            }
+            fresh = Util.createMulticastSocket(getSocketFactory(), "heartbeats", settings.group(), settings.port(),
+                    log);
+            setBufferSize(fresh, SOCKET_BYTES, SOCKET_BYTES);
+            fresh.joinGroup(mcast_addr.getSocketAddress(), device);
             sock.setNetworkInterface(device);
+            stopMcastReceiverThreads();
+            mcast_sock.close();
+            mcast_sock = fresh;
+            mcast_receivers = createReceivers(1, fresh, "multicast receiver");
+            startMcastReceiverThreads();
             listening = device.getIndex();
+            deaf = false;
+            LOG.info("listening to {} on {} again", settings.group().getHostAddress(), device.getName());
         } catch (IOException failed) {
-            LOG.warn("cannot listen to {} again: {}", settings.group().getHostAddress(), failed.getMessage());
+            Util.close(fresh);
+            LOG.atLevel(deaf ? Level.DEBUG : Level.WARN).log("cannot listen to {} again: {}; retrying every second",
+                    settings.group().getHostAddress(), failed.getMessage());
+            deaf = true;
         }
     }
 
@@ -184,11 +215,11 @@ final class Datagrams extends UDP {
     }
 
     @Override
-    protected void destroySockets() {
+    protected synchronized void destroySockets() {
+        // JGroups would first leave the group, which fails with an AssertionError if the interface is gone.
+        Util.close(mcast_sock);
+        mcast_sock = null;
         super.destroySockets();
-        if (mcast_sock != null) {
-            mcast_sock.close();
-        }
     }
 
     @Override
