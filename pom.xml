@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Quorate</name>
   <description>High-availability cluster suite for Linux, compatible with Red Hat Cluster Suite</description>

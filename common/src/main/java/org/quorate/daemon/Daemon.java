@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Daemon {
     /** Released with every version. */
-    public static final String VERSION = "0.2.0";
+    public static final String VERSION = "0.3.0";
 
     private static final String HELP = """
             Usage: %s [options]
