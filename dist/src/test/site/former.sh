@@ -1,6 +1,6 @@
 #!/bin/sh
-# Makes the installed tree of an earlier commit from git's history, to upgrade from; without start-up caches. The
-# libraries are today's.
+# Makes the installed tree of an earlier commit from git's history, to upgrade from; without start-up caches. 0.1.0
+# is compiled directly, with today's libraries, which is quicker than its own build.
 #
 #   former.sh SOURCE-TREE COMMIT FOLDER      the tree is FOLDER/dist/target/root; 3: the history here does not reach so far
 set -eu
@@ -13,6 +13,13 @@ git cat-file -e "$commit^{commit}" 2>/dev/null || exit 3
 rm -rf "$folder"
 mkdir -p "$folder"
 git archive "$commit" | tar -xf - -C "$folder"
+# From 0.2.0 on, the tree needs a jar for each module.
+if [ -d "$folder/conga" ]; then
+    (cd "$folder" && mvn -B -q -T 2 -Dmaven.test.skip -Dcheckstyle.skip -Dquorate.quick -Dquorate.caches=no \
+        -pl dist -am package)
+    : > "$folder/whole"
+    exit
+fi
 java=$(sh "$source/dist/src/main/package/java.sh" "$source/dist/src/main/tree/usr/lib/quorate/launch")
 target=$folder/dist/target
 mkdir -p "$target/lib" "$target/classes"

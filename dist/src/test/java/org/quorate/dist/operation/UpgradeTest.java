@@ -18,11 +18,11 @@ import org.quorate.dist.kit.Packages;
 import org.quorate.dist.kit.Page;
 import org.quorate.dist.site.Blade;
 
-/** Three nodes of the version before are brought to this one, one after the other, by docs/upgrade.md. */
+/** Three nodes of an earlier release are brought to this one, one after the other, by docs/upgrade.md. */
 @Tag("alone")
 class UpgradeTest {
-    /** The last commit whose nodes may still be in a cluster. */
-    private static final String BEFORE = "0f321f5";
+    private static final String RELEASE_0_1 = "0f321f5";
+    private static final String RELEASE_0_2 = "3aa7ea56";
     private static final int TOO_SHORT = 3;
 
     @TempDir
@@ -39,8 +39,23 @@ class UpgradeTest {
     }
 
     @Test
-    void nodesAreUpgradedOneByOneAndTheServiceMovesOnce() throws Exception {
-        Path before = former();
+    void upgradesTheFirstReleaseNodeByNode() throws Exception {
+        start(former());
+
+        assertThat(machines.sh(machines.owner(), "! dpkg --unpack /usr/src/quorate/quorate_*.deb 2>&1"))
+                .contains("daemons of 0.1.0 are running");
+        upgradeAll();
+    }
+
+    @Test
+    @Tag("nightly")
+    void upgradesTheSecondReleaseNodeByNode() throws Exception {
+        start(release(RELEASE_0_2));
+
+        upgradeAll();
+    }
+
+    private void start(Path before) throws Exception {
         machines = Machines.bootDebian(folder, 3);
         for (Blade machine : machines.all()) {
             machines.install(before, machine);
@@ -51,10 +66,11 @@ class UpgradeTest {
         machines.everywhere("for s in ccsd cman fenced rgmanager; do /etc/init.d/$s start || exit; done");
         Blade owner = machines.owner();
         machines.await("all manage services", () -> managers(owner) == 3);
+    }
 
-        assertThat(machines.sh(owner, "! dpkg --unpack /usr/src/quorate/quorate_*.deb 2>&1"))
-                .contains("daemons of 0.1.0 are running");
-
+    /** The service moves only when its node is upgraded, and nobody is fenced. */
+    private void upgradeAll() throws Exception {
+        Blade owner = machines.owner();
         List<Blade> order = new ArrayList<>(machines.all());
         order.remove(owner);
         order.add(owner);
@@ -102,19 +118,24 @@ class UpgradeTest {
         return asked.run("clustat", "-x").out().lines().filter(line -> line.contains(" rgmanager=\"1\"")).count();
     }
 
-    /** The tree of the last release. */
+    /** The tree of release 0.1.0. */
     static Path former() throws Exception {
-        String given = System.getProperty("quorate.former");
+        return release(RELEASE_0_1);
+    }
+
+    /** The tree of a release; {@code -Dquorate.former.COMMIT} names one that is built already. */
+    private static Path release(String commit) throws Exception {
+        String given = System.getProperty("quorate.former." + commit);
         if (given != null) {
             return Path.of(given);
         }
         Path target = Build.HOME.resolve("dist/target");
         assumeTrue(Files.isDirectory(target.resolve("lib")), "needs the libraries, which the phase package gathers");
-        Path folder = target.resolve("former-" + BEFORE);
+        Path folder = target.resolve("former-" + commit);
         int status = new ProcessBuilder("sh", Build.HOME.resolve("dist/src/test/site/former.sh").toString(),
-                Build.HOME.toString(), BEFORE, folder.toString()).redirectErrorStream(true)
+                Build.HOME.toString(), commit, folder.toString()).redirectErrorStream(true)
                 .redirectOutput(target.resolve("former.log").toFile()).start().waitFor();
-        assumeTrue(status != TOO_SHORT, "needs git's history back to " + BEFORE + ": git fetch --unshallow");
+        assumeTrue(status != TOO_SHORT, "needs git's history back to " + commit + ": git fetch --unshallow");
         assertThat(status).as("see %s/former.log", target).isZero();
         return folder.resolve("dist/target/root");
     }
