@@ -49,7 +49,7 @@ public final class ClusterReader {
         boolean quorumDisk = cluster.child("quorumd").element().isPresent();
         Section clusternodes = clusternodes();
         List<NodeConfig> nodes = new NodesReader(clusternodes, fencing, quorumDisk).read();
-        TotemConfig totem = TotemConfig.of(cluster.child("totem"), nodes);
+        TotemConfig totem = TotemConfig.of(cluster.child("totem"));
         Section cman = cluster.child("cman");
         CmanConfig cmanConfig = CmanConfig.of(cman, name, nodes, totem, QuorumDiskConfig.votes(root, nodes.size()));
         if (cman.has("nodename")) {

@@ -6,7 +6,6 @@ import static org.quorate.config.xml.Problem.Severity.WARNING;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import org.quorate.config.network.AltName;
 import org.quorate.config.network.ClusterId;
 import org.quorate.config.network.MulticastConfig;
 import org.quorate.config.network.Transport;
+import org.quorate.config.schema.SchemaSection;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Range;
 import org.quorate.config.xml.Section;
@@ -30,20 +30,12 @@ import org.quorate.config.xml.Section;
  * @param clusterId            as written, else of the cluster's name
  * @param keyfile              file with the key of the cluster, if another than the usual
  * @param quorumDevPoll        a quorum device silent for so long is lost; the token timeout unless written
- * @param shutdownTimeout      how long a leave waits for those who have a say; 5000 ms
- * @param ccsdPoll             how often to look whether other nodes have the new version; 1000 ms
- * @param startupConfigTimeout how long to wait at start for a node's newer version; 0 s
- * @param maxQueued            most events queued for one client; 128
- * @param disallowed           whether a node that comes back with state is marked, not killed
- * @param upgrading            whether a rolling upgrade from the previous generation goes on
- * @param debugMask            parts to debug
- * @param disableOpenais       whether the extra openais services stay out; nothing here uses them
+ * @param shutdownTimeout      how long a leave waits for those who have a say
  * @param waitForAll           whether nodes that start are quorate only once all have been together
  */
 public record CmanConfig(int expectedVotes, boolean twoNode, Transport transport, MulticastConfig multicast,
         MulticastConfig altMulticast, ClusterId clusterId, Optional<String> keyfile, Duration quorumDevPoll,
-        Duration shutdownTimeout, Duration ccsdPoll, Duration startupConfigTimeout, int maxQueued, boolean disallowed,
-        boolean upgrading, int debugMask, boolean disableOpenais, boolean waitForAll) {
+        Duration shutdownTimeout, boolean waitForAll) {
     private static final int PORT = 5405;
     private static final int ALT_BROADCAST_PORT = 5407;
     private static final InetAddress EVERYBODY = InetAddress.ofLiteral("255.255.255.255");
@@ -59,19 +51,17 @@ public record CmanConfig(int expectedVotes, boolean twoNode, Transport transport
         MulticastConfig ring0 = ring0(cman, nodes);
         MulticastConfig ring1 = MulticastConfig.of(cman.child("altmulticast"),
                 transport == Transport.UDPB ? ALT_BROADCAST_PORT : PORT, ring0.ttl());
-        boolean twoNode = cman.flag("two_node", false);
+        SchemaSection values = SchemaSection.of(cman);
+        boolean twoNode = values.flag("two_node");
+        values.check("ccsd_poll", "startup_config_timeout", "max_queued", "disallowed", "debug_mask",
+                "disable_openais");
         int allVotes = nodes.stream().mapToInt(NodeConfig::votes).sum() + diskVotes;
         return new CmanConfig(
                 cman.number("expected_votes", twoNode ? 1 : allVotes,
                         Range.POSITIVE.codes("expected-votes", "expected-votes-range")),
                 twoNode, transport, ring0, ring1, clusterId(cman, clusterName, upgrading), cman.text("keyfile"),
-                cman.time("quorum_dev_poll", totem.token(), ChronoUnit.MILLIS),
-                cman.time("shutdown_timeout", Duration.ofMillis(5000), ChronoUnit.MILLIS),
-                cman.time("ccsd_poll", Duration.ofMillis(1000), ChronoUnit.MILLIS),
-                cman.time("startup_config_timeout", Duration.ZERO, ChronoUnit.SECONDS),
-                cman.number("max_queued", 128, Range.POSITIVE), cman.flag("disallowed", false), upgrading,
-                cman.number("debug_mask", 0, Range.ANY), cman.flag("disable_openais", false),
-                cman.flag("wait_for_all", false));
+                values.time("quorum_dev_poll", totem.token()), values.time("shutdown_timeout"),
+                values.flag("wait_for_all"));
     }
 
     private static Transport transport(Section cman) {

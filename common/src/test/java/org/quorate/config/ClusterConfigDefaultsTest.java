@@ -16,7 +16,6 @@ import org.quorate.config.logging.LogPriority;
 import org.quorate.config.logging.LogSettings;
 import org.quorate.config.network.ClusterId;
 import org.quorate.config.network.MulticastConfig;
-import org.quorate.config.network.RrpMode;
 import org.quorate.config.network.Transport;
 
 /** Every default of the configuration, so that none changes unnoticed. */
@@ -35,8 +34,7 @@ class ClusterConfigDefaultsTest {
     void cmanHasItsDefaults() {
         MulticastConfig ring = new MulticastConfig(Optional.empty(), 5405, 1);
         assertThat(config.cman()).isEqualTo(new CmanConfig(2, false, Transport.UDP, ring, ring, new ClusterId(26777),
-                Optional.empty(), Duration.ofMillis(10000), Duration.ofMillis(5000), Duration.ofMillis(1000),
-                Duration.ZERO, 128, false, false, 0, false, false));
+                Optional.empty(), Duration.ofMillis(10000), Duration.ofMillis(5000), false));
     }
 
     @Test
@@ -52,16 +50,7 @@ class ClusterConfigDefaultsTest {
 
     @Test
     void totemHasItsDefaults() {
-        assertThat(config.totem()).isEqualTo(new TotemConfig(Duration.ofMillis(10000), false, Duration.ofMillis(60),
-                Duration.ofMillis(2000), 2500, 20, 30, 5, 1500, 50, 17, RrpMode.NONE, 3, 30, Duration.ofMillis(2000),
-                Duration.ofMillis(1000), true, Optional.empty()));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"2, 10000, 2000", "2, 5000, 1000", "2, 300, 200", "1, 300, 200", "3, 300, 2300", "3, 10000, 12000"})
-    void consensusFollowsFromTokenAndNodes(int nodes, int token, int consensus) {
-        assertThat(read(nodes, "<totem token='" + token + "'/>").totem().consensus())
-                .isEqualTo(Duration.ofMillis(consensus));
+        assertThat(config.totem()).isEqualTo(new TotemConfig(Duration.ofMillis(10000), false, true, Optional.empty()));
     }
 
     @Test
@@ -74,15 +63,13 @@ class ClusterConfigDefaultsTest {
 
     @Test
     void fencingHasItsDefaults() {
-        assertThat(config.fence()).isEqualTo(new FenceConfig(Duration.ofSeconds(6), Duration.ZERO, false, false,
-                "/var/run/cluster/fenced_override", Duration.ofSeconds(3), Duration.ofSeconds(5),
-                Duration.ofSeconds(5)));
+        assertThat(config.fence()).isEqualTo(new FenceConfig(Duration.ofSeconds(6), Duration.ZERO, false,
+                "/var/run/cluster/fenced_override", Duration.ofSeconds(3), Duration.ofSeconds(5)));
     }
 
     @Test
     void theLockManagerHasItsDefaults() {
-        assertThat(config.dlm()).isEqualTo(new DlmConfig(DlmConfig.Protocol.DETECT, Duration.ofSeconds(5), false, true,
-                false, false, true, true, false, 0, Duration.ofSeconds(10), 10, Duration.ofSeconds(10), List.of()));
+        assertThat(config.dlm()).isEqualTo(new DlmConfig(Duration.ofSeconds(5), false));
     }
 
     @Test

@@ -23,7 +23,6 @@ import org.quorate.config.network.AltName;
 import org.quorate.config.network.ClusterId;
 import org.quorate.config.network.MulticastConfig;
 import org.quorate.config.network.NodeMulticast;
-import org.quorate.config.network.RrpMode;
 import org.quorate.config.network.Transport;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Setting;
@@ -48,14 +47,12 @@ class ClusterConfigTest {
         assertThat(full.cman()).isEqualTo(new CmanConfig(6, false, Transport.UDP,
                 new MulticastConfig(address("239.1.2.3"), 5407, 2), new MulticastConfig(address("239.1.2.4"), 5411, 3),
                 new ClusterId(77), Optional.of("/etc/cluster/key"), Duration.ofSeconds(20), Duration.ofSeconds(6),
-                Duration.ofSeconds(2), Duration.ofSeconds(10), 64, true, true, 3, true, true));
+                true));
     }
 
     @Test
     void totemIsRead() {
-        assertThat(full.totem()).isEqualTo(new TotemConfig(Duration.ofSeconds(20), true, Duration.ofMillis(70),
-                Duration.ofMillis(5000), 2501, 21, 31, 6, 9000, 51, 18, RrpMode.ACTIVE, 4, 41, Duration.ofMillis(2001),
-                Duration.ofMillis(1001), false, Optional.of("/key")));
+        assertThat(full.totem()).isEqualTo(new TotemConfig(Duration.ofSeconds(20), true, false, Optional.of("/key")));
     }
 
     @Test
@@ -84,16 +81,13 @@ class ClusterConfigTest {
 
     @Test
     void fencingIsRead() {
-        assertThat(full.fence()).isEqualTo(new FenceConfig(Duration.ofSeconds(3), Duration.ofSeconds(4), true, true,
-                "/run/o", Duration.ofSeconds(7), Duration.ofSeconds(8), Duration.ofSeconds(9)));
+        assertThat(full.fence()).isEqualTo(new FenceConfig(Duration.ofSeconds(3), Duration.ofSeconds(4), true,
+                "/run/o", Duration.ofSeconds(7), Duration.ofSeconds(9)));
     }
 
     @Test
-    void theLockManagerIsReadAlsoWhereRhel5HadItsSettings() {
-        assertThat(full.dlm()).isEqualTo(new DlmConfig(DlmConfig.Protocol.SCTP, Duration.ofSeconds(6), true, false,
-                true, true, false, false, true, 100, Duration.ofMillis(1), 2, Duration.ofMillis(3),
-                List.of(new LockspaceConfig("archive", true, List.of(new LockspaceConfig.Master("n1", 2),
-                        new LockspaceConfig.Master("n2", 1))))));
+    void theLockManagerIsRead() {
+        assertThat(full.dlm()).isEqualTo(new DlmConfig(Duration.ofSeconds(6), true));
     }
 
     @Test
