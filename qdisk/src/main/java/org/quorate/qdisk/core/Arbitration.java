@@ -30,7 +30,7 @@ record Arbitration(StatusBlock own, List<StatusBlock> others, List<StatusBlock> 
         return !isQuorateElsewhere() && candidates.stream()
                 .filter(other -> !isQuorateWithout(other.network().partition()))
                 .noneMatch(other -> {
-                    int order = BETTER.compare(rank(other, other.network().partition()), ownRank);
+                    int order = BETTER.compare(rank(other, partitionOf(other)), ownRank);
                     return order > 0 || order == 0 && other.node().compareTo(own.node()) < 0;
                 });
     }
@@ -52,7 +52,7 @@ record Arbitration(StatusBlock own, List<StatusBlock> others, List<StatusBlock> 
 
     private Stream<StatusBlock> rivals() {
         return candidates.stream().filter(other -> !partition().has(other.node())).filter(other -> {
-            var theirs = other.network().partition().without(partition());
+            var theirs = partitionOf(other).without(partition());
             return !isQuorateWithout(theirs) && BETTER.compare(rank(other, theirs), rank(own, partition())) > 0;
         });
     }
@@ -72,7 +72,17 @@ record Arbitration(StatusBlock own, List<StatusBlock> others, List<StatusBlock> 
     }
 
     private NodeSet partition() {
-        return own.network().partition();
+        return partitionOf(own);
+    }
+
+    /**
+     * A node's partition without the nodes that say that they have lost it. A node that is not heard still hears all
+     * others, and would otherwise outrank them with their own votes.
+     */
+    private NodeSet partitionOf(StatusBlock speaker) {
+        var lostIt = withOwn(candidates).filter(block -> !block.node().equals(speaker.node())
+                && !block.network().partition().has(speaker.node())).map(StatusBlock::node).toList();
+        return speaker.network().partition().without(NodeSet.of(lostIt));
     }
 
     private Stream<StatusBlock> withOwn(List<StatusBlock> blocks) {
