@@ -1,14 +1,11 @@
 package org.quorate.simulation;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.List;
 import org.quorate.simulation.fault.Commands;
 import org.quorate.simulation.fault.Degradations;
 import org.quorate.simulation.fault.DiskFaults;
 import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.Faults;
-import org.quorate.simulation.invariant.OneDiskMaster;
 import org.quorate.time.Chance;
 
 /** The simulator's clusters with a quorum disk added. */
@@ -35,10 +32,27 @@ final class QuorumDiskScenario {
 
     /** A cluster whose {@code quorumd} has these attributes, with all invariants. */
     static Simulation withoutFaults(long seed, String fixture, String attributes) {
-        var text = new String(Simulation.resource(fixture), UTF_8).replaceFirst("<cman[^>]*/>", "<cman/>")
-                .replaceFirst("<totem[^>]*/>", "<quorumd label='sim' " + attributes
-                        + "><heuristic program='vital' score='2'/><heuristic program='minor'/></quorumd>");
-        return Scenario.always(Simulation.of(seed, seed + " --qdisk", text.getBytes(UTF_8)), false)
-                .always(new OneDiskMaster()).eventually(new EveryServiceRuns());
+        var text = withDisk(Simulation.text(fixture), "<quorumd label='sim' " + attributes
+                + "><heuristic program='vital' score='2'/><heuristic program='minor'/></quorumd>");
+        return Scenario.checked(seed, " --qdisk", text).eventually(new EveryServiceRuns());
+    }
+
+    /**
+     * This cluster.conf, with a quorum disk for a fifth of the seeds: 8 to 11, 28 to 31 and so on. It is that of
+     * qdisk(5)'s example: default settings and one heuristic, which pings the router.
+     */
+    static String forSomeSeeds(long seed, String conf) {
+        // The lowest two bits choose the number of nodes.
+        return Math.floorMod(seed >> 2, 5) != 2 ? conf
+                : withDisk(conf, "<quorumd label='sim'><heuristic program='ping'/></quorumd>");
+    }
+
+    static String withDefaultDisk(String conf) {
+        return withDisk(conf, "<quorumd label='sim'/>");
+    }
+
+    /** The disk replaces two-node mode, and needs the default token timeout. */
+    private static String withDisk(String conf, String quorumd) {
+        return conf.replaceFirst("<cman[^>]*/>", "<cman/>").replaceFirst("<totem[^>]*/>", quorumd);
     }
 }

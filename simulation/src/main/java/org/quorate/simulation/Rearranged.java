@@ -1,7 +1,5 @@
 package org.quorate.simulation;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -11,18 +9,12 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.config.ClusterConfig;
-import org.quorate.simulation.daemon.ServiceLocks;
 import org.quorate.simulation.daemon.Site;
 import org.quorate.simulation.draft.Rearrangement;
 import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.Faults;
-import org.quorate.simulation.invariant.FencedBeforeRecovered;
 import org.quorate.simulation.invariant.FrozenIsLeftAlone;
 import org.quorate.simulation.invariant.Invariant;
-import org.quorate.simulation.invariant.NoTwoHolders;
-import org.quorate.simulation.invariant.NoTwoOwners;
-import org.quorate.simulation.invariant.OneQuorum;
-import org.quorate.simulation.invariant.OneResourceOneNode;
 import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Chance;
 import org.quorate.time.Moment;
@@ -37,26 +29,15 @@ public final class Rearranged {
     public static Simulation of(long seed) {
         var chance = Chance.of(~seed);
         var fixture = chance.oneOf(List.of("three-nodes.conf", "four-nodes.conf"));
-        var text = read(fixture);
+        var text = Scenario.conf(seed, fixture);
         var arrangement = new Rearrangement(chance,
-                chance.permille(250) ? text.replace("<rm ", "<rm central_processing=\"1\" ") : text);
-        var one = new OneResourceOneNode();
+                chance.permille(250) ? Scenario.centrally(text) : text);
         var frozen = new Frozen();
-        return Simulation.of(seed, seed + " --rearranged", arrangement.document())
-                .with(site -> one.sharing(site::isShared)).with(frozen::watch)
+        return Scenario.checked(seed, " --rearranged", new String(arrangement.document(), StandardCharsets.UTF_8))
+                .with(frozen::watch)
                 .with(site -> seeToOldNames(site, arrangement))
                 .faults(Faults.all()).faults(List.of(freezes(), edits(arrangement, chance.branch())))
-                .always(new NoTwoOwners(), one, frozen, new NoTwoHolders(),
-                        new FencedBeforeRecovered(ServiceLocks::resourceOf), new OneQuorum(false))
-                .eventually(new EveryServiceRuns());
-    }
-
-    static String read(String fixture) {
-        try (var in = Rearranged.class.getResourceAsStream(fixture)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+                .always(frozen).eventually(new EveryServiceRuns());
     }
 
     /** Known as soon as there is a site. */

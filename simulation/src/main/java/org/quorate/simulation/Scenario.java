@@ -1,5 +1,7 @@
 package org.quorate.simulation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.time.Duration;
 import java.util.List;
 import org.quorate.config.ClusterConfig;
@@ -13,11 +15,14 @@ import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.FaultContext;
 import org.quorate.simulation.fault.Faults;
 import org.quorate.simulation.fault.MovingNodes;
+import org.quorate.simulation.invariant.AgreedEpochs;
 import org.quorate.simulation.invariant.CutOffByMore;
 import org.quorate.simulation.invariant.FencedBeforeRecovered;
 import org.quorate.simulation.invariant.FencedByRight;
+import org.quorate.simulation.invariant.MemberOrVictim;
 import org.quorate.simulation.invariant.NoTwoHolders;
 import org.quorate.simulation.invariant.NoTwoOwners;
+import org.quorate.simulation.invariant.OneDiskMaster;
 import org.quorate.simulation.invariant.OneQuorum;
 import org.quorate.simulation.invariant.OneResourceOneNode;
 import org.quorate.simulation.invariant.QuorumKept;
@@ -42,14 +47,25 @@ public final class Scenario {
 
     /** The seed chooses among the configurations that come with the simulator. */
     public static Simulation of(long seed) {
-        var fixture = fixture(seed);
-        return complete(Simulation.of(seed, fixture), fixture.startsWith("two"));
+        return complete(seed, "", conf(seed));
     }
 
     /** The same, with one member that decides about all services. */
     public static Simulation central(long seed) {
-        var fixture = fixture(seed);
-        return complete(Simulation.central(seed, fixture), fixture.startsWith("two"));
+        return complete(seed, " --central", centrally(conf(seed)));
+    }
+
+    static String centrally(String conf) {
+        return conf.replace("<rm ", "<rm central_processing=\"1\" ");
+    }
+
+    private static String conf(long seed) {
+        return conf(seed, fixture(seed));
+    }
+
+    /** The text of a fixture; some seeds add a quorum disk. */
+    static String conf(long seed, String fixture) {
+        return QuorumDiskScenario.forSomeSeeds(seed, Simulation.text(fixture));
     }
 
     static String fixture(long seed) {
@@ -58,8 +74,7 @@ public final class Scenario {
 
     /** A given configuration. */
     public static Simulation of(long seed, String name, byte[] clusterConf) {
-        boolean twoNode = ClusterConfig.read(clusterConf).config().orElseThrow().cman().twoNode();
-        return complete(Simulation.of(seed, seed + " --conf " + name, clusterConf), twoNode);
+        return complete(Simulation.of(seed, seed + " --conf " + name, clusterConf));
     }
 
     /** Everything drawn from the seed: the configuration, what becomes of it, and where services have to end. */
@@ -69,8 +84,8 @@ public final class Scenario {
         var policy = new EveryServiceWhereItsPolicySays();
         var remains = new NothingElseRuns();
         var wishes = new AdministrativeHolds();
-        return always(Simulation.of(seed, seed + " --random", configuration.document()), configuration.isTwoNode())
-                .faults(Faults.all()).faults(Faults.ofServices()).faults(List.of(edits(configuration)))
+        return checked(seed, " --random", document(seed, configuration))
+                .faults(Faults.all()).faults(Faults.ofServices()).faults(List.of(edits(seed, configuration)))
                 .with(policy::watch).with(remains::watch)
                 .servicesLeftAlone().eventually(policy, remains, wishes)
                 .afterwards(site -> policy.restartOne(site, chance, wishes))
@@ -84,10 +99,13 @@ public final class Scenario {
 
     /** The same with some kinds of defects alone. */
     static Simulation lasting(long seed, List<Defect> kinds) {
-        var fixture = fixture(seed);
+        return lasting(seed, conf(seed), kinds);
+    }
+
+    static Simulation lasting(long seed, String conf, List<Defect> kinds) {
         var minority = new Minority(Chance.of(~seed), kinds);
         var others = new TheOthersGoOn(minority);
-        return always(Simulation.of(seed, fixture).replayedBy(seed + " --lasting"), fixture.startsWith("two"))
+        return checked(seed, " --lasting", conf)
                 .with(others::watch).eventually(new EveryServiceRuns())
                 .leftToItselfAfter(site -> {
                     minority.breakDown(site);
@@ -97,29 +115,24 @@ public final class Scenario {
 
     /** Machines that grow old: slow, hesitating, forgetful and walled in; their fence devices answer at once. */
     public static Simulation worn(long seed) {
-        var fixture = fixture(seed);
-        return complete(Simulation.of(seed, fixture).replayedBy(seed + " --worn"), fixture.startsWith("two"))
+        return complete(seed, " --worn", conf(seed))
                 .with(site -> site.fences().answerAtOnce()).faults(Degradations.all());
     }
 
     /** People who use {@code cman_tool}, also at the wrong moment. */
     public static Simulation commanded(long seed) {
-        var fixture = fixture(seed);
-        return complete(Simulation.of(seed, fixture).replayedBy(seed + " --commanded"), fixture.startsWith("two"))
-                .faults(Commands.all());
+        return complete(seed, " --commanded", conf(seed)).faults(Commands.all());
     }
 
     /** Administrators run {@code fence_node} in the middle of all other faults. */
     public static Simulation manual(long seed) {
-        var fixture = fixture(seed);
-        return complete(Simulation.of(seed, fixture).replayedBy(seed + " --manual"), fixture.startsWith("two"))
-                .faults(Commands.fenceNode());
+        return complete(seed, " --manual", conf(seed)).faults(Commands.fenceNode());
     }
 
     /** Quorum moves from one partition to another with nodes that reboot, while fencing mostly fails. */
     public static Simulation shifting(long seed) {
         var fixture = seed % 4 == 0 ? "five-nodes.conf" : "three-nodes.conf";
-        return always(Simulation.of(seed, fixture).replayedBy(seed + " --shifting"), false)
+        return checked(seed, " --shifting", conf(seed, fixture))
                 .faults(Faults.noFencing(), MovingNodes.fault(), Faults.shutDowns().oftener(6), Faults.pauses())
                 .eventually(new EveryServiceRuns());
     }
@@ -128,9 +141,9 @@ public final class Scenario {
     public static Simulation updated(long seed) {
         var chance = Chance.of(~seed);
         var services = new Rearrangement(chance,
-                Rearranged.read(chance.oneOf(List.of("four-nodes.conf", "five-nodes.conf"))));
+                conf(seed, chance.oneOf(List.of("four-nodes.conf", "five-nodes.conf"))));
         var updates = new LiveUpdates(services, chance.branch());
-        return complete(Simulation.of(seed, seed + " --updated", services.document()), false)
+        return complete(Simulation.of(seed, seed + " --updated", services.document()))
                 .with(site -> {
                     var time = Duration.ofMinutes(MINUTES);
                     updates.install(site, time);
@@ -142,25 +155,45 @@ public final class Scenario {
                 .always(_ -> updates.broken()).eventually(_ -> updates.missing());
     }
 
-    private static Fault edits(RandomConfiguration configuration) {
+    private static Fault edits(long seed, RandomConfiguration configuration) {
         return new Fault("edit", Duration.ofSeconds(40), scene -> {
             configuration.edit();
-            scene.site().update(ClusterConfig.read(configuration.document()).config().orElseThrow());
+            scene.site().update(ClusterConfig.read(document(seed, configuration).getBytes(UTF_8)).config()
+                    .orElseThrow());
         });
     }
 
-    private static Simulation complete(Simulation simulation, boolean twoNode) {
-        return always(simulation, twoNode).faults(Faults.all()).eventually(new EveryServiceRuns());
+    private static String document(long seed, RandomConfiguration configuration) {
+        return QuorumDiskScenario.forSomeSeeds(seed, new String(configuration.document(), UTF_8));
+    }
+
+    private static Simulation complete(long seed, String option, String conf) {
+        return complete(Simulation.of(seed, seed + option, conf.getBytes(UTF_8)));
+    }
+
+    private static Simulation complete(Simulation simulation) {
+        return always(simulation, simulation.config().cman().twoNode()).faults(Faults.all())
+                .eventually(new EveryServiceRuns());
+    }
+
+    /**
+     * A cluster with all invariants and no faults.
+     *
+     * @param option what selects this scenario in {@link ClusterSim}, with a leading space
+     */
+    static Simulation checked(long seed, String option, String conf) {
+        var simulation = Simulation.of(seed, seed + option, conf.getBytes(UTF_8));
+        return always(simulation, simulation.config().cman().twoNode());
     }
 
     static Simulation always(Simulation simulation, boolean twoNode) {
-        var cuts = new CutOffByMore(twoNode);
+        var cuts = new CutOffByMore(twoNode, simulation.config().totem().token());
         var quorum = new OneQuorum(twoNode);
         var one = new OneResourceOneNode();
         return simulation.with(site -> cuts.watch(site.world())).with(site -> one.sharing(site::isShared))
                 .with(site -> quorum.watch(site.world()))
                 .always(cuts, one, new NoTwoOwners(), new NoTwoHolders(),
-                        new FencedBeforeRecovered(ServiceLocks::resourceOf), new FencedByRight(),
-                        quorum, new QuorumKept());
+                        new FencedBeforeRecovered(ServiceLocks::resourceOf), new FencedByRight(), new AgreedEpochs(),
+                        quorum, new QuorumKept(), new MemberOrVictim(), new OneDiskMaster());
     }
 }

@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.rgmanager.core.rule.ResourceRules;
@@ -39,7 +41,7 @@ public final class Simulation {
     private static final List<Integer> TIMES = List.of(1, 2, 3, 6);
 
     private final long seed;
-    private String replay;
+    private final String replay;
     private final ClusterConfig config;
     private final List<Fault> faults = new ArrayList<>();
     private final List<Invariant> always = new ArrayList<>();
@@ -49,6 +51,7 @@ public final class Simulation {
     private final List<Consumer<Site>> afterwards = new ArrayList<>();
     private Optional<Consumer<Site>> last = Optional.empty();
     private List<Eventually> alone = List.of();
+    private Predicate<Violation> goesOn = _ -> false;
     private boolean some;
     private boolean leftAlone;
 
@@ -64,13 +67,6 @@ public final class Simulation {
         return new Simulation(seed, Long.toString(seed), resource(fixture));
     }
 
-    /** The same, with one member that decides about all services. */
-    public static Simulation central(long seed, String fixture) {
-        var text = new String(resource(fixture), StandardCharsets.UTF_8);
-        return new Simulation(seed, seed + " --central", text.replace("<rm ", "<rm central_processing=\"1\" ")
-                .getBytes(StandardCharsets.UTF_8));
-    }
-
     /**
      * A cluster of any configuration.
      *
@@ -80,9 +76,18 @@ public final class Simulation {
         return new Simulation(seed, replay, clusterConf);
     }
 
-    /** What {@link ClusterSim} has to be given to show the same again, if not the seed alone. */
-    Simulation replayedBy(String arguments) {
-        replay = arguments;
+    /** What {@link ClusterSim} has to be given to show this run. */
+    String replay() {
+        return replay;
+    }
+
+    ClusterConfig config() {
+        return config;
+    }
+
+    /** Lets the run go on after the violations that this accepts, so that it shows what else breaks. */
+    Simulation goingOnAfter(Predicate<Violation> accepted) {
+        goesOn = accepted;
         return this;
     }
 
@@ -152,22 +157,37 @@ public final class Simulation {
      * @throws SimulationFailure when something happens that must not, or does not that must
      */
     public Outcome run(Duration time) {
+        return inNewSite((site, chance) -> run(site, chance, time));
+    }
+
+    /**
+     * Runs a script instead of faults and an administrator. It begins with all machines off, and advances the time.
+     *
+     * @throws SimulationFailure when an invariant is broken or the script fails
+     */
+    Outcome play(Consumer<Site> script) {
+        return inNewSite((site, _) -> script.accept(site));
+    }
+
+    private Outcome inNewSite(BiConsumer<Site, Chance> course) {
         var world = new World(seed, reader);
         try {
-            return run(world, time);
+            world.watch(happening -> judge(world, happening));
+            var chance = world.chance().branch();
+            var site = new Site(world, config, rules());
+            change.accept(site);
+            course.accept(site, chance);
+            return new Outcome(world.trace().digest(), world.trace().lines(), world.time().steps(), world.time().now());
         } catch (Broken broken) {
             throw new SimulationFailure(seed, replay, broken.getMessage(), world.trace().tail(TOLD), null);
         } catch (AssertionError | RuntimeException contradiction) {
-            throw new SimulationFailure(seed, replay, "a core contradicts itself: " + contradiction,
+            throw new SimulationFailure(seed, replay, "an assertion failed: " + contradiction,
                     world.trace().tail(TOLD), contradiction);
         }
     }
 
-    private Outcome run(World world, Duration time) {
-        world.watch(happening -> judge(world, happening));
-        var chance = world.chance().branch();
-        var site = new Site(world, config, rules());
-        change.accept(site);
+    private void run(Site site, Chance chance, Duration time) {
+        var world = site.world();
         var end = Moment.START.plus(time);
         powerOn(site, chance);
         var administrator = new Administrator(new FaultContext(site, chance.branch(), end), !leftAlone);
@@ -200,7 +220,6 @@ public final class Simulation {
             world.time().runUntil(world.time().now().plus(SETTLING));
             calm(world, site, alone);
         }
-        return new Outcome(world.trace().digest(), world.trace().lines(), world.time().steps(), world.time().now());
     }
 
     private void powerOn(Site site, Chance chance) {
@@ -217,7 +236,9 @@ public final class Simulation {
             var broken = rule.judge(happening);
             if (broken.isPresent()) {
                 world.trace().say("invariant", broken.get());
-                throw new Broken(broken.get());
+                if (!goesOn.test(new Violation(rule, broken.get()))) {
+                    throw new Broken(broken.get());
+                }
             }
         }
     }
@@ -243,6 +264,11 @@ public final class Simulation {
             reader.add(agent.attribute("name", "") + ".sh", agent);
         }
         return reader.rules();
+    }
+
+    /** The text of one of the configurations that come with the simulator. */
+    static String text(String fixture) {
+        return new String(resource(fixture), StandardCharsets.UTF_8);
     }
 
     static byte[] resource(String name) {

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +19,7 @@ import org.quorate.simulation.daemon.Site;
 import org.quorate.simulation.disk.SimulatedDisk;
 import org.quorate.simulation.world.WorldEvent;
 
-/** Whole clusters with a quorum disk. {@code -Dquorate.seeds=N} runs so many seeds of random faults. */
+/** Whole clusters with a quorum disk. */
 class QuorumDiskTest {
     private static final Duration FORMING = Duration.ofSeconds(40);
     private static final int SEEDS_PER_CASE = 3;
@@ -31,19 +30,6 @@ class QuorumDiskTest {
     private final List<NodeId> inquorate = new ArrayList<>();
     private final List<NodeId> poweredOff = new ArrayList<>();
     private NodeId master;
-
-    @Test
-    void noSeedBreaksAnInvariantAndEveryServiceRunsInTheEnd() {
-        var failures = LongStream.range(0, Long.getLong("quorate.seeds", 60)).parallel().boxed().flatMap(seed -> {
-            try {
-                QuorumDiskScenario.of(seed).run(Duration.ofMinutes(Scenario.MINUTES));
-                return Stream.<String>empty();
-            } catch (SimulationFailure failure) {
-                return Stream.of(failure.getMessage());
-            }
-        });
-        assertThat(failures).isEmpty();
-    }
 
     @Test
     void theSameSeedGivesTheSameRun() {

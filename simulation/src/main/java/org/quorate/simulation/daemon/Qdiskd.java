@@ -2,6 +2,8 @@ package org.quorate.simulation.daemon;
 
 import java.time.Duration;
 import org.quorate.api.cman.CmanReply;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.QuorumDiskConfig;
 import org.quorate.qdisk.core.QdiskEffect;
 import org.quorate.qdisk.core.QdiskEvent;
 import org.quorate.qdisk.core.QuorumDisk;
@@ -20,12 +22,14 @@ final class Qdiskd {
     private final CmanLink cman;
     /** The incarnation in the block written last. */
     private long incarnation;
+    /** The cluster.conf that the core was given last. */
+    private ClusterConfig config;
 
     Qdiskd(SimulatedNode node, SimulatedProcess process) {
         this.node = node;
         this.process = process;
-        core = new QuorumDisk(node.machine().id(), node.site().config(), DEVICE, node.site().chance()::number,
-                node.now());
+        config = node.config();
+        core = new QuorumDisk(node.machine().id(), config, DEVICE, node.site().chance()::number, node.now());
         cman = node.cmand().orElseThrow().connect(process, _ -> { }, () -> on(new QdiskEvent.CmanLost()));
         awaitChange(CmanReply.Partition.NONE);
         process.at(node.now(), () -> on(new QdiskEvent.IntervalPassed()));
@@ -44,6 +48,11 @@ final class Qdiskd {
     }
 
     private void on(QdiskEvent event) {
+        if (event instanceof QdiskEvent.IntervalPassed && config.version() != node.config().version()) {
+            config = node.config();
+            var changed = new QdiskEvent.Reconfigured(QuorumDiskConfig.of(config).orElseThrow(), config.nodes());
+            process.at(node.now(), () -> on(changed));
+        }
         process.core(() -> process.each(core.on(event, node.now()), this::carryOut));
     }
 

@@ -34,6 +34,7 @@ public final class ServiceAgents {
     private final SortedMap<String, SortedSet<NodeId>> broken = new TreeMap<>();
     private final List<SimulatedProcess> changing = new ArrayList<>();
     private final List<Running> calls = new ArrayList<>();
+    private final List<HeldCalls> holds = new ArrayList<>();
     private Duration longest = Duration.ofMillis(300);
     private final List<Watcher> watchers = new ArrayList<>();
     private boolean lying;
@@ -75,6 +76,12 @@ public final class ServiceAgents {
     /** From now on, so many of a thousand operations hang: until they are killed, or for longer than anybody likes. */
     public void hanging(int permille) {
         hangingPermille = permille;
+    }
+
+    /** From now on, this operation on this resource hangs on every node, until the result releases it. */
+    public HeldCalls hold(String resource, String operation) {
+        holds.add(new HeldCalls(resource, operation));
+        return holds.getLast();
     }
 
     /** From now on, starting this resource on this node fails each time. */
@@ -132,11 +139,14 @@ public final class ServiceAgents {
         if (use.real() && use.operation().equals("start")) {
             resources.started(use.node(), service, use.resource());
         }
-        agent.at(world.time().now().plus(takes), () -> {
-            int code = end(use, call, fails);
+        Consumer<Boolean> finish = failing -> {
+            int code = end(use, call, failing);
             agent.end();
             by.at(world.time().now(), () -> exit.accept(new AgentEnded(name, call.node(), code)));
-        });
+        };
+        holds.stream().filter(held -> held.covers(use.resource(), use.operation())).findFirst().ifPresentOrElse(
+                held -> held.add(agent, finish),
+                () -> agent.at(world.time().now().plus(takes), () -> finish.accept(fails)));
         if (!call.timeout().isZero()) {
             by.at(world.time().now().plus(call.timeout()), () -> {
                 if (agent.isAlive()) {

@@ -59,7 +59,7 @@ public final class RandomConfiguration {
     }
 
     /** Whether it has two nodes, either of which may go on alone. */
-    public boolean isTwoNode() {
+    private boolean isTwoNode() {
         return nodes == 2;
     }
 

@@ -12,27 +12,30 @@ import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 
-/**
- * No node begins to cut off another one that is together with more votes than itself, but by an administrator's word. A
- * node whose members have gone on without it cannot know so at once, least of all where it still hears them.
- */
+/** No node begins to fence one whose partition has more votes than its own, unless an administrator orders it. */
 public final class CutOffByMore implements Invariant {
-    /** As long as a node may go unheard, and until it has met the others again. */
-    private static final Duration UNTIL_KNOWN = Duration.ofSeconds(25);
     private static final Duration LAUNCH = Duration.ofMillis(1);
 
     /** The epoch that each node is in. */
     private final SortedMap<NodeId, Epoch> present = new TreeMap<>();
     /** The epochs that nodes have left, for as long as others may not know it. */
     private final List<Left> left = new ArrayList<>();
-    private final Overruled overruled = new Overruled();
+    private final OrderedFencing ordered = new OrderedFencing();
     private final boolean twoNode;
+    private final Duration untilKnown;
     private World world;
+    /** A violation that the next event reports. */
     private Optional<String> broken = Optional.empty();
 
-    /** In two-node mode one is as good as the other, whatever votes they have. */
-    public CutOffByMore(boolean twoNode) {
+    /**
+     * In two-node mode one node is as good as the other, whatever votes they have.
+     *
+     * @param token the token timeout. A member that has gone still counts for twice that time. That is right, because
+     *              silence is all that shows the loss: it takes one timeout to notice, and at most another to agree on
+     */
+    public CutOffByMore(boolean twoNode, Duration token) {
         this.twoNode = twoNode;
+        untilKnown = token.multipliedBy(2);
     }
 
     /** Learns of all fencing that begins there. */
@@ -42,7 +45,7 @@ public final class CutOffByMore implements Invariant {
             var decidedIn = epochAtLaunch(by);
             int its = votesWith(present.getOrDefault(victim, Epoch.NONE), false);
             int ours = votesWith(decidedIn, true) + OneQuorum.diskVotes(decidedIn);
-            if (ours < its && !isJoining(victim, by) && !isOverruled(by) && !isOverruled(victim)) {
+            if (ours < its && !isJoining(victim, by) && !isOrdered(decidedIn, victim)) {
                 broken = Optional.of("node " + by + ", together with " + ours + " votes, cuts off node " + victim
                         + ", which is together with " + its);
             }
@@ -51,21 +54,28 @@ public final class CutOffByMore implements Invariant {
 
     @Override
     public Optional<String> judge(WorldEvent happening) {
-        overruled.on(happening);
+        ordered.on(happening);
         if (happening instanceof WorldEvent.EpochInstalled(var node, var epoch)) {
             leave(node);
             present.put(node, epoch);
         } else if (happening instanceof WorldEvent.CmandEnded(var node)) {
             leave(node);
         }
-        return broken;
+        var found = broken;
+        broken = Optional.empty();
+        return found;
     }
 
-    private boolean isOverruled(NodeId node) {
-        return overruled.has(present.getOrDefault(node, Epoch.NONE));
+    /** An override exists to let a minority fence the rest; the administrator has taken that decision. */
+    private boolean isOrdered(Epoch epoch, NodeId victim) {
+        return present.get(victim).member(victim).filter(one -> ordered.includes(epoch, List.of(one.name())))
+                .isPresent();
     }
 
-    /** Whether the victim is in a later epoch with the other node, which has yet to hear the end of that exchange. */
+    /**
+     * Whether the victim is in a later epoch with the other node, which has yet to hear the end of that exchange. No
+     * protocol tells both at once, and the votes that the victim seems to have are those of the fencing partition.
+     */
     private boolean isJoining(NodeId victim, NodeId other) {
         var its = present.getOrDefault(victim, Epoch.NONE);
         return its.has(other) && its.number() > present.getOrDefault(other, Epoch.NONE).number();
@@ -74,12 +84,12 @@ public final class CutOffByMore implements Invariant {
     private void leave(NodeId node) {
         var before = present.remove(node);
         if (before != null && world != null) {
-            left.removeIf(one -> !one.isRecent(world));
+            left.removeIf(one -> !isRecent(one));
             left.add(new Left(node, before, world.time().now()));
         }
     }
 
-    /** Fencing is reported a moment after the agent was launched; cmand may have ended in between. */
+    /** Fencing is reported a moment after the agent was launched, so a cmand that ended in between did decide it. */
     private Epoch epochAtLaunch(NodeId node) {
         return present.containsKey(node) ? present.get(node) : left.reversed().stream()
                 .filter(one -> one.node().equals(node) && world.time().now().isBefore(one.when().plus(LAUNCH)))
@@ -96,16 +106,16 @@ public final class CutOffByMore implements Invariant {
 
     private boolean hasJustLeft(NodeId member, Epoch epoch) {
         return left.stream().anyMatch(one -> one.node().equals(member) && isSame(one.epoch(), epoch)
-                && one.isRecent(world));
+                && isRecent(one));
     }
 
     private static boolean isSame(Epoch one, Epoch other) {
         return one.number() == other.number() && one.names().equals(other.names());
     }
 
-    private record Left(NodeId node, Epoch epoch, Moment when) {
-        boolean isRecent(World world) {
-            return world.time().now().compareTo(when.plus(UNTIL_KNOWN)) < 0;
-        }
+    private boolean isRecent(Left one) {
+        return world.time().now().isBefore(one.when().plus(untilKnown));
     }
+
+    private record Left(NodeId node, Epoch epoch, Moment when) {}
 }

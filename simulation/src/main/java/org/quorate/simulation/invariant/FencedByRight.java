@@ -9,7 +9,8 @@ import org.quorate.simulation.world.WorldEvent;
 
 /**
  * A node reported as fenced has lost power since it failed, and was fenced by a node that was quorate without it.
- * An administrator's {@code fence_node} needs no quorum.
+ * An administrator's {@code fence_node} needs no quorum: cutting power is always safe, and only the automatic choice of
+ * a victim needs a majority.
  */
 public final class FencedByRight implements Invariant {
     /** The start of each cmand that its machine's power has ended last. */
@@ -55,7 +56,8 @@ public final class FencedByRight implements Invariant {
         epoch.members().forEach(member -> {
             gone.remove(member.id(), member.incarnation());
             others.put(member.id(), member.incarnation());
-            // A delayed report can bring a start back into an epoch after it was fenced, which undoes no fencing.
+            // A delayed report can bring a start back into an epoch after it was fenced. That start is off and stays
+            // off, so the report of its fencing is still true.
             long firstSpared = Math.max(member.incarnation(), ended.getOrDefault(member.id(), 0L) + 1);
             without.computeIfPresent(member.id(), (_, before) -> Math.min(before, firstSpared));
         });

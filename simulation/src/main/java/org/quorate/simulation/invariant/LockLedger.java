@@ -49,6 +49,11 @@ final class LockLedger {
         }
     }
 
+    boolean holdsAny(NodeId node) {
+        return held.values().stream().flatMap(holders -> holders.keySet().stream())
+                .anyMatch(holder -> holder.node().equals(node));
+    }
+
     /** Another machine's lock that excludes this one. */
     Optional<NodeId> conflict(NodeId node, LockResource resource, LockMode mode, boolean live) {
         return held.getOrDefault(resource, new TreeMap<>()).entrySet().stream()

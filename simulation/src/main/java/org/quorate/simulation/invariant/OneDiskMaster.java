@@ -18,9 +18,11 @@ public final class OneDiskMaster implements Invariant {
     @Override
     public Optional<String> judge(WorldEvent event) {
         if (event instanceof WorldEvent.CmandEnded(var node)) {
+            // Votes count only in a cmand's epochs, so nobody holds a lease that outlives its cmand.
             leases.remove(node);
         } else if (event instanceof WorldEvent.Evicted(var by, var incarnation, var now)) {
-            // A write that hung until another node had become master does not depose that one.
+            // A write that hung until another node had become master does not depose that one. The new master has
+            // the only lease, and giving it up would cost the cluster its quorum for nothing.
             if (leases.entrySet().stream().allMatch(one -> one.getKey().equals(by) || !now.isBefore(one.getValue()))) {
                 evicted.add(incarnation);
             }

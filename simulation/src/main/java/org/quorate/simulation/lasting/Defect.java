@@ -24,6 +24,8 @@ public enum Defect {
     private static final Duration SOONEST = Duration.ofSeconds(1);
     private static final Duration LATEST = Duration.ofSeconds(25);
     private static final Duration SLOW_STEP = Duration.ofMillis(4);
+    /** The position of the quorum disk's heuristic that pings the router. */
+    private static final int PING = 0;
     private static final List<String> DAEMONS = List.of("cmand", "fenced", "dlmd", "rgmanager");
 
     private final String what;
@@ -64,6 +66,8 @@ public enum Defect {
 
     private static void cut(Site site, SimulatedNode node, boolean mute, boolean deaf) {
         var self = node.machine().id();
+        // A ping needs both directions.
+        node.failingHeuristics().add(PING);
         site.nodes().stream().filter(other -> other != node).map(other -> other.machine().id()).forEach(other -> {
             // Who has no cable does not reach fence devices either.
             site.fences().unreachable(self, other);

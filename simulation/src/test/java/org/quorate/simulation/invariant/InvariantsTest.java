@@ -2,6 +2,7 @@ package org.quorate.simulation.invariant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,6 +23,7 @@ import org.quorate.simulation.world.WorldEvent.PoweredOff;
 import org.quorate.simulation.world.WorldEvent.ProcessEnded;
 import org.quorate.simulation.world.WorldEvent.ResourceStarted;
 import org.quorate.simulation.world.WorldEvent.ResourceStopped;
+import org.quorate.time.Moment;
 
 /** Each rule is broken by what it forbids, and by nothing else. */
 class InvariantsTest {
@@ -83,13 +85,13 @@ class InvariantsTest {
 
     @Test
     void membersOfAnEpochMustBelieveTheSame() {
-        assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1, 2)), installed(2, epoch(5, 2, 1, 2))))
+        assertThat(judge(new AgreedEpochs(), installed(1, epoch(5, 2, 1, 2)), installed(2, epoch(5, 2, 1, 2))))
                 .isEmpty();
-        assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1, 2)), installed(2, epoch(5, 1, 1, 2))))
+        assertThat(judge(new AgreedEpochs(), installed(1, epoch(5, 2, 1, 2)), installed(2, epoch(5, 1, 1, 2))))
                 .isPresent();
-        assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1, 2)), installed(1, epoch(5, 2, 1, 2))))
+        assertThat(judge(new AgreedEpochs(), installed(1, epoch(5, 2, 1, 2)), installed(1, epoch(5, 2, 1, 2))))
                 .isPresent();
-        assertThat(judge(new OneQuorum(false), installed(3, epoch(5, 2, 1, 2)))).isPresent();
+        assertThat(judge(new AgreedEpochs(), installed(3, epoch(5, 2, 1, 2)))).isPresent();
     }
 
     @Test
@@ -99,8 +101,8 @@ class InvariantsTest {
         var later = new Epoch(5, List.of(earlier.members().getFirst(), restarted), true, 2, 2, List.of(), List.of(),
                 List.of());
 
-        assertThat(judge(new OneQuorum(false), installed(2, earlier), installed(1, later))).isEmpty();
-        assertThat(judge(new OneQuorum(false), installed(1, earlier), installed(1, later))).isPresent();
+        assertThat(judge(new AgreedEpochs(), installed(2, earlier), installed(1, later))).isEmpty();
+        assertThat(judge(new AgreedEpochs(), installed(1, earlier), installed(1, later))).isPresent();
     }
 
     @Test
@@ -115,12 +117,71 @@ class InvariantsTest {
     }
 
     @Test
-    void allowsASecondQuorumForcedByAnAdministrator() {
-        assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1)), new WorldEvent.QuorumOverruled(ONE),
-                installed(1, epoch(6, 1, 1)), installed(3, epoch(6, 2, 3, 4)))).isEmpty();
-        assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1)), new WorldEvent.QuorumOverruled(ONE),
-                installed(1, epoch(6, 1, 1)), installed(2, epoch(5, 1, 2)), installed(3, epoch(6, 2, 3, 4))))
-                .as("node 2 was given no word").isPresent();
+    void anOverrideAllowsASecondQuorumOnlyOfNodesThatItFences() {
+        var inquorate = installed(1, losing(victim(2), epoch(5, 2, 1)));
+        var command = new WorldEvent.QuorumOverruled(ONE);
+        var overridden = installed(1, losing(victim(2), epoch(6, 1, 1)));
+        var rival = installed(2, epoch(6, 1, 2));
+
+        assertThat(judge(new OneQuorum(false), inquorate, command, overridden, rival)).isEmpty();
+        assertThat(judge(new OneQuorum(false), inquorate, overridden, rival)).as("no command").isPresent();
+        assertThat(judge(new OneQuorum(false), inquorate, command, overridden, installed(2, epoch(6, 2, 2, 3))))
+                .as("node 3 is no victim").isPresent();
+        assertThat(judge(new OneQuorum(false), inquorate, command, overridden, fenced(1, 2), rival))
+                .as("the ordered fencing is over").isPresent();
+    }
+
+    @Test
+    void aFrozenDiskMasterMustBeItsSuccessorsVictim() {
+        var alone = epoch(5, 3, 1);
+        var withDisk = installed(1, new Epoch(5, alone.members(), true, 3, 3, List.of(), List.of(),
+                List.of(victim(2))));
+
+        assertThat(judge(withFrozenNodeOne(), withDisk, installed(2, losing(victim(1), epoch(6, 1, 2))))).isEmpty();
+        assertThat(judge(withFrozenNodeOne(), withDisk, installed(2, epoch(6, 1, 2)))).isPresent();
+    }
+
+    private static OneQuorum withFrozenNodeOne() {
+        var world = new World(1, _ -> { });
+        var machine = world.add(ONE, new NodeName("node1"));
+        world.add(TWO, new NodeName("node2"));
+        machine.powerOn();
+        machine.start("cmand").pause();
+        var rule = new OneQuorum(false);
+        rule.watch(world);
+        return rule;
+    }
+
+    @Test
+    void aReleaseMustAccountForEveryRunningNodeThatWasQuorate() {
+        var elsewhere = installed(3, epoch(4, 1, 3));
+        var releasing = installed(1, losing(victim(2), epoch(5, 1, 1)));
+        var ended = new WorldEvent.CmandEnded(new NodeId(3));
+
+        assertThat(judge(new MemberOrVictim(), elsewhere, releasing, fenced(1, 2))).isPresent();
+        assertThat(judge(new MemberOrVictim(), elsewhere, installed(1, losing(victim(3), epoch(5, 1, 1))),
+                fenced(1, 3))).as("it is the victim").isEmpty();
+        assertThat(judge(new MemberOrVictim(), installed(3, epoch(4, 2, 3)), releasing, fenced(1, 2)))
+                .as("it has never been quorate").isEmpty();
+        assertThat(judge(new MemberOrVictim(), elsewhere, ended, releasing, fenced(1, 2)))
+                .as("it has stopped").isEmpty();
+        assertThat(judge(new MemberOrVictim(), elsewhere, exclusive(new NodeId(3)), ended, releasing, fenced(1, 2)))
+                .as("its cmand has ended, but it holds a lock").isPresent();
+    }
+
+    @Test
+    void aReleaseWithoutQuorumIsJudgedWhenQuorumReturns() {
+        assertThat(judge(new MemberOrVictim(), installed(3, epoch(4, 1, 3)),
+                installed(1, losing(victim(2), epoch(5, 2, 1))), fenced(1, 2), installed(1, epoch(6, 1, 1))))
+                .isPresent();
+    }
+
+    private static Victim victim(int node) {
+        return new Victim(new NodeId(node), new NodeName("node" + node), 5);
+    }
+
+    private static WorldEvent fenced(int at, int victim) {
+        return new WorldEvent.ReportedFenced(new NodeId(at), new NodeId(victim), 5, "agent", new NodeId(at));
     }
 
     @Test
@@ -157,12 +218,41 @@ class InvariantsTest {
                 .as("its cmand has ended").isEmpty();
     }
 
-    /** What is broken when one node begins to cut off another after all that. */
+    @Test
+    void anOverrideAllowsOnlyTheFencingThatItOrders() {
+        var one = installed(1, epoch(6, 2, 1, 2));
+        var two = installed(2, epoch(6, 2, 1, 2));
+        var inquorate = installed(4, epoch(7, 2, 4));
+        var command = new WorldEvent.QuorumOverruled(new NodeId(4));
+        var overridden = installed(4, losing(victim(1), epoch(8, 1, 4)));
+
+        assertThat(cutOff(4, 1, one, two, inquorate, command, overridden)).isEmpty();
+        assertThat(cutOff(4, 1, one, two, inquorate, command, overridden, fenced(4, 1))).as("again").isPresent();
+        assertThat(cutOff(4, 2, one, two, inquorate, command, overridden,
+                installed(4, losing(victim(2), epoch(9, 1, 4))))).as("a later victim").isPresent();
+    }
+
+    @Test
+    void aLostMemberCountsForTwoTokenTimeouts() {
+        var before = epoch(5, 2, 3, 4);
+        WorldEvent[] course = {installed(3, before), installed(4, before), new WorldEvent.CmandEnded(new NodeId(3)),
+            installed(1, epoch(6, 2, 1, 2)), installed(2, epoch(6, 2, 1, 2))};
+
+        assertThat(cutOffAfter(Duration.ofMillis(1900), 4, 1, course)).isEmpty();
+        assertThat(cutOffAfter(Duration.ofMillis(2100), 4, 1, course)).isPresent();
+    }
+
+    /** What is broken when one node begins to fence another after all that. */
     private static Optional<String> cutOff(int by, int victim, WorldEvent... course) {
+        return cutOffAfter(Duration.ZERO, by, victim, course);
+    }
+
+    private static Optional<String> cutOffAfter(Duration time, int by, int victim, WorldEvent... course) {
         var world = new World(1, _ -> { });
-        var rule = new CutOffByMore(false);
+        var rule = new CutOffByMore(false, Duration.ofSeconds(1));
         rule.watch(world);
         assertThat(judge(rule, course)).isEmpty();
+        world.time().runUntil(Moment.START.plus(time));
         world.fencing(new NodeId(by), new NodeId(victim));
         return rule.judge(new WorldEvent.PoweredOff(new NodeId(victim)));
     }
