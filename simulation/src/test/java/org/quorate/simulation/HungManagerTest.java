@@ -3,9 +3,33 @@ package org.quorate.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An rgmanager hangs while its node's heartbeats go on. */
 class HungManagerTest {
+    private static final String DB = "service:db";
+
+    @ParameterizedTest(name = "{0}, node {1}, quorum disk: {2}")
+    @CsvSource({"two-nodes.conf, 1, false", "two-nodes.conf, 2, false", "two-nodes.conf, 1, true",
+        "two-nodes.conf, 2, true", "three-nodes.conf, 1, false", "three-nodes.conf, 3, false"})
+    void isNoticedOnAQuietDay(String fixture, int hung, boolean disk) {
+        var conf = Simulation.text(fixture);
+        Script.play(disk ? QuorumDiskScenario.withDefaultDisk(conf) : conf, script -> {
+            script.startAll();
+            script.place(DB, hung);
+            script.runFor(30);
+
+            script.process(hung, "rgmanager").pause();
+            script.kill(DB, "script:db", hung);
+
+            script.await("db runs again", () -> script.site().resources().all().contains("script:db"));
+            assertThat(script.site().nodes()).as("nodes that were fenced")
+                    .filteredOn(node -> !node.machine().isOn() || node.machine().boots() > 1)
+                    .containsExactly(script.node(hung));
+        });
+    }
+
     @Test
     void isNoticedWhileEpochsKeepChanging() {
         Script.play(Simulation.text("three-nodes.conf"), script -> {
