@@ -22,6 +22,7 @@ import org.quorate.simulation.invariant.FencedByRight;
 import org.quorate.simulation.invariant.MemberOrVictim;
 import org.quorate.simulation.invariant.NoTwoHolders;
 import org.quorate.simulation.invariant.NoTwoOwners;
+import org.quorate.simulation.invariant.NobodyResumed;
 import org.quorate.simulation.invariant.OneDiskMaster;
 import org.quorate.simulation.invariant.OneQuorum;
 import org.quorate.simulation.invariant.OneResourceOneNode;
@@ -194,6 +195,6 @@ public final class Scenario {
                 .with(site -> quorum.watch(site.world()))
                 .always(cuts, one, new NoTwoOwners(), new NoTwoHolders(),
                         new FencedBeforeRecovered(ServiceLocks::resourceOf), new FencedByRight(), new AgreedEpochs(),
-                        quorum, new QuorumKept(), new MemberOrVictim(), new OneDiskMaster());
+                        quorum, new QuorumKept(), new MemberOrVictim(), new OneDiskMaster(), new NobodyResumed());
     }
 }
