@@ -113,7 +113,7 @@ public final class MemberProcess {
             case MembershipEffect.Multicast(var message) -> group.multicast(message);
             case MembershipEffect.SendTo(var peer, var message) -> group.sendTo(peer, message);
             case MembershipEffect.WakeAt(var when, var then) -> loop.wakeAt(when, then);
-            case MembershipEffect.Die(var why) -> {
+            case MembershipEffect.Die(var why, _) -> {
                 // As cmand does; the members beside it go too, and the measurement is void.
                 System.err.println("member " + id + ": " + why);
                 Runtime.getRuntime().halt(1);

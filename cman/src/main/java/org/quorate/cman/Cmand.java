@@ -14,6 +14,7 @@ import org.quorate.cman.core.Membership;
 import org.quorate.cman.core.state.LocalIdentity;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.disk.CounterFile;
+import org.quorate.cman.disk.RejoinMark;
 import org.quorate.cman.disk.StateMark;
 import org.quorate.cman.group.GroupSettings;
 import org.quorate.cman.group.Hosts;
@@ -84,7 +85,8 @@ public final class Cmand {
                 List.of(address.getHostAddress()), System.currentTimeMillis(), memory.remembered());
         var core = new Membership(self, overrides.settings(config, node.node()));
         var follower = new Follower();
-        var loop = new CmandLoop(context, core, group, memory, mark, follower::reload).start();
+        var rejoin = new RejoinMark(context.paths(), RejoinMark.STOPPED_AFTER);
+        var loop = new CmandLoop(context, core, group, memory, mark, rejoin, follower::reload).start();
         var lookUps = AddressRefresher.begin(hosts, config);
         follower.begin(ConfigurationLink.follow(context.paths(), config, (newer, replaced) -> {
             Logs.use(newer.logging().of("cmand"));
@@ -97,9 +99,11 @@ public final class Cmand {
         MemoryLock.acquire();
         Priority.raise();
         connect(context, network, group, loop);
+        rejoin.set();
         var server = FrameServer.open(LocalAcceptor.at(context.paths().socket("cmand")), CmanProtocol.LOCAL,
                 new Hello(Hello.PROTOCOL, config.name(), node.node().name(), "cmand"), loop.programs());
         return () -> {
+            rejoin.remove();
             follower.close();
             server.close();
             loop.close();

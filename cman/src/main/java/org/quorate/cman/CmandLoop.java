@@ -17,6 +17,7 @@ import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.cman.disk.CounterFile;
+import org.quorate.cman.disk.RejoinMark;
 import org.quorate.cman.disk.StateMark;
 import org.quorate.cman.group.GroupTransport;
 import org.quorate.daemon.Context;
@@ -42,6 +43,7 @@ final class CmandLoop implements Closeable {
     private final GroupTransport group;
     private final CounterFile memory;
     private final StateMark mark;
+    private final RejoinMark rejoin;
     private final IntConsumer readConfiguration;
     private final CoreLoop<Input, MembershipEffect> loop;
     private final DeferredOutput told = new DeferredOutput();
@@ -62,12 +64,13 @@ final class CmandLoop implements Closeable {
     }
 
     CmandLoop(Context context, Membership core, GroupTransport group, CounterFile memory, StateMark mark,
-            IntConsumer readConfiguration) {
+            RejoinMark rejoin, IntConsumer readConfiguration) {
         this.context = context;
         this.core = core;
         this.group = group;
         this.memory = memory;
         this.mark = mark;
+        this.rejoin = rejoin;
         this.readConfiguration = readConfiguration;
         this.loop = new CoreLoop<>("cmand", this::decide, this::carryOut, Clock.MONOTONIC);
     }
@@ -114,7 +117,12 @@ final class CmandLoop implements Closeable {
     private void carryOut(MembershipEffect effect) {
         switch (effect) {
             case MembershipEffect.Warn(var line) -> LOG.warn("{}", line);
-            case MembershipEffect.Die(var why) -> context.halt(ExitStatus.NOT_IN_CLUSTER, why);
+            case MembershipEffect.Die(var why, var rejoins) -> {
+                if (!rejoins) {
+                    rejoin.remove();
+                }
+                context.halt(ExitStatus.NOT_IN_CLUSTER, why);
+            }
             case MembershipEffect.LeaveNow(var why) -> {
                 group.close();
                 context.stop(ExitStatus.OK, why);
@@ -204,6 +212,9 @@ final class CmandLoop implements Closeable {
                 long client = lastClient.incrementAndGet();
                 numbers.put(session, client);
                 clients.put(client, session);
+                if (session.caller().root()) {
+                    rejoin.connected(session.client().program());
+                }
             }
 
             @Override
@@ -228,6 +239,9 @@ final class CmandLoop implements Closeable {
                 long client = numbers.remove(session);
                 clients.remove(client);
                 subscribers.remove(client);
+                if (session.caller().root()) {
+                    rejoin.disconnected(session.client().program());
+                }
                 quiet.gone(session);
                 tell(new MembershipEvent.ClientGone(client));
             }

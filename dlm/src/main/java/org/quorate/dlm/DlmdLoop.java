@@ -36,6 +36,7 @@ final class DlmdLoop implements Closeable {
 
     private final Reactor reactor;
     private final Path socket;
+    private final LockspacesFile lockspaces;
     private final LockDaemon core;
     private final LocalRequests programs;
     private final HeapSizing heap = new HeapSizing(FIRST_HEAP_LIMIT_BYTES, 2);
@@ -47,6 +48,7 @@ final class DlmdLoop implements Closeable {
     private int events;
     DlmdLoop(Reactor reactor, NodeId self, Tuning tuning, Path socket) {
         this.socket = socket;
+        lockspaces = new LockspacesFile(socket.resolveSibling("dlmd.lockspaces"));
         this.reactor = reactor;
         core = new LockDaemon(self, tuning);
         programs = new LocalRequests(reactor, this::handle);
@@ -72,7 +74,9 @@ final class DlmdLoop implements Closeable {
                 // Before the core sends anything in the new epoch.
                 peers.enter(epoch);
             }
-            for (var effect : core.on(event, Clock.MONOTONIC.now())) {
+            var effects = core.on(event, Clock.MONOTONIC.now());
+            lockspaces.update(core.lockspacesInUse());
+            for (var effect : effects) {
                 carryOut(effect);
             }
             if (event instanceof LockEvent.Asked(_, _, var request) && (request instanceof DlmRequest.CreateLockspace

@@ -19,6 +19,10 @@ import org.quorate.wire.RefusedException;
 final class CmanLink implements Closeable {
     private final GroupClient<GroupMessage> cman;
     private final AtomicBoolean closing;
+    /** Whether cmand has said that it counts services; an older one would close the connection. */
+    private volatile boolean countsServices;
+    /** The number of services that cmand was told last; -1 before the first. */
+    private int reported = -1;
 
     /** What cmand tells that is not the core's business. */
     interface Others {
@@ -67,7 +71,17 @@ final class CmanLink implements Closeable {
 
     /** Which node this is, and of which cluster. */
     CmanReply.Status status() throws IOException, RefusedException {
-        return cman.client().status();
+        var status = cman.client().status();
+        countsServices = status.countsServices();
+        return status;
+    }
+
+    /** Tells cmand how many services run here, if that has changed. */
+    void running(int services) {
+        if (countsServices && services != reported) {
+            reported = services;
+            cman.tell(new CmanRequest.ReportServices(services));
+        }
     }
 
     /** Asks for all events; this node does not leave the cluster without our yes. */

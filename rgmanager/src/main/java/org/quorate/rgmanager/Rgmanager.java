@@ -74,12 +74,14 @@ public final class Rgmanager {
         try {
             loop.set(new ServicesLoop(cman.status().nodeId(), before, source::considered));
             var locks = locks();
+            var active = new ActiveMark(context.paths());
+            active.set();
             var fenced = new FencedLink(context.paths());
             var agents = new AgentRuns(context.paths().agentFolder(), context.paths().logFolder());
             var scripts = new EventScripts(context.paths().agentFolder(), context.paths().runFolder());
             var notifier = new Notifier(context.paths().root());
-            loop.get().start(new ServicesLoop.Links(cman, locks, agents, scripts, notifier, file, source, fenced,
-                    machine(options), new DumpFile(context.paths().stateFolder().resolve(DUMP)), this::ended));
+            loop.get().start(new ServicesLoop.Links(cman, locks, agents, scripts, notifier, file, active, source,
+                    fenced, machine(options), new DumpFile(context.paths().stateFolder().resolve(DUMP)), this::ended));
             Signals.on("HUP", () -> reconfigure(before.version()));
             Signals.on("USR1", () -> tell(new ServicesEvent.DumpAsked()));
             Thread.ofVirtual().name("adopt").start(() -> begin(agents, locks, left, !options.noInit()));

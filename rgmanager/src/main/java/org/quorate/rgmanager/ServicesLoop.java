@@ -49,6 +49,7 @@ final class ServicesLoop implements Closeable {
      * @param scripts event scripts
      * @param notifier who tells people of events
      * @param file   what runs here
+     * @param active says that services may run here
      * @param documents all versions of cluster.conf that were read
      * @param fenced whom to tell how much runs here
      * @param node   the machine
@@ -56,7 +57,7 @@ final class ServicesLoop implements Closeable {
      * @param onEnd  called once the core has nothing to do any more: whether that is in order, and why
      */
     record Links(CmanLink cman, ServiceLocks locks, AgentRuns agents, EventScripts scripts, Notifier notifier,
-            RunningFile file,
+            RunningFile file, ActiveMark active,
             ConfigurationSource documents, FencedLink fenced, Rebooter node,
             DumpFile dump, BiConsumer<Boolean, String> onEnd) {}
 
@@ -112,6 +113,7 @@ final class ServicesLoop implements Closeable {
                 files.write(links.file().path(), () -> links.file().write(content));
                 links.documents().forgetBefore(version, Set.copyOf(others.values()));
                 running = services.size();
+                links.cman().running(running);
                 links.fenced().running(running);
             }
             case ServicesEffect.Answer(long client, var reply) -> localRequests.answer(client, reply);
@@ -134,7 +136,10 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.EndScript(long number, _, _) -> links.scripts().end(number);
             case ServicesEffect.WriteDump(var text) -> files.write(DumpFile.class, () -> links.dump().write(text));
             case ServicesEffect.Reboot(var why) -> links.node().reboot(why);
-            case ServicesEffect.End(boolean inOrder, var why) -> {
+            case ServicesEffect.End(boolean inOrder, boolean allStopped, var why) -> {
+                if (allStopped) {
+                    links.active().remove();
+                }
                 ended.countDown();
                 links.onEnd().accept(inOrder, why);
             }

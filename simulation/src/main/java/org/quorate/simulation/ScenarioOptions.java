@@ -29,6 +29,11 @@ final class ScenarioOptions {
         select(given, Scenario::lasting);
     }
 
+    @Option(names = "--passing", description = "All faults end by themselves, and no administrator helps.")
+    void passing(boolean given) {
+        select(given, PassingScenario::of);
+    }
+
     @Option(names = "--worn", description = "Machines are slow and lose files.")
     void worn(boolean given) {
         select(given, Scenario::worn);

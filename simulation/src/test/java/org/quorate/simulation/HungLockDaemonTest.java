@@ -19,6 +19,7 @@ import org.quorate.simulation.daemon.ServiceLocks;
 import org.quorate.simulation.daemon.Site;
 import org.quorate.simulation.invariant.FencedBeforeRecovered;
 import org.quorate.simulation.invariant.NoTwoHolders;
+import org.quorate.simulation.world.WorldEvent;
 
 /**
  * A dlmd hangs, or is not heard by other dlmds, while its node's heartbeats go on: its node is taken out, and the
@@ -130,7 +131,11 @@ class HungLockDaemonTest {
     void keepsANodeThatQuorumNeeds() {
         run("three-nodes.conf", site -> {
             site.node(new NodeId(1)).shutDown(Duration.ofSeconds(30));
-            site.world().time().after(Duration.ofSeconds(3), () -> stop(site, 3, Duration.ofSeconds(20)));
+            site.world().watch(event -> {
+                if (event.equals(new WorldEvent.CmandEnded(new NodeId(1)))) {
+                    site.world().time().after(Duration.ofSeconds(1), () -> stop(site, 3, Duration.ofSeconds(14)));
+                }
+            });
         });
         assertThat(killed).isEmpty();
         assertThat(spared).isNotEmpty().first().asString().contains("dlmd of node3", "reboot node3");

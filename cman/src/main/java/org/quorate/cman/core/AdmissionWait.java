@@ -47,7 +47,7 @@ final class AdmissionWait {
         boolean hopeless = newRefusal.remedy() == Remedy.NONE
                 || newRefusal.remedy() == Remedy.UPDATE && !now.isBefore(since.plus(patience));
         if (hopeless) {
-            return List.of(new Die("this node is not admitted to the cluster: " + newRefusal.why()));
+            return List.of(new Die("this node is not admitted to the cluster: " + newRefusal.why(), false));
         }
         var effects = new ArrayList<MembershipEffect>();
         if (!known) {

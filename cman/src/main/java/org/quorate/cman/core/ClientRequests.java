@@ -174,7 +174,10 @@ final class ClientRequests {
             return refuse(asked, "EINVAL", "node " + node + " is not a member");
         }
         if (why.isEmpty() || !me.allKnowTheRules()) {
-            return List.of(done(asked), new Multicast(new CmanMessage.Kill(id.get(), me.self().id(), why)));
+            // Only an administrator's order goes without a reason: the node does not rejoin by itself after that.
+            var reason = me.groups().of(asked.client()).stream().filter(_ -> why.isEmpty()).findFirst()
+                    .map(group -> "its " + group + " daemon asked for it").orElse(why);
+            return List.of(done(asked), new Multicast(new CmanMessage.Kill(id.get(), me.self().id(), reason)));
         }
         var effects = new ArrayList<>(List.of(done(asked)));
         effects.addAll(complaints.add(

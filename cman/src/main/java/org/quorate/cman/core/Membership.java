@@ -141,7 +141,7 @@ public final class Membership {
             case CmanMessage.Kill(var node, var by, var why) when ordering.isMember(from)
                     && node.equals(me.self().id()) ->
                 List.of(new Die("killed by node " + by + (why.isEmpty() ? " by cman_tool kill or another program"
-                        : ": " + why)));
+                        : ": " + why), !why.isEmpty()));
             case CmanMessage.Kill(var node, var by, _) -> ordering.peerOf(node)
                     .filter(_ -> ordering.isMember(from))
                     .<List<MembershipEffect>>map(peer -> List.of(new WakeAt(now.plus(KILLED_BY),

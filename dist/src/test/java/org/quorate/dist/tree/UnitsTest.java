@@ -34,7 +34,8 @@ class UnitsTest {
 
     @Test
     void unitsUseEverySharedSetting() throws IOException {
-        var units = names(UNITS).stream().map(unit -> text(UNITS.resolve(unit))).collect(Collectors.joining());
+        var units = names(UNITS).stream().map(unit -> text(UNITS.resolve(unit))).collect(Collectors.joining())
+                + text(TREE.resolve("usr/lib/quorate/rejoin")).replace("${", "$");
         var forBoth = text(TREE.resolve("etc/sysconfig/cluster")).split("for the init scripts alone");
         assertThat(forBoth).hasSize(2);
         assertThat(Pattern.compile("(?m)^#([A-Z_]+)=").matcher(forBoth[0]).results().map(MatchResult::group)

@@ -122,7 +122,7 @@ class ChangeTroubleTest {
             host.run("cman_tool", "leave").well();
             await().atMost(LIMIT).until(() -> !host.lives("cmand"));
         }
-        one.signal("cmand", "KILL");
+        one.killWithSupervisor("cmand");
         for (var host : others) {
             join(host);
         }
@@ -141,7 +141,7 @@ class ChangeTroubleTest {
         three.run("cman_tool", "leave", "remove", "-w").well();
         awaitStatus(two, "Quorum: 2");
         isolate(one);
-        two.signal("cmand", "KILL");
+        two.killWithSupervisor("cmand");
         await().atMost(LIMIT).until(() -> !two.lives("cmand") && !three.lives("cmand"));
 
         join(two);
@@ -158,7 +158,7 @@ class ChangeTroubleTest {
         awaitStatus(one, "Nodes: 2");
         one.run("ccs_tool", "update", write(file(2, "", 3))).well();
         for (var host : List.of(one, two)) {
-            host.signal("cmand", "KILL");
+            host.killWithSupervisor("cmand");
             host.killWithSupervisor("ccsd");
             await().atMost(LIMIT).until(() -> !host.lives("cmand") && !host.lives("ccsd"));
         }
@@ -203,7 +203,7 @@ class ChangeTroubleTest {
         Files.writeString(three.conf(), file(9, "", 3).replace("<rm/>", "<rm><service name=\"half\"/></rm>"));
         assertThat(one.run("ccs_tool", "status").well().out()).contains("10.77.0.3");
         for (var host : hosts) {
-            host.signal("cmand", "KILL");
+            host.killWithSupervisor("cmand");
             host.killWithSupervisor("ccsd");
         }
         for (var host : hosts) {

@@ -100,7 +100,7 @@ class LostLockMasterTest {
 
     /** Ends the daemons and removes the mark that only a reboot removes. */
     private static void crash(Host host) throws Exception {
-        host.signal("cmand", "KILL");
+        host.killWithSupervisor("cmand");
         await().atMost(LIMIT).until(() -> !host.lives("cmand") && !host.lives("dlmd"));
         Files.delete(host.inRun("cmand.state"));
     }

@@ -335,6 +335,11 @@ public final class LockDaemon {
         masters.sweep();
     }
 
+    /** The lockspaces in use on this node, sorted. Cheap enough to ask after each event. */
+    public List<String> lockspacesInUse() {
+        return recovery.spacesHere();
+    }
+
     /** Whether this dlmd has what no other node must be given. */
     boolean holdsState() {
         return !lockspaces.names().isEmpty();

@@ -159,6 +159,10 @@ final class Recovery {
                 .map(Map.Entry::getKey).toList();
     }
 
+    List<String> spacesHere() {
+        return spaces;
+    }
+
     /** The lockspaces open here changed. */
     void spacesChanged(List<String> now) {
         spaces = now;

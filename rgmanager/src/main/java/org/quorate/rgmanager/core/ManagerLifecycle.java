@@ -111,7 +111,9 @@ final class ManagerLifecycle {
         if (phase == Phase.LEAVING || phase == Phase.JOINING) {
             context.put(new ServicesEffect.LeaveGroup(why));
         }
+        // A lock is kept for whatever could not be stopped. During the clean-up it is not known yet which are held.
+        boolean allStopped = phase != Phase.CLEANING && !workers.holdsAny() && !context.parts().holdsAny();
         phase = Phase.ENDED;
-        context.put(new ServicesEffect.End(!lost, endWhy.orElse(why)));
+        context.put(new ServicesEffect.End(!lost, allStopped, endWhy.orElse(why)));
     }
 }

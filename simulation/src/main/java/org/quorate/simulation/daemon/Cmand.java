@@ -72,6 +72,7 @@ public final class Cmand implements GroupMember.Listener {
                 settings(config));
         node.site().world().happened(new WorldEvent.CmandStarted(machine.id(), incarnation));
         process.whenEnded(() -> node.site().world().happened(new WorldEvent.CmandEnded(machine.id())));
+        machine.runDirectory().put(Rejoin.WANTED, true);
         member = node.site().group().join(process, peer.address(), this);
     }
 
@@ -183,8 +184,8 @@ public final class Cmand implements GroupMember.Listener {
             }
             case MembershipEffect.Refuse _ -> { }
             case MembershipEffect.WakeAt(var when, var then) -> process.at(when, () -> on(then));
-            case MembershipEffect.Die _ -> process.end();
-            case MembershipEffect.LeaveNow _ -> process.end();
+            case MembershipEffect.Die(_, var rejoins) -> end(rejoins);
+            case MembershipEffect.LeaveNow _ -> end(false);
             case MembershipEffect.MarkState(var held) -> {
                 if (held) {
                     node.machine().runDirectory().put(STATE, true);
@@ -207,6 +208,13 @@ public final class Cmand implements GroupMember.Listener {
             node.site().world().happened(new WorldEvent.QuorumOverruled(node.machine().id()));
         }
         member.multicast(message);
+    }
+
+    private void end(boolean rejoins) {
+        if (!rejoins) {
+            node.machine().runDirectory().remove(Rejoin.WANTED);
+        }
+        process.end();
     }
 
     private void tell(Client client, CmanEvent event) {

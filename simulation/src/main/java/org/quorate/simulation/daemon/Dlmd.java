@@ -113,7 +113,9 @@ final class Dlmd {
         if (!process.isAlive()) {
             return;
         }
-        process.each(core.on(event, node.now()), this::carryOut);
+        var effects = core.on(event, node.now());
+        node.machine().runDirectory().put(Rejoin.LOCKSPACES, core.lockspacesInUse());
+        process.each(effects, this::carryOut);
     }
 
     /** As TCP does: what does not pass is tried again, in its order. */

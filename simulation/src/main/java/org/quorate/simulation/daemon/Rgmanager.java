@@ -46,6 +46,7 @@ public final class Rgmanager {
     Rgmanager(SimulatedNode node, SimulatedProcess process) {
         this.node = node;
         this.process = process;
+        node.machine().runDirectory().put(Rejoin.SERVICES_MAY_RUN, true);
         var left = left();
         var before = left.map(one -> node.site().version(one.configuration())).orElse(node.serviceConfig());
         core = new Services(node.machine().id().number(), node.site().servicesOf(before),
@@ -211,6 +212,7 @@ public final class Rgmanager {
             case ServicesEffect.Remember remember -> {
                 node.machine().runDirectory().put(REMEMBERED, remember);
                 node.fenced().ifPresent(one -> one.servicesRunning(remember.running().size()));
+                cman.tell(new CmanRequest.ReportServices(remember.running().size()));
             }
             case ServicesEffect.Answer(var client, var reply) -> {
                 var answer = asked.remove(client);
@@ -225,7 +227,10 @@ public final class Rgmanager {
                     ServicesEffect.EndScript _, ServicesEffect.WriteDump _, ServicesEffect.Notify _ -> { }
             case ServicesEffect.WakeAt(var when, var event) -> process.at(when, () -> on(event));
             case ServicesEffect.Reboot _ -> node.reboot();
-            case ServicesEffect.End _ -> {
+            case ServicesEffect.End end -> {
+                if (end.allStopped()) {
+                    node.machine().runDirectory().remove(Rejoin.SERVICES_MAY_RUN);
+                }
                 locks.close();
                 process.end();
             }

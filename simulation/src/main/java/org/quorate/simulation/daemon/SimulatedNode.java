@@ -31,6 +31,7 @@ public final class SimulatedNode {
     private Optional<Qdiskd> qdiskd = Optional.empty();
     private final SortedSet<Integer> failingHeuristics = new TreeSet<>();
     private boolean stopping;
+    private boolean usesLocks = true;
     private Duration ahead = Duration.ZERO;
 
     SimulatedNode(Site site, Machine machine) {
@@ -46,6 +47,29 @@ public final class SimulatedNode {
     /** Whether all its daemons run and none is stopped. */
     public boolean isComplete() {
         return machine.isOn() && running("cmand") && running("fenced") && running("dlmd") && running("rgmanager");
+    }
+
+    /** Whether cmand has failed, and the node is going to come back by itself. */
+    public boolean isRejoining() {
+        return machine.isOn() && !stopping && !running("cmand") && machine.runDirectory().containsKey(Rejoin.WANTED);
+    }
+
+    /**
+     * Whether it stays out by design: cmand was stopped, refused or killed by command, or dlmd died before it had a
+     * lockspace, which nothing restarts.
+     */
+    public boolean needsAdministrator() {
+        return machine.isOn() && (running("cmand") ? !running("dlmd") : !isRejoining());
+    }
+
+    /** Whether its dlmd has a lockspace open. */
+    public boolean holdsState() {
+        return machine.runDirectory().containsKey(Cmand.STATE);
+    }
+
+    /** Only rgmanager takes locks here, so this node can rejoin without a reboot. */
+    public void runsNoLockUser() {
+        usesLocks = false;
     }
 
     /** The cluster.conf from which its daemons take nodes, votes and fencing. */
@@ -134,8 +158,11 @@ public final class SimulatedNode {
     /** Starts cmand and the daemons that need it. */
     public void boot() {
         stopping = false;
-        var init = machine.start("init");
-        var when = now().plus(site.chance().between(QUICKEST_BOOT, SLOWEST_BOOT));
+        startDaemons(machine.start("init"), now().plus(site.chance().between(QUICKEST_BOOT, SLOWEST_BOOT)));
+    }
+
+    void startDaemons(SimulatedProcess init, Moment first) {
+        var when = first;
         for (var step : new Runnable[] {this::startCmand, this::startFenced, this::startDlmd, this::startRgmanager,
                 this::startLockUser}) {
             init.at(when, step);
@@ -154,6 +181,8 @@ public final class SimulatedNode {
             return;
         }
         cmand = Optional.of(new Cmand(this, machine.start("cmand")));
+        cmand.get().process().whenEnded(() ->
+                machine.process("init").ifPresent(init -> new Rejoin(this, init).begin()));
         startQdiskd();
     }
 
@@ -170,7 +199,7 @@ public final class SimulatedNode {
     }
 
     private void startDlmd() {
-        if (cmand().isPresent()) {
+        if (!running("dlmd") && cmand().isPresent()) {
             dlmd = Optional.of(new Dlmd(this, machine.start("dlmd")));
         }
     }
@@ -183,7 +212,7 @@ public final class SimulatedNode {
     }
 
     private void startLockUser() {
-        if (!stopping && !running(LockUser.PROGRAM) && cmand().isPresent() && dlmd().isPresent()) {
+        if (usesLocks && !stopping && !running(LockUser.PROGRAM) && cmand().isPresent() && dlmd().isPresent()) {
             new LockUser(this, begin(LockUser.PROGRAM, FENCED_RESTART, this::startLockUser)).begin();
         }
     }

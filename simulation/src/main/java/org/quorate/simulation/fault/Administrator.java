@@ -17,8 +17,8 @@ import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 
 /**
- * The people: they switch on what stays off, reboot nodes on which daemons are missing for long, give orders for
- * services, and in the end put everything in order.
+ * The administrators: they switch on machines that stay off, reboot nodes that stay out by design, give orders for
+ * services, and in the end put these in order. They leave alone every node that must come back by itself.
  */
 public final class Administrator {
     private static final Duration ROUND = Duration.ofSeconds(5);
@@ -65,7 +65,7 @@ public final class Administrator {
 
     private void look(SimulatedNode node) {
         var machine = node.machine();
-        if (node.isComplete()) {
+        if (machine.isOn() && !node.needsAdministrator()) {
             brokenSince.remove(machine);
             return;
         }

@@ -40,8 +40,16 @@ public sealed interface MembershipEffect {
     /** Later, as an event. */
     record WakeAt(Moment when, MembershipEvent then) implements MembershipEffect {}
 
-    /** This cmand ends at once, nothing closed: the others are to see a failure, unless it never was a member. */
-    record Die(String why) implements MembershipEffect {
+    /**
+     * This cmand ends at once, nothing closed: the others are to see a failure, unless it never was a member.
+     *
+     * @param rejoins whether the node comes back by itself if it is not fenced; not where a person has to act first
+     */
+    record Die(String why, boolean rejoins) implements MembershipEffect {
+        public Die(String why) {
+            this(why, true);
+        }
+
         @Override
         public String line() {
             return why;

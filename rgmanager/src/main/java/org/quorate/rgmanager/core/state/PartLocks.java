@@ -245,6 +245,11 @@ public final class PartLocks {
         return parts.stream().map(entries::get).allMatch(entry -> entry != null && entry.users.contains(service));
     }
 
+    /** Whether any service of this node has the lock of a resource. */
+    public boolean holdsAny() {
+        return entries.values().stream().anyMatch(entry -> !entry.users.isEmpty());
+    }
+
     /** Whether a service has the lock of any resource. */
     public boolean hasAny(ServiceName service) {
         return entries.values().stream().anyMatch(entry -> entry.users.contains(service));

@@ -275,8 +275,13 @@ public sealed interface ServicesEffect {
         }
     }
 
-    /** This daemon is done; not in order if the cluster went away under it. */
-    record End(boolean inOrder, String why) implements ServicesEffect {
+    /**
+     * This daemon is done.
+     *
+     * @param inOrder    false if the cluster went away under it
+     * @param allStopped whether nothing can still run here, so that the node may rejoin without a reboot
+     */
+    record End(boolean inOrder, boolean allStopped, String why) implements ServicesEffect {
         @Override
         public String line() {
             return why;
