@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.config.xml.Element;
+import org.quorate.metadata.AgentDescription;
 
 /**
  * The parts of an OCF agent's metadata that are needed to check its resources.
@@ -36,37 +37,32 @@ public record OcfMetaData(SortedSet<String> parameters, SortedSet<String> requir
 
     /** Reads it from the root element of what the agent prints; empty if that is of another kind. */
     public static Optional<OcfMetaData> of(Element root) {
-        if (!root.name().equals("resource-agent")) {
-            return Optional.empty();
-        }
+        return AgentDescription.of(root).map(OcfMetaData::of);
+    }
+
+    private static OcfMetaData of(AgentDescription agent) {
         SortedSet<String> parameters = new TreeSet<>();
         SortedSet<String> required = new TreeSet<>();
         SortedSet<String> hint = new TreeSet<>();
         SortedMap<String, SortedSet<String>> groups = new TreeMap<>();
-        String address = ADDRESSES.getOrDefault(root.attribute("name", ""), "");
-        root.children("parameters").flatMap(all -> all.children("parameter")).forEach(parameter ->
-                parameter.attribute("name").ifPresent(name -> {
-                    parameters.add(name);
-                    if (parameter.attribute("required", "0").equals("1") && !hasDefault(parameter)) {
-                        required.add(name);
-                    }
-                    boolean marked = parameter.attribute("unique", "0").equals("1");
-                    String group = parameter.attribute("unique-group", marked && name.equals(address) ? name : "");
-                    if (!group.isEmpty()) {
-                        groups.computeIfAbsent(group, _ -> new TreeSet<>()).add(name);
-                    } else if (marked) {
-                        hint.add(name);
-                    }
-                }));
-        boolean promotable = root.children("actions").flatMap(all -> all.children("action"))
-                .anyMatch(action -> action.attribute("name", "").equals("promote"));
+        String address = ADDRESSES.getOrDefault(agent.name(), "");
+        for (var parameter : agent.parameters()) {
+            String name = parameter.name();
+            parameters.add(name);
+            if (parameter.mustBeGiven()) {
+                required.add(name);
+            }
+            boolean marked = parameter.flags().contains("unique");
+            String group = parameter.uniqueGroup().orElse(marked && name.equals(address) ? name : "");
+            if (!group.isEmpty()) {
+                groups.computeIfAbsent(group, _ -> new TreeSet<>()).add(name);
+            } else if (marked) {
+                hint.add(name);
+            }
+        }
         SortedSet<String> unique = new TreeSet<>(hint);
         groups.values().forEach(unique::addAll);
-        return Optional.of(new OcfMetaData(parameters, required, unique,
-                groups.values().stream().map(UniqueGroup::new).toList(), new UniqueGroup(hint), promotable));
-    }
-
-    private static boolean hasDefault(Element parameter) {
-        return parameter.children("content").anyMatch(content -> !content.attribute("default", "").isEmpty());
+        return new OcfMetaData(parameters, required, unique, groups.values().stream().map(UniqueGroup::new).toList(),
+                new UniqueGroup(hint), agent.actions().contains("promote"));
     }
 }

@@ -1,6 +1,5 @@
 package org.quorate.fencing;
 
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.config.xml.ClusterFile;
-import org.quorate.config.xml.Element;
+import org.quorate.metadata.AgentDescription;
 
 /**
  * A fence agent's metadata.
@@ -17,39 +16,28 @@ import org.quorate.config.xml.Element;
  * @param defaults the arguments that it understands, in its order, each with its default; empty where it has none
  * @param required the arguments that it cannot do without, each with all the names that it accepts, the newest first
  * @param actions  what it can do
- * @param document the whole XML, with the descriptions that a form shows
+ * @param document all of it, with the descriptions that a form shows
  */
 public record AgentMetadata(Map<String, String> defaults, List<List<String>> required, Set<String> actions,
-        Optional<String> document) {
+        Optional<AgentDescription> document) {
     /** Of an agent that says nothing of itself: it is told everything as it stands in cluster.conf. */
     public static final AgentMetadata NONE = new AgentMetadata(Map.of(), List.of(), Set.of(), Optional.empty());
 
     /** Reads what came on the agent's standard output; nothing if that is no meta-data. */
     static Optional<AgentMetadata> parse(byte[] xml) {
         // The parser of cluster.conf is loaded already. XML binding would delay fencing and enlarge fenced.
-        return ClusterFile.parse(xml).root().filter(root -> root.name().equals("resource-agent"))
-                .map(root -> of(root, new String(xml, StandardCharsets.UTF_8)));
+        return ClusterFile.parse(xml).root().flatMap(AgentDescription::of).map(AgentMetadata::of);
     }
 
-    private static AgentMetadata of(Element root, String xml) {
+    private static AgentMetadata of(AgentDescription agent) {
         var defaults = new LinkedHashMap<String, String>();
-        root.children("parameters").flatMap(all -> all.children("parameter")).forEach(parameter ->
-                parameter.attribute("name").ifPresent(name -> defaults.put(name,
-                        parameter.child("content").flatMap(c -> c.attribute("default")).orElse(""))));
-        var actions = new LinkedHashSet<String>();
-        root.children("actions").flatMap(all -> all.children("action"))
-                .forEach(action -> action.attribute("name").ifPresent(actions::add));
-        return new AgentMetadata(defaults, required(root, defaults), actions, Optional.of(xml));
-    }
-
-    private static List<List<String>> required(Element root, Map<String, String> defaults) {
-        var parameters = root.children("parameters").flatMap(all -> all.children("parameter")).toList();
-        var replaced = parameters.stream().flatMap(parameter -> parameter.attribute("obsoletes").stream()).toList();
-        return parameters.stream().filter(parameter -> parameter.attribute("required", "").equals("1"))
-                .filter(parameter -> parameter.attribute("name")
-                        .filter(name -> defaults.get(name).isEmpty() && !replaced.contains(name)).isPresent())
-                .map(parameter -> Stream.of("name", "obsoletes").flatMap(key -> parameter.attribute(key).stream())
-                        .toList()).toList();
+        agent.parameters().forEach(parameter -> defaults.put(parameter.name(), parameter.preset().orElse("")));
+        var replaced = agent.parameters().stream().flatMap(parameter -> parameter.obsoletes().stream()).toList();
+        var required = agent.parameters().stream()
+                .filter(parameter -> parameter.mustBeGiven() && !replaced.contains(parameter.name()))
+                .map(parameter -> Stream.concat(Stream.of(parameter.name()), parameter.obsoletes().stream()).toList())
+                .toList();
+        return new AgentMetadata(defaults, required, new LinkedHashSet<>(agent.actions()), Optional.of(agent));
     }
 
     /** Whether anything is known. */

@@ -11,6 +11,7 @@ import org.quorate.config.schema.ResourceType;
 import org.quorate.config.schema.Schema;
 import org.quorate.config.schema.ValueType;
 import org.quorate.fencing.OldSpellings;
+import org.quorate.metadata.AgentDescription;
 
 /**
  * The description of an element, from which the console builds its form.
@@ -60,23 +61,21 @@ public record Form(String name, String help, boolean repeats, List<Field> fields
     }
 
     /** The form of a fence agent, from its {@code <resource-agent>} meta-data. */
-    public static Form ofFenceAgent(String name, FenceMetadata metadata) {
-        return new Form(name, metadata.description, true,
-                metadata.parameters.stream().map(Form::fenceField).toList(), List.of(), List.of(), List.of());
+    public static Form ofFenceAgent(String name, AgentDescription agent) {
+        return new Form(name, agent.summary(), true,
+                agent.parameters().stream().map(Form::fenceField).toList(), List.of(), List.of(), List.of());
     }
 
-    private static Field fenceField(FenceMetadata.Parameter parameter) {
-        String name = parameter.name;
-        var content = parameter.content;
-        String type = content.type;
-        String preset = content.preset;
-        var traits = Stream.of(parameter.required.equals("1") && preset.isEmpty() ? "required" : "",
-                parameter.deprecated.equals("1") ? "old" : "",
+    private static Field fenceField(AgentDescription.Parameter parameter) {
+        String name = parameter.name();
+        String type = parameter.type();
+        var traits = Stream.of(parameter.mustBeGiven() ? "required" : "",
+                parameter.flags().contains("deprecated") ? "old" : "",
                 SecretMask.isSecret(name) ? "secret" : "").filter(trait -> !trait.isEmpty()).toList();
-        var choices = type.equals("boolean") ? List.of("1", "0") : content.choices;
-        var aliases = Stream.concat(Stream.of(parameter.obsoletes).filter(old -> !old.isEmpty()),
+        var choices = type.equals("boolean") ? List.of("1", "0") : parameter.choices();
+        var aliases = Stream.concat(parameter.obsoletes().stream().filter(old -> !old.isEmpty()),
                 OldSpellings.formerNames(name).stream());
-        return new Field(name, parameter.description, type, preset, choices,
+        return new Field(name, parameter.summary(), type, parameter.preset().orElse(""), choices,
                 traits, Live.NOW.toString(), aliases.toList());
     }
 }

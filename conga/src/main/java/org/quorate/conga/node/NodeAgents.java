@@ -11,7 +11,6 @@ import org.quorate.agents.InstalledAgents;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.schema.Schema;
 import org.quorate.conga.config.ConfigText;
-import org.quorate.conga.config.FenceMetadata;
 import org.quorate.conga.config.Finding;
 import org.quorate.conga.config.Form;
 import org.quorate.conga.config.SecretMask;
@@ -19,6 +18,7 @@ import org.quorate.conga.http.ApiException;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.AgentMetadata;
 import org.quorate.fencing.StatusCheck;
+import org.quorate.metadata.AgentDescription;
 import org.quorate.system.Paths;
 
 /** The fence and resource agents that are installed on this machine: their forms, and checks that need them. */
@@ -50,9 +50,9 @@ public final class NodeAgents {
     }
 
     /** The meta-data of an installed fence agent. No other program is run, whatever the name. */
-    public Optional<FenceMetadata> fenceMetadata(String agent) {
+    public Optional<AgentDescription> fenceMetadata(String agent) {
         return Optional.of(agent).filter(fence.names()::contains).flatMap(fence::find).flatMap(fence::metadata)
-                .flatMap(AgentMetadata::document).flatMap(FenceMetadata::parse);
+                .flatMap(AgentMetadata::document);
     }
 
     public Form fenceForm(String agent) {
