@@ -9,10 +9,10 @@ if [ "$(id -u)" -eq 0 ]; then
     policy=/usr/sbin/policy-rc.d
     [ -e "$policy" ] || { printf '#!/bin/sh\nexit 101\n' > "$policy"; chmod 755 "$policy"; }
     apt-get install -yq --no-install-recommends \
-        iproute2 fence-agents telnet iputils-arping nftables psmisc e2fsprogs util-linux procps dash \
+        iproute2 fence-agents telnet iputils-arping iputils-ping nftables psmisc e2fsprogs util-linux procps dash \
         apache2 mariadb-server postgresql bind9 bind9-dnsutils slapd ldap-utils samba tomcat10 \
         default-jre-headless nfs-kernel-server lvm2 xfsprogs resource-agents kmod curl systemd \
-        gcc libc6-dev lvm2-lockd bindfs mmdebstrap \
+        gcc libc6-dev pkg-config lvm2-lockd bindfs mmdebstrap \
         firewalld dbus-daemon tcpdump libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients qemu-system-x86 \
         chromium fonts-wqy-microhei
     command -v npm >/dev/null || apt-get install -yq --no-install-recommends npm
