@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.dist.kit.Build;
@@ -16,12 +17,14 @@ import org.quorate.dist.kit.DebianRoot;
 import org.quorate.dist.kit.Machines;
 import org.quorate.dist.kit.Packages;
 import org.quorate.dist.kit.Page;
+import org.quorate.dist.kit.TwoOwners;
 import org.quorate.dist.site.Blade;
 
 /**
  * Runs every command of docs/getting-started.md, administration.md and upgrade.md, as written, on three fresh Debian
  * machines with systemd, ssh and a firewall. {@code ipmitool} and {@code poweroff} are stand-ins.
  */
+@Tag("alone")
 class GettingStartedTest {
     private static final Duration LIMIT = Duration.ofSeconds(120);
 
@@ -156,7 +159,9 @@ class GettingStartedTest {
     }
 
     private List<Blade> addressHolders() {
-        return machines.all().stream()
+        var holders = machines.all().stream()
                 .filter(machine -> machines.sh(machine, "ip -brief address").contains("192.168.100.30/")).toList();
+        TwoOwners.assertNone(holders.size() > 1 ? List.of("the address on " + holders) : List.of());
+        return holders;
     }
 }
