@@ -5,8 +5,8 @@
 #   site.sh station NAME ADDRESS BRIDGE   a bare network host (the management module, a client)
 #   site.sh slot NAME NUMBER       a blade's slot with an empty disk; the blade stays off
 #   site.sh on NAME | off NAME | state NAME
-#   site.sh links NAME DIRECTION [INTERFACE]   what the switches pass for a blade: both, none, in, out, or unplugged;
-#                                  for one interface of it alone only until it boots again
+#   site.sh links NAME DIRECTION [INTERFACE]   what the switches pass for a blade: both, none, in, out, no_multicast
+#                                  or unplugged; for one interface of it alone only until it boots again
 #   site.sh enter NAME COMMAND...  runs a command on a blade
 #   site.sh at NAME COMMAND...     runs a command at a station
 #
@@ -32,7 +32,9 @@ prepare_blades() {
     printf '%s\n' "$2" > $here/conf
     printf '%s\n' "$3" > $here/userns
     # The package fence-agents does not bring the telnet that its agent speaks by; then the suite's own does the work.
-    if [ ! -x /usr/bin/telnet ] || ! /usr/sbin/fence_bladecenter -o metadata >/dev/null 2>&1; then
+    # A site with a root file system of its own keeps the agent that is installed there.
+    if [ ! -e "$2/base/usr/sbin/fence_bladecenter" ] &&
+        { [ ! -x /usr/bin/telnet ] || ! /usr/sbin/fence_bladecenter -o metadata >/dev/null 2>&1; }; then
         mkdir -p $here/image/usr/sbin
         ln -sf /usr/share/quorate/fence/fence_bladecenter $here/image/usr/sbin
     fi
@@ -305,10 +307,11 @@ pass() {
         ip link set $port up
         # A port that floods nothing and has learnt nothing passes nothing to the blade; a locked one that has
         # learnt nothing takes nothing from it.
-        case $2 in both | in) hear=on ;; *) hear=off ;; esac
-        case $2 in both | out) locked=off ;; *) locked=on ;; esac
-        case $2 in both) learning=on ;; *) learning=off ;; esac
-        ip link set $port type bridge_slave flood $hear mcast_flood $hear bcast_flood $hear \
+        case $2 in both | no_multicast | in) hear=on ;; *) hear=off ;; esac
+        case $2 in both | in) multicast=on ;; *) multicast=off ;; esac
+        case $2 in both | no_multicast | out) locked=off ;; *) locked=on ;; esac
+        case $2 in both | no_multicast) learning=on ;; *) learning=off ;; esac
+        ip link set $port type bridge_slave flood $hear mcast_flood $multicast bcast_flood $hear \
             learning $learning locked $locked fdb_flush
     done
 }

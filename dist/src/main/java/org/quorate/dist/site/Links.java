@@ -10,6 +10,8 @@ public enum Links {
     IN,
     /** The others hear the blade, and it hears nobody. */
     OUT,
+    /** Everything but multicast to the blade: a switch that has forgotten its groups. */
+    NO_MULTICAST,
     /** Nothing, though the carrier stays: a switch that has lost its mind. */
     NONE,
     /** Nothing and no carrier: the cables are pulled out. */

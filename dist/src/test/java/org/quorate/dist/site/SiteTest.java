@@ -81,6 +81,9 @@ class SiteTest {
             assertHeard(site, true, false);
             am1.links(Links.OUT);
             assertHeard(site, false, true);
+            am1.links(Links.NO_MULTICAST);
+            assertHeard(site, false, true);
+            assertThat(am1.run("bash", "-c", ": < /dev/tcp/192.168.110.47/23").success()).as("unicast passes").isTrue();
             am1.links(Links.NONE);
             assertHeard(site, false, false);
             assertThat(am1.run("cat", "/sys/class/net/bond0/carrier").text()).isEqualTo("1");
