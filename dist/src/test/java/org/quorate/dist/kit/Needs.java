@@ -36,7 +36,8 @@ public final class Needs {
         programs("/usr/bin/telnet");
     }
 
-    static void namespaces(boolean userNamespace) {
+    /** Namespaces can be created, inside a user namespace or without one. */
+    public static void namespaces(boolean userNamespace) {
         programs("unshare", "nsenter", "ip");
         assumeTrue(succeeds("unshare " + (userNamespace ? "--user --map-root-user " : "") + "--net --mount true"),
                 userNamespace ? "needs user namespaces" : "needs root, with the right to create namespaces");
