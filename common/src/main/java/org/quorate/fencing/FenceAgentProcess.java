@@ -2,7 +2,7 @@ package org.quorate.fencing;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,12 +21,9 @@ public final class FenceAgentProcess {
 
     /** The exit status of {@code status} for a node that is off; 0 is on. */
     private static final int OFF = 2;
-    /** What is left in the pipe after an agent has ended is there at once; children that keep it open do not count. */
-    private static final Duration LAST_WORDS = Duration.ofSeconds(1);
 
     private final ChildProcess child;
     private final Tail output = new Tail();
-    private final Thread reader;
     private volatile boolean stopped;
 
     /**
@@ -63,9 +60,9 @@ public final class FenceAgentProcess {
         }
     }
 
-    private FenceAgentProcess(ChildProcess child, String name) {
+    private FenceAgentProcess(ChildProcess child) {
         this.child = child;
-        this.reader = Thread.ofVirtual().name("agent-output-" + name).start(this::readOutput);
+        child.copyOutputTo(output);
     }
 
     /**
@@ -85,34 +82,24 @@ public final class FenceAgentProcess {
         var child = ChildProcess.start(builder);
         // If it does not read its input, its exit status says whether that was a failure.
         child.feed(input, _ -> { });
-        return new FenceAgentProcess(child, agent.getFileName().toString());
+        return new FenceAgentProcess(child);
     }
 
-    private void readOutput() {
-        var buffer = new byte[8192];
-        try (InputStream out = child.process().getInputStream()) {
-            for (int read = out.read(buffer); read >= 0; read = out.read(buffer)) {
-                output.add(buffer, read);
-            }
-        } catch (IOException closed) {
-            // The agent was killed. Its exit status reports that.
-        }
-    }
-
-    /** Waits for its end; kills it when it takes longer than the limit. */
+    /**
+     * Waits for its end; kills it when it takes longer than the limit. An agent that hangs in the kernel must not keep
+     * the next method from being tried: it can complete one system call at most, and its result is never counted.
+     */
     public End await(Duration limit) throws InterruptedException {
-        boolean ended = child.await(limit).isPresent();
-        // Without a limit: the next attempt must not begin while this agent can still switch the device.
-        int status = child.process().waitFor();
-        reader.join(LAST_WORDS);
+        var status = child.await(limit);
         if (stopped) {
             return new End(-1, output.bytes(), "stopped");
         }
-        if (!ended) {
-            return new End(-1, output.bytes(), "timed out after " + limit.toSeconds() + " s, killed");
+        if (status.isEmpty()) {
+            return new End(-1, output.bytes(), "timed out after " + limit.toSeconds() + " s, killed"
+                    + (child.survivors().isEmpty() ? "" : ", but it hangs in the kernel"));
         }
         var said = output.lastLine().map(line -> ": " + line).orElse("");
-        return new End(status, output.bytes(), "exit status " + status + said);
+        return new End(status.getAsInt(), output.bytes(), "exit status " + status.getAsInt() + said);
     }
 
     /** Ends it and its children at once, from any thread. */
@@ -124,16 +111,22 @@ public final class FenceAgentProcess {
     }
 
     /** The last bytes of much. */
-    private static final class Tail {
+    private static final class Tail extends OutputStream {
         private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
 
-        synchronized void add(byte[] bytes, int length) {
+        @Override
+        public void write(int one) {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
+
+        @Override
+        public synchronized void write(byte[] bytes, int offset, int length) {
             if (kept.size() + length > 2 * KEPT_BYTES) {
                 var all = kept.toByteArray();
                 kept.reset();
                 kept.write(all, all.length - KEPT_BYTES, KEPT_BYTES);
             }
-            kept.write(bytes, 0, length);
+            kept.write(bytes, offset, length);
         }
 
         synchronized byte[] bytes() {
