@@ -33,6 +33,7 @@ import org.quorate.daemon.Context;
 import org.quorate.daemon.StartFailure;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.system.Paths;
+import org.quorate.system.ProcessSession;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
@@ -284,7 +285,7 @@ class RgmanagerTest {
         var agent = ProcessHandle.of(Long.parseLong(Files.readString(stray).strip())).orElseThrow();
         start();
         awaitState(ServiceState.STARTED);
-        assertThat(agent.isAlive()).isFalse();
+        assertThat(ProcessSession.lives(agent)).isFalse();
     }
 
     @Test

@@ -96,7 +96,8 @@ class HungArrayTest {
         signal("STOP", dataPath);
         try {
             awaitLog(owner, "Service service:data failed; stopping it");
-            assertThat(owner.run("clustat", "--why", "data").out()).contains("status on fs \"data\" timed out after 3 s",
+            assertThat(owner.run("clustat", "--why", "data").out()).contains(
+                    "status on fs \"data\" timed out after 3 s",
                     "<action name=\"status\" depth=\"20\" timeout=\"...\"/>");
             // Below another root, rgmanager only says so.
             awaitLog(owner, "reboot this node manually");
