@@ -72,24 +72,26 @@ class RecoveryTest {
     @Test
     @Order(2)
     void lostScriptGetsItsNodeFencedButNoSecondOne() {
-        trio.awaitOn(1, "work:web");
-        int web = trio.pid("work:web");
+        add("a", "domain=\"stays\"", "<script name=\"a\" file=\"/etc/init.d/worker-a\">"
+                + "<action name=\"status\" depth=\"*\" interval=\"1\"/></script>");
+        trio.awaitOn(3, "work:a");
+        int pid = trio.pid("work:a");
         update("<rm ", "<rm stop_failure=\"fence\" ");
-        assertThat(trio.pid("work:web")).as("the setting restarts nothing").isEqualTo(web);
+        assertThat(trio.pid("work:a")).as("the setting restarts nothing").isEqualTo(pid);
 
-        trio.at(1, "rm", "/etc/init.d/worker-away").text();
+        trio.at(3, "rm", "/etc/init.d/worker-a").text();
 
-        trio.awaitOn(2, "work:away");
-        assertThat(trio.switched()).contains("blade 1 off");
-        assertThat(why("web")).contains("amcluster1 is to be fenced");
-        assertThat(why("away")).contains("amcluster1, where it failed, is fenced");
+        trio.awaitOn(1, "work:a");
+        assertThat(trio.switched()).contains("blade 3 off");
+        assertThat(why("mail")).contains("amcluster3 is to be fenced");
+        assertThat(why("a")).contains("amcluster3, where it failed, is fenced");
 
-        trio.at(2, "rm", "/etc/init.d/worker-away").text();
+        trio.at(1, "rm", "/etc/init.d/worker-a").text();
 
-        trio.await("it waits", () -> why("away").contains("it has had a node fenced within the last hour"));
-        assertThat(trio.state("service:away")).isEqualTo("failed");
-        assertThat(trio.where("work:away")).containsExactly(2);
-        assertThat(trio.switched()).doesNotContain("blade 2 off");
+        trio.await("it waits", () -> why("a").contains("it has had a node fenced within the last hour"));
+        assertThat(trio.state("service:a")).isEqualTo("failed");
+        assertThat(trio.where("work:a")).containsExactly(1);
+        assertThat(trio.switched()).doesNotContain("blade 1 off");
     }
 
     @Test
