@@ -9,6 +9,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +24,7 @@ public final class MemoryLock {
     private static final int ALL_PAGES_ON_FIRST_USE = System.getProperty("os.arch").startsWith("ppc") ? 0xe000 : 0x7;
     private static final int RLIMIT_MEMLOCK = 8;
     private static final long UNLIMITED = -1;
+    private static final Duration START = Duration.ofSeconds(10);
 
     private MemoryLock() {}
 
@@ -31,12 +33,28 @@ public final class MemoryLock {
         try {
             if (lockUnlessLimited()) {
                 LOG.info("locked in memory");
+                Thread.ofVirtual().name("memory-trim").start(MemoryLock::trimAfterStart);
             } else {
                 LOG.warn("not permitted to lock memory, so this node may seem dead when it is short of memory; grant"
                         + " CAP_IPC_LOCK");
             }
         } catch (Throwable failed) {
             LOG.warn("cannot lock memory: {}", failed.toString());
+        }
+    }
+
+    /** The C library cannot return locked pages, and the start leaves megabytes of free ones. */
+    private static void trimAfterStart() {
+        try {
+            Thread.sleep(START);
+            var trim = function("malloc_trim", FunctionDescriptor.of(JAVA_INT, JAVA_LONG));
+            int _ = (int) function("munlockall", FunctionDescriptor.of(JAVA_INT)).invokeExact();
+            int _ = (int) trim.invokeExact(0L);
+            if (!lockUnlessLimited()) {
+                LOG.warn("cannot lock memory again; restart the daemon");
+            }
+        } catch (Throwable failed) {
+            LOG.warn("cannot return unused memory: {}", failed.toString());
         }
     }
 
