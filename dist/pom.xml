@@ -96,7 +96,7 @@
     <!-- no: skips making start-up caches, which takes some seconds -->
     <quorate.caches>yes</quorate.caches>
     <quorate.release>1</quorate.release>
-    <quorate.maintainer>Quorate maintainers &lt;root@localhost&gt;</quorate.maintainer>
+    <quorate.maintainer>Quorate maintainers &lt;quorate@example.org&gt;</quorate.maintainer>
     <!-- The tests that run before packaging. -->
     <quorate.tags.unpackaged>unit &amp; (${quorate.tags})</quorate.tags.unpackaged>
     <!-- Written by the test kit's TwoOwners. -->
