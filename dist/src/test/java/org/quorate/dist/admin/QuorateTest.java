@@ -25,6 +25,7 @@ class QuorateTest {
         setup shop a -a fence_x -o name=x               | not a parameter
         setup shop a b -a fence_x -o ip=1               | cannot tell a from another node
         setup shop a -a fence_x -p /dev/null            | cannot read a password
+        setup shop a -t 0                               | at least 1 second
         report ../a                                     | is not a host name
         """)
     void wrongUsageIsOneLineWithoutPasswords(String line, String message) {

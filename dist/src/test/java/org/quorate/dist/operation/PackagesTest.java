@@ -46,6 +46,7 @@ class PackagesTest {
         assertThat(sh("dpkg --verify quorate quorate-agents quorate-console quorate-runtime")).isEmpty();
         assertInstalled();
         assertThat(sh("id -un luci; cat /etc/pam.d/ricci")).startsWith("luci").contains("common-auth");
+        assertThat(sh("zcat /usr/share/doc/quorate-agents/changelog.Debian.gz")).startsWith("quorate (");
         sh("service ricci start; service luci start");
 
         sh(Packages.UNPACK_JAVA + """

@@ -35,6 +35,9 @@ import org.quorate.dist.site.Output;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SystemdTest {
     private static final List<String> DAEMONS = List.of("ccsd", "cmand", "dlmd", "fenced", "rgmanager");
+    /** The stand-ins for what services need; see the site's {@code /etc/boot}. */
+    private static final List<String> NEEDS = List.of("libvirtd", "blk-availability", "multipathd", "iscsid",
+            "networking", "san", "vm");
     private static final Duration STOPPING = Duration.ofSeconds(90);
 
     @TempDir
@@ -72,6 +75,17 @@ class SystemdTest {
         for (Blade blade : nodes.all()) {
             assertThat(moments(blade, DAEMONS, "ExecMainStart", "ActiveEnter")).as(blade.name()).isSorted();
         }
+    }
+
+    @Test
+    @Order(1)
+    void daemonsAreProtectedFromALackOfMemory() {
+        Blade node = nodes.owner();
+        assertThat(nodes.sh(node, "grep VmLck /proc/$(cat /run/cluster/cmand.pid)/status")).doesNotContain(" 0 kB");
+        // Many containers do not allow a lower score.
+        String lowest = nodes.sh(node, "choom -n -1000 -p $$ > /dev/null; cat /proc/$$/oom_score_adj");
+        assertThat(DAEMONS).allSatisfy(daemon -> assertThat(nodes.sh(node,
+                "cat /proc/$(cat /run/cluster/" + daemon + ".pid)/oom_score_adj")).as(daemon).isEqualTo(lowest));
     }
 
     @Test
@@ -151,18 +165,34 @@ class SystemdTest {
     void aNodeStopsFromWithinAndHandsItOver(String how, String start) {
         Blade owner = nodes.owner();
         owner.run(STOPPING, "sh", "-c", how).text();
-        nodes.await("no process of any unit", () -> owner.run("grep", "-q", "populated 0",
-                "/sys/fs/cgroup/system.slice/cgroup.events").success());
+        awaitAllUnitsStopped(owner);
         assertThat(moments(owner, List.of("app", "web"), "ActiveExit", "InactiveEnter")).isSorted();
         assertThat(moments(owner, DAEMONS.reversed(), "ActiveExit", "InactiveEnter")).isSorted();
-        if (how.contains("shutdown")) {
-            assertThat(moments(owner, List.of("rgmanager", "libvirtd"), "ActiveExit", "InactiveEnter"))
-                    .as("what agents work with is there until the last service has stopped").isSorted();
-        }
         assertThat(nodes.owner()).isEqualTo(nodes.other(owner));
         assertThat(nodes.switched()).as("nobody was fenced").isEmpty();
         nodes.sh(owner, start);
         nodes.settle();
+    }
+
+    /** systemd orders only through units that run, so nothing may depend on ccsd's order. */
+    @Test
+    @Order(7)
+    void networkAndStorageOutliveTheServicesAtShutdownEvenWithoutCcsd() {
+        Blade owner = nodes.owner();
+        nodes.sh(owner, "systemctl start " + String.join(" ", NEEDS) + " && systemctl stop ccsd");
+        owner.run(STOPPING, "systemctl", "start", "shutdown.target").text();
+        awaitAllUnitsStopped(owner);
+        assertThat(NEEDS).allSatisfy(need -> assertThat(
+                moments(owner, List.of("rgmanager", need), "ActiveExit", "InactiveEnter")).as(need).isSorted());
+        assertThat(moments(owner, List.of("cmand", "networking"), "ActiveExit", "InactiveEnter")).isSorted();
+        assertThat(nodes.switched()).as("nobody was fenced").isEmpty();
+        nodes.sh(owner, "systemctl start quorate.target");
+        nodes.settle();
+    }
+
+    private static void awaitAllUnitsStopped(Blade blade) {
+        nodes.await("no process of any unit", () -> blade.run("grep", "-q", "populated 0",
+                "/sys/fs/cgroup/system.slice/cgroup.events").success());
     }
 
     @Test

@@ -37,7 +37,11 @@ class PowerCutTest {
     void install() {
         Needs.tree();
         Needs.root();
-        Output.of(Duration.ofMinutes(1), List.of("cp", "-a", Build.TREE + "/.", root.toString())).text();
+        // Without the real caches, which would be most of what each case copies.
+        Output.of(Duration.ofMinutes(1), List.of("sh", "-ec", """
+                tar -C $0 -c --exclude=aot . | tar -C $1 -xp
+                sh $1/usr/lib/quorate/training/contents.sh $1/usr/lib/quorate
+                """, Build.TREE.toString(), root.toString())).text();
     }
 
     @Test

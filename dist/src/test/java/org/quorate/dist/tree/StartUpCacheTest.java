@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.daemon.Daemon;
@@ -61,6 +65,40 @@ class StartUpCacheTest {
             assumeTrue(Files.exists(file), "needs start-up caches, which are made where namespaces are allowed");
             Files.writeString(file, Files.readString(file, StandardCharsets.ISO_8859_1)
                     .replace("-Bit Server VM (", "-Bit Server vm ("), StandardCharsets.ISO_8859_1);
+        }
+        assertThat(said(moved, "ccsd", "-V")).isEqualTo("ccsd " + Daemon.VERSION + "\n");
+        assertThat(said(moved, "clustat", "-h")).startsWith("Usage:");
+    }
+
+    /** Java would run it on any CPU, also on one that lacks its instructions. */
+    @Test
+    void noCacheHoldsMachineCode() {
+        for (String cache : List.of("tools.aot", "status.aot", "config.aot")) {
+            assumeTrue(Files.exists(TREE.resolve("usr/lib/quorate/aot").resolve(cache)),
+                    "needs start-up caches, which are made where namespaces are allowed");
+        }
+        for (String command : List.of("ccs_tool help", "clustat -v", "ccs_test -V")) {
+            // _JAVA_OPTIONS overrides the launcher, which would not load the code.
+            assertThat(Output.of(Duration.ofSeconds(30), List.of("sh", "-c", "unset JAVA_HOME; _JAVA_OPTIONS='-XX:"
+                    + "+UnlockDiagnosticVMOptions -XX:+AOTAdapterCaching -Xlog:aot+codecache+init' " + TREE
+                    + "/usr/sbin/" + command)).out()).contains("AOT Code Cache is empty");
+        }
+    }
+
+    /** The header of a cache records the page size, as the alignment of its regions. */
+    @Test
+    void ignoresCachesMadeForAnotherPageSize() throws Exception {
+        var moved = moved();
+        for (String cache : List.of("status.aot", "daemons.jsa")) {
+            var file = moved.resolve("usr/lib/quorate/aot").resolve(cache);
+            assumeTrue(Files.exists(file), "needs start-up caches, which are made where namespaces are allowed");
+            try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+                var header = channel.map(FileChannel.MapMode.READ_WRITE, 0, 4096).order(ByteOrder.nativeOrder());
+                // The alignment of regions is followed by that of objects, 8.
+                int field = IntStream.range(0, 500).map(word -> word * 8).filter(at -> header.getInt(at + 8) == 8
+                        && List.of(4096L, 65536L).contains(header.getLong(at))).findFirst().orElseThrow();
+                header.putLong(field, header.getLong(field) == 4096 ? 65536 : 4096);
+            }
         }
         assertThat(said(moved, "ccsd", "-V")).isEqualTo("ccsd " + Daemon.VERSION + "\n");
         assertThat(said(moved, "clustat", "-h")).startsWith("Usage:");
