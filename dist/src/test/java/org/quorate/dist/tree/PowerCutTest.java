@@ -78,6 +78,16 @@ class PowerCutTest {
     }
 
     @Test
+    void aCopyThatDoesNotFitLeavesTheDiskFree() {
+        assertThat(sh("""
+                mkdir -p var/lib/cluster
+                mount -t tmpfs -o size=1m small var/lib/cluster
+                ccsd -V
+                ls var/lib/cluster/programs
+                """)).isEqualTo(CCSD);
+    }
+
+    @Test
     void aDamagedCacheOfTheTreeIsNotUsed() {
         String options = sh("""
                 mkdir -p jdk/bin $lib/aot
