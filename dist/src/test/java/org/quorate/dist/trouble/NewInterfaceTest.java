@@ -7,14 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.dist.kit.Host;
 import org.quorate.dist.kit.NamespaceHosts;
 
 /** The cluster's interface is deleted and created again with the same name and address, as a network restart does. */
-@Tag("nightly")
 class NewInterfaceTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String BRIDGE = """
