@@ -251,8 +251,9 @@ final class Scenario {
         var victims = new ArrayList<Victim>();
         for (var victim : words.getOrDefault("victims", "").split(",")) {
             if (!victim.isEmpty()) {
+                // ID@EPOCH, or ID@EPOCH@NODE for a node that has another one's id.
                 var parts = victim.split("@");
-                victims.add(new Victim(id(parts[0]), name(parts[0]), Long.parseLong(parts[1])));
+                victims.add(new Victim(id(parts[0]), name(parts[parts.length > 2 ? 2 : 0]), Long.parseLong(parts[1])));
             }
         }
         epoch = new Epoch(number, members, quorate.equals("quorate"), 2, members.size(), ids(words, "joined"), left,
