@@ -106,11 +106,10 @@ class InterruptedOperationsTest {
                     .replace("</failoverdomains>", "<failoverdomain name='second' restricted='1'>"
                             + "<failoverdomainnode name='node2'/></failoverdomain></failoverdomains>"));
             script.runFor(4);
-            // The update that removes sql lasts until the new service is cleaned up. The crash comes before the waiting
-            // start is looked at again, which happens after 10 s.
-            var cleanUp = script.hang("ip:10.1.0.4", "stop", () -> script.update(
-                    CONF.replace("</rm>", "<service name='ftp'><ip address='10.1.0.4'/></service></rm>")));
-            script.runFor(3);
+            // The update that removes sql lasts until the new service is cleaned up. The crash comes in that time.
+            var cleanUp = script.site().agents().hold("ip:10.1.0.4", "stop");
+            script.update(CONF.replace("</rm>", "<service name='ftp'><ip address='10.1.0.4'/></service></rm>"));
+            script.await("node2 cleans up ftp", () -> script.site().agents().isChanging(script.node(2).machine()));
 
             script.process(2, "rgmanager").end();
             script.runFor(1);
