@@ -100,13 +100,9 @@ public final class Scenario {
 
     /** The same with some kinds of defects alone. */
     static Simulation lasting(long seed, List<Defect> kinds) {
-        return lasting(seed, conf(seed), kinds);
-    }
-
-    static Simulation lasting(long seed, String conf, List<Defect> kinds) {
         var minority = new Minority(Chance.of(~seed), kinds);
         var others = new TheOthersGoOn(minority);
-        return checked(seed, " --lasting", conf)
+        return checked(seed, " --lasting", conf(seed))
                 .with(others::watch).eventually(new EveryServiceRuns())
                 .leftToItselfAfter(site -> {
                     minority.breakDown(site);

@@ -13,7 +13,7 @@ class SeedsTest {
     private static final Duration TIME = Duration.ofMinutes(Scenario.MINUTES);
 
     @Test
-    void passingFaultsBreakNoInvariant() {
+    void commonFaultsBreakNoInvariant() {
         Seeds.check(1000, Scenario::of);
     }
 
