@@ -18,7 +18,10 @@ class RejoinUnitTest {
         try (var nodes = Machines.bootWithSystemd(folder)) {
             try {
                 nodes.settle();
-                nodes.everywhere("echo CMAN_REJOIN_DELAY=4 >> /etc/default/cman");
+                nodes.everywhere("""
+                        echo CMAN_REJOIN_DELAY=4 >> /etc/default/cman &&
+                        ln -s /usr/lib/systemd/system/quorate-rejoin.service /run/systemd/system &&
+                        systemctl daemon-reload""");
                 killCmand(nodes);
                 nodes.settle();
                 assertThat(nodes.switched()).as("what was fenced").isEmpty();
