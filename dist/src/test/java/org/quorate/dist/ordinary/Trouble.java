@@ -2,6 +2,7 @@ package org.quorate.dist.ordinary;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.quorate.dist.ordinary.Fault.Reboots;
 import org.quorate.dist.site.Blade;
@@ -26,6 +27,8 @@ enum Trouble {
     /** More than the 4 s after which the quorum disk takes a silent node for dead. */
     private static final Duration LAST_PATH_DELAY = Duration.ofSeconds(6);
     private static final Duration BETWEEN_BOOTS = Duration.ofSeconds(20);
+    /** The daemons that peers expect to hear from while nothing else happens. */
+    private static final Set<String> WATCHED_DAEMONS = Set.of("cmand", "dlmd", "rgmanager", "qdiskd");
 
     private final Layout inCi;
 
@@ -48,7 +51,7 @@ enum Trouble {
             case STORAGE -> List.of(new Fault("Storage hangs and returns unevenly", Reboots.NONE,
                     Trouble::storageOutage));
             case KILLED -> layout.daemons().stream().map(Trouble::killed).toList();
-            case HUNG -> List.of(hung("cmand"), hung("dlmd"), hung("rgmanager"));
+            case HUNG -> layout.daemons().stream().filter(WATCHED_DAEMONS::contains).map(Trouble::hung).toList();
             case CHECK -> List.of(new Fault("A check hangs", Reboots.NONE, Trouble::hangServer));
             // The owner is not healthy: it runs a server that it cannot stop.
             case SCRIPT -> List.of(new Fault("The service's script is removed", Reboots.OWNER, Trouble::removeScript));
