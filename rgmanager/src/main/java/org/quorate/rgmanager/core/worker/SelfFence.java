@@ -1,8 +1,8 @@
 package org.quorate.rgmanager.core.worker;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import org.quorate.rgmanager.core.state.ServicesEffect.Reboot;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 import org.quorate.rgmanager.core.tree.TreeNode;
@@ -11,7 +11,7 @@ import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 /** The reboot that {@code self_fence} asks for, if the agent hangs in its stop and so cannot order it itself. */
 final class SelfFence {
     /** The words that {@code ocf_is_true} accepts. */
-    private static final Set<String> YES = Set.of("1", "y", "yes", "true", "on");
+    private static final List<String> YES = List.of("1", "y", "yes", "true", "on");
 
     private SelfFence() {}
 
