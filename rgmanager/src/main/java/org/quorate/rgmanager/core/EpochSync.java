@@ -55,8 +55,10 @@ public final class EpochSync {
     private final SortedMap<Integer, Long> known = new TreeMap<>();
     /** The reports of the current epoch; empty until this manager has sent its own. */
     private Optional<ReportExchange> exchange = Optional.empty();
-    /** Whether this manager has reached no agreement since its start or its last emergency. */
+    /** Whether this manager has reached no agreement since its start, or since it last forgot its records. */
     private boolean fresh = true;
+    /** Whether this manager has ever agreed with another one; never reset. */
+    private boolean met;
     /** Since when each manager owes a report. It outlasts epochs: a node that keeps rebooting makes many. */
     private final SortedMap<Integer, Moment> awaitedSince = new TreeMap<>();
     /** The highest version of cluster.conf among the members of the last epoch. */
@@ -131,7 +133,12 @@ public final class EpochSync {
         if (epoch.quorate() && context.members().isKnown() && !context.members().quorate()) {
             context.report(Weight.EVENT, "Quorum Regained", "");
         }
+        var victims = context.members().victims();
         context.members().install(epoch);
+        if (!fresh && !met && !workers.holdsAny()
+                && victims.stream().anyMatch(context.members().managers()::containsKey)) {
+            discardRecords();
+        }
         int version = epoch.members().stream().mapToInt(Member::configVersion).max().orElse(0);
         if (version > configVersion) {
             // Each update begins the exchange anew, so a slow manager has had no chance to be heard.
@@ -141,6 +148,17 @@ public final class EpochSync {
         awaitedSince.keySet().removeIf(node -> !epoch.quorate() || !context.members().managers().containsKey(node));
         context.agreed(false);
         exchange = Optional.empty();
+    }
+
+    /**
+     * This node has waited alone to fence a peer, which turns out to have run the services all the time. The two have
+     * counted versions separately, so a record from here could win and make the peer release the locks of what it runs.
+     */
+    private void discardRecords() {
+        context.say(Weight.EVENT, "a node that was to be fenced has kept running; its service states replace ours");
+        fresh = true;
+        known.clear();
+        context.records().forget();
     }
 
     /** Whether something told in an epoch is to be heard. */
@@ -164,6 +182,7 @@ public final class EpochSync {
         var concluded = complete.conclude(context.records(), context.members()::wasOff, context.central());
         context.agreed(true);
         fresh = false;
+        met |= complete.managers().size() > 1;
         maintenance.agreed(complete);
         notices.agreed(complete);
         // A member that is new knows nothing of before, and what it hears of first is nothing that changed.

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
@@ -30,6 +31,26 @@ class TakingOverTest {
     private final Services manager = new Services(1,
             Fixture.configuration(2, "<service name=\"a\"><ip address=\"10.0.0.1\"/></service>"), Moment.START, 1000);
     private final List<ServicesEffect> effects = new ArrayList<>();
+
+    @Test
+    void recordsWrittenWhileWaitingToFenceAPeerGiveWayToThatPeers() {
+        var victim = List.of(new Victim(new NodeId(2), new NodeName("n2"), 1));
+        tell(new ServicesEvent.Began(List.of(), List.of(), false));
+        tell(new ServicesEvent.EpochInstalled(epoch(1, victim, member(1, 1, false))));
+        tell(new ServicesEvent.EpochInstalled(epoch(2, victim, member(1, 1, true))));
+        reportIsHeard(2);
+        var disabled = ServiceRecord.unwritten(SERVICE).in(ServiceState.DISABLED, 1000);
+        tell(new ServicesEvent.Told(2, 1, new GroupMessage.Write(disabled, 1, true, false, List.of())));
+
+        tell(new ServicesEvent.EpochInstalled(epoch(3, victim, member(1, 1, true))));
+        reportIsHeard(3);
+        tell(new ServicesEvent.EpochInstalled(epoch(4, List.of(), member(1, 1, true), member(2, 1, true))));
+
+        var reported = effects.stream().flatMap(effect ->
+                effect instanceof ServicesEffect.Tell(_, GroupMessage.Report report)
+                        ? Stream.of(report.records().size()) : Stream.empty());
+        assertThat(reported).as("records in the reports of epochs 2 to 4").containsExactly(0, 1, 0);
+    }
 
     @Test
     void aServiceIsTakenOverFromANodeThatIsBackBeforeItIsKnownToBeFenced() {
