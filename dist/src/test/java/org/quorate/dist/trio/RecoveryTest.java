@@ -75,6 +75,8 @@ class RecoveryTest {
         add("a", "domain=\"stays\"", "<script name=\"a\" file=\"/etc/init.d/worker-a\">"
                 + "<action name=\"status\" depth=\"*\" interval=\"1\"/></script>");
         trio.awaitOn(3, "work:a");
+        // Without failback, it is wherever the first node to boot has put it.
+        trio.clusvcadm(1, "-r", "mail", "-m", "amcluster3").text();
         int pid = trio.pid("work:a");
         update("<rm ", "<rm stop_failure=\"fence\" ");
         assertThat(trio.pid("work:a")).as("the setting restarts nothing").isEqualTo(pid);
