@@ -1,7 +1,6 @@
 package org.quorate.rgmanager.core.change;
 
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -25,7 +24,7 @@ public record ChangeScope(SortedSet<ServiceName> changed, SortedSet<ServiceName>
         all.addAll(now.services());
         var changed = all.stream().filter(service -> !isSame(old, now, service))
                 .collect(Collectors.toCollection(TreeSet::new));
-        var touched = new HashSet<String>();
+        var touched = new TreeSet<String>();
         changed.forEach(service -> touched.addAll(uses(old, now, service)));
         var held = all.stream().filter(service -> !Collections.disjoint(touched, uses(old, now, service)))
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -48,6 +47,7 @@ public record ChangeScope(SortedSet<ServiceName> changed, SortedSet<ServiceName>
     private static Set<String> uses(ServiceConfiguration old, ServiceConfiguration now, ServiceName service) {
         return Stream.of(old, now).flatMap(configuration -> Stream.concat(
                 configuration.root(service).stream().flatMap(TreeNode::subtree).map(use -> use.resource().fullName()),
-                configuration.parts(service).stream().map(part -> "object " + part))).collect(Collectors.toSet());
+                configuration.parts(service).stream().map(part -> "object " + part)))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }
