@@ -239,7 +239,8 @@ class IpAgentTest {
 
     @Test
     void sleepsAfterRemovalOnlyIfConfigured(@TempDir Path folder) throws Exception {
-        agent("start", "10.7.0.50");
+        // Not by the agent's start, whose announcements sleep in the background.
+        node.sh("ip addr add 10.7.0.50/24 dev here");
         var calls = folder.resolve("calls");
         replace("sleep", "echo slept $1 >> " + calls, folder);
         assertThat(agent("stop", "10.7.0.50").status()).isZero();

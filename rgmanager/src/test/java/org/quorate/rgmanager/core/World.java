@@ -51,6 +51,8 @@ public final class World {
     final SortedSet<Integer> old = new TreeSet<>();
     /** Hears what nodes log in the words of RHCS. */
     BiConsumer<Integer, String> known = (node, line) -> { };
+    /** Whether the members hear of each fencing before its victim is back. */
+    public boolean fencingIsAlwaysTold;
     boolean scriptsAreIdle;
     /** What a migration answers instead of 0; the VM stays where it is then. */
     int migration;
@@ -108,7 +110,7 @@ public final class World {
 
     /** The word that it is off may come before it is back, or never. */
     void powerCycle(Node node) {
-        node.powerCycle(chance.nextBoolean());
+        node.powerCycle(chance.nextBoolean() || fencingIsAlwaysTold);
     }
 
     public void crashManager(Node node) {

@@ -45,6 +45,7 @@ class NoticesTest {
         assertThat(world.notices).containsOnlyOnce("n1 joined", "n2 joined", "n3 joined",
                 "service:web is started on n2");
         world.notices.clear();
+        world.fencingIsAlwaysTold = true;
         world.crash(world.node(2));
         pass(40);
         assertThat(world.notices).containsOnlyOnce("n2 failed", "n2 is fenced", "service:web is started on n3",

@@ -79,7 +79,8 @@ class TreeWalkTest {
     @ParameterizedTest(name = "{4}")
     @CsvSource(delimiter = '|', textBlock = """
         # operation | depth | hint in s | killed after s | because
-          start     | 0     | 0         | 0              | without a hint nobody knows what is too long
+          start     | 0     | 0         | 1800           | without a hint, a database may still recover
+          status    | 0     | 0         | 60             | without a hint, a check still ends
           stop      | 0     | 30        | 300            | unmounting may have much to write
           start     | 0     | 900       | 2700           | three times as long as it should take
           status    | 0     | 10        | 30             | a busy machine may be slow to answer
@@ -88,7 +89,7 @@ class TreeWalkTest {
     void detectsAHungAgent(String operation, int depth, int hint, int limit, String because) {
         ActionRule hinted = new ActionRule(operation, depth, Duration.ofSeconds(hint), Duration.ZERO, false);
         assertThat(hinted.limit(false)).as(because).isEqualTo(Duration.ofSeconds(limit));
-        assertThat(hinted.limit(true)).isEqualTo(Duration.ofSeconds(hint));
+        assertThat(hinted.limit(true)).isEqualTo(Duration.ofSeconds(hint == 0 ? limit : hint));
     }
 
     @Test
