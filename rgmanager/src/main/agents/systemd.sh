@@ -94,12 +94,12 @@ TEXT
     return "$OCF_ERR_GENERIC"
 }
 
-# tell VERB: has systemd do it and waits. When it starts anew meanwhile it forgets who waits, but not what it does: it
-# is asked again.
+# tell VERB [OPTION]: has systemd do it, and waits. A systemd that restarts meanwhile keeps the job but drops the client,
+# so it is asked again.
 tell() {
-    complaint=$(systemctl "$1" -- "$unit" 2>&1) && return
+    complaint=$(systemctl "$@" -- "$unit" 2>&1) && return
     case $complaint in
-        *onnect*) find_state && complaint=$(systemctl "$1" -- "$unit" 2>&1) ;;
+        *onnect*) find_state && complaint=$(systemctl "$@" -- "$unit" 2>&1) ;;
         *) return 1 ;;
     esac
 }
@@ -113,10 +113,12 @@ explain() {
 }
 
 # hold: a machine that shuts down stops all its units at once. This one waits for rgmanager, which stops it in its turn,
-# after what needs it.
+# after what needs it. Call it after the start: with this order, a start would wait for a stopping rgmanager, and
+# rgmanager for the start.
 hold() {
     [ ! -e "$order" ] || return 0
-    mkdir -p "${order%/*}" && printf '[Unit]\nBefore=rgmanager.service\n' > "$order" && systemctl daemon-reload
+    mkdir -p "${order%/*}" && printf '[Unit]\nBefore=rgmanager.service\n' > "$order" && systemctl daemon-reload ||
+        ocf_log warning "$unit may stop in the wrong order when this node shuts down"
 }
 
 # release: its turn has come, and rgmanager waits for it.
@@ -181,14 +183,15 @@ start() {
     fi
     stays_off_at_boot || return "$OCF_ERR_CONFIGURED"
     remember
-    hold || ocf_log warning "$unit may stop in the wrong order when this node shuts down"
     case $active in
         active | reloading | refreshing)
+            hold
             ocf_log info "$unit is already active"
             return "$OCF_SUCCESS"
             ;;
     esac
-    if ! tell start; then
+    # The default mode would cancel a pending shutdown.
+    if ! tell start --job-mode=fail; then
         ocf_log err "cannot start $unit: $complaint"
         explain
         return "$OCF_ERR_GENERIC"
@@ -200,6 +203,7 @@ start() {
         explain
         return "$OCF_ERR_GENERIC"
     fi
+    hold
     ocf_log info "started $unit"
 }
 

@@ -100,6 +100,29 @@ class SystemdAgentTest {
     }
 
     @Test
+    void aStartDoesNotWaitForAStoppingRgmanager() {
+        unit("web", "[Service]\\nExecStart=/bin/sleep 1000");
+        unit("rgmanager", "[Service]\\nExecStart=/bin/sleep 1000\\nExecStop=/bin/sleep 1000\\nTimeoutStopSec=20");
+        run("systemctl start rgmanager && systemctl stop --no-block rgmanager");
+
+        assertThat(agent("start", "web").status()).isZero();
+
+        assertThat(run("systemctl is-active rgmanager").output()).isEqualTo("deactivating\n");
+        assertThat(run("cat /run/systemd/system/web.service.d/*").output()).contains("Before=rgmanager.service");
+    }
+
+    @Test
+    void aStartDoesNotCancelAShutdown() {
+        unit("web", "[Service]\\nExecStart=/bin/sleep 1000");
+        unit("slow", "[Service]\\nExecStart=/bin/sleep 1000\\nExecStop=/bin/sleep 1000");
+        run("systemctl start slow && systemctl start --no-block shutdown.target");
+
+        assertThat(agent("start", "web").status()).isEqualTo(1);
+
+        assertThat(run("systemctl list-jobs").output()).contains("shutdown.target");
+    }
+
+    @Test
     void aUnitThatFailsSaysSoInItsOwnWords() {
         unit("bad", "[Service]\\nType=oneshot\\nExecStart=/bin/false");
         var start = agent("start", "bad");
