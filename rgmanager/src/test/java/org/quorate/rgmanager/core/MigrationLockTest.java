@@ -192,7 +192,7 @@ class MigrationLockTest {
         world.ask(world.node(source), new RgRequest.Act(ServiceRequest.MIGRATE, VM, target, false));
         var late = world.now().plus(Duration.ofSeconds(5));
         while (world.now().isBefore(late) && world.story.stream().noneMatch(
-                line -> line.contains("Service vm:guest is now running on member " + target))) {
+                line -> line.contains("[" + target + "] Service vm:guest started"))) {
             world.runUntil(world.now().plus(Duration.ofMillis(1)));
         }
         assertThat(world.holder(VM)).as("its lock waits for fencing").isNotEqualTo(target);
