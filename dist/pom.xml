@@ -229,30 +229,28 @@
             </configuration>
           </execution>
           <execution>
-            <!-- The other tests need the installed tree. Those tagged heavy at times take both cores, so they run apart
-                 from the tests with short token timeouts. -->
-            <id>heavy</id>
+            <!-- The other tests need the installed tree. Those tagged alone also need both cores, or boot systemd. -->
+            <id>alone</id>
             <phase>integration-test</phase>
             <goals>
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>heavy &amp; (${quorate.tags})</groups>
-              <forkCount>2</forkCount>
-              <runOrder>alphabetical</runOrder>
+              <groups>alone &amp; (${quorate.tags})</groups>
               <!-- Whole nodes share few cores: what fails once is tried again, and named as a flake. -->
               <rerunFailingTestsCount>1</rerunFailingTestsCount>
             </configuration>
           </execution>
           <execution>
-            <!-- These need about one core each, so two run at a time. -->
+            <!-- These need about one core each, so two run at a time. Only one of them may boot systemd, because
+                 machines of the same name share a control group. -->
             <id>paired</id>
             <phase>integration-test</phase>
             <goals>
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>!unit &amp; !heavy &amp; (${quorate.tags})</groups>
+              <groups>!unit &amp; !alone &amp; (${quorate.tags})</groups>
               <forkCount>2</forkCount>
               <!-- This order ends with short classes, so both forks finish together. -->
               <runOrder>alphabetical</runOrder>

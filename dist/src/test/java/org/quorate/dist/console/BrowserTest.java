@@ -18,7 +18,7 @@ import org.quorate.dist.kit.Machines;
 import org.quorate.dist.kit.Needs;
 import org.quorate.dist.kit.Sites;
 
-@Tag("heavy")
+@Tag("alone")
 class BrowserTest {
     /** The forms use the names of today's fence agents. */
     private static final Map<String, String> NEWER_NAMES =

@@ -24,7 +24,7 @@ import org.quorate.dist.site.Blade;
  * Runs every command of docs/getting-started.md, administration.md and upgrade.md, as written, on three fresh Debian
  * machines with systemd, ssh and a firewall. {@code ipmitool} and {@code poweroff} are stand-ins.
  */
-@Tag("heavy")
+@Tag("alone")
 class GettingStartedTest {
     private static final Duration LIMIT = Duration.ofSeconds(120);
 

@@ -14,7 +14,7 @@ import org.quorate.dist.kit.Packages;
 import org.quorate.dist.site.Output;
 
 /** A second build from a clone of the last commit, in another directory, time zone and umask. */
-@Tag("heavy")
+@Tag("alone")
 @Tag("nightly")
 class RebuildTest {
     @TempDir

@@ -19,7 +19,7 @@ import org.quorate.dist.kit.Page;
 import org.quorate.dist.site.Blade;
 
 /** Three nodes of an earlier release are brought to this one, one after the other, by docs/upgrade.md. */
-@Tag("heavy")
+@Tag("alone")
 class UpgradeTest {
     private static final String RELEASE_0_1 = "0f321f5";
     private static final String RELEASE_0_2 = "3aa7ea56";

@@ -25,7 +25,7 @@ import org.quorate.dist.site.Links;
  *
  * <p>Each run has a fresh seed. {@code -Dquorate.strikes=40 -Dquorate.seed=1} sets the number of faults and the seed.
  */
-@Tag("heavy")
+@Tag("alone")
 @Tag("nightly")
 class StormTest {
     private static final List<String> SERVICES =
