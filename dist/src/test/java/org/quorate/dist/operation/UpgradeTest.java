@@ -51,6 +51,8 @@ class UpgradeTest {
     @Tag("nightly")
     void upgradesTheSecondReleaseNodeByNode() throws Exception {
         start(release(RELEASE_0_2));
+        // Its tree stands in for its packages, so dpkg would ask about these files.
+        machines.everywhere("rm /etc/init.d/luci /etc/init.d/ricci");
 
         upgradeAll();
     }
