@@ -1,32 +1,21 @@
-// The pages that only edit: shared resources, failover domains, quorum and the other settings.
+// The pages that only edit: shared resources, quorum and the other settings.
 import { useState } from 'preact/hooks';
-import { AddButton, AddDomain, AddResource } from '../forms/add';
+import { AddButton, AddResource } from '../forms/add';
 import { AttributeField } from '../forms/attribute';
 import { ImportButton, LegacyNote, TransportButton } from '../forms/convert';
 import { ElementBox, ElementForm } from '../forms/element';
 import { fieldsOf } from '../forms/schema';
 import { t } from '../i18n';
 import { duplicateResources } from '../model/resources';
-import {
-  descendants,
-  domainsOf,
-  findAll,
-  formPageOf,
-  nameOf,
-  ownerOf,
-  rankIn,
-  referencesTo,
-  resourcesOf,
-  usersOf,
-} from '../model/tree';
+import { descendants, findAll, formPageOf, nameOf, ownerOf, referencesTo, resourcesOf } from '../model/tree';
 import { catalogue, draftRoot } from '../state/draft';
 import { live } from '../state/live';
 import { useQuery } from '../state/router';
-import { type Field, type Tree } from '../types';
+import { type Field } from '../types';
 import { ask, Check, Dialog } from '../ui/dialog';
 import { Button, Filter, Head, Section, Table } from '../ui/parts';
 import { QuorumCalculator } from './calculator';
-import { Collection, Detail } from './collection';
+import { Collection } from './collection';
 import { Votes } from './overview';
 import { ServiceLinks } from './services';
 
@@ -56,46 +45,6 @@ const Duplicates = () => (
       row={(group) => [group[0].name, group.map((one) => `${nameOf(one)} (${nameOf(ownerOf(one))})`).join(', ')]}
     />
   </Dialog>
-);
-
-/** What a domain's rules mean, in the order in which nodes are tried. */
-export function describeDomain(domain: Tree) {
-  const members = domain.children.map(nameOf);
-  const ranks = [...new Set(members.map((node) => rankIn(domain, node)))].sort((a, b) => a - b);
-  const order = ranks.map((rank) => members.filter((node) => rankIn(domain, node) === rank).join(' / '));
-  if (!Number(domain.attributes.restricted)) order.push(t('any other node'));
-  const returns = order.length > 1 && !Number(domain.attributes.nofailback);
-  return (
-    t('Order: {0}.', order.join(' → ')) +
-    ' ' +
-    (returns
-      ? t('A service moves back when an earlier node returns.')
-      : t('A service stays where it is when a node returns.'))
-  );
-}
-
-export const Domains = () => (
-  <Collection
-    title={t('Domains')}
-    lead={t('A failover domain says which nodes a service may use, and which it prefers.')}
-    elements={domainsOf(draftRoot())}
-    addLabel={t('Add failover domain')}
-    addDialog={<AddDomain />}
-    detail={(element) => (
-      <Detail element={element}>
-        <p>{describeDomain(element)}</p>
-      </Detail>
-    )}
-    heads={[t('Nodes'), t('Rules'), t('Used by')]}
-    row={(domain) => [
-      domain.children
-        .map(nameOf)
-        .sort((a, b) => rankIn(domain, a) - rankIn(domain, b))
-        .join(', '),
-      ['restricted', 'ordered', 'nofailback'].filter((rule) => Number(domain.attributes[rule])).join(', '),
-      usersOf(domain),
-    ]}
-  />
 );
 
 function TopLevel({ name, shows }: { name: string; shows?: (child: string) => boolean }) {

@@ -26,7 +26,7 @@ import { type Explanation, type Tree } from '../types';
 import { Facts, Note, Section, State, Table, Time, useResult } from '../ui/parts';
 import { ServiceHistory } from './activity';
 import { Collection, Detail } from './collection';
-import { describeDomain } from './configuration';
+import { describeDomain } from './domains';
 import { BulkServiceActions, OperationButton, ServiceActions } from './operations';
 import { problems } from './overview';
 
