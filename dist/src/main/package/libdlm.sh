@@ -17,7 +17,7 @@ fi
 
 compile() {
     ${CC:-cc} -std=gnu11 -D_GNU_SOURCE -O2 -Wall -Wextra -fstack-protector-strong -fPIC -pthread -s \
-        frame.c handle.c locks.c default.c "$@"
+        frame.c handle.c lockspace.c locks.c default.c "$@"
 }
 
 mkdir -p "$lib/pkgconfig" "$tree/usr/include/quorate" "$tree/usr/sbin"

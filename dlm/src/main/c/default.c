@@ -2,7 +2,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "handle.h"
+#include "lockspace.h"
 
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 static struct handle *shared;

@@ -16,7 +16,7 @@
 #include <sysexits.h>
 #include <unistd.h>
 
-#include "handle.h"
+#include "lockspace.h"
 
 /* Without quorum dlmd keeps even a request that must not queue, so -n needs a limit too. */
 enum { NONBLOCK_CENTISECONDS = 500 };

@@ -76,9 +76,9 @@ static void advance(struct handle *handle) {
         /* The program may have freed its status blocks. */
     } else if (error) {
         handle->error = error;
-        fail_locks(handle);
+        handle->listener->failed(handle);
     } else if (frame.kind == EVENT || frame.id > UINT32_MAX) {
-        deliver_to_lock(handle, &frame);
+        handle->listener->received(handle, &frame);
     } else {
         wake(handle, frame.id, refusal_of(&frame));
     }
@@ -89,7 +89,7 @@ static void advance(struct handle *handle) {
 int await(struct handle *handle, uint64_t id) {
     struct waiter self = {id, EINPROG, handle->waiters};
     handle->waiters = &self;
-    /* After an error, fail_locks still writes to the caller's status block, and wakes it then. */
+    /* After an error, the listener still writes to the caller's status block, and wakes it then. */
     while (self.status == EINPROG && !handle->closed && !(handle->error && id <= UINT32_MAX)) {
         advance(handle);
     }
@@ -111,7 +111,7 @@ static bool is_name(const char *name) {
     return name && *name && strlen(name) <= DLM_LOCKSPACE_LEN;
 }
 
-static struct handle *connect_handle(const char *name) {
+struct handle *connect_handle(const char *name, const struct listener *listener) {
     struct handle *handle = calloc(1, sizeof *handle);
     int error = !is_name(name) ? EINVAL : !handle ? ENOMEM : connect_to_dlmd(&handle->fd);
     if (error) {
@@ -120,6 +120,7 @@ static struct handle *connect_handle(const char *name) {
         return NULL;
     }
     strcpy(handle->name, name);
+    handle->listener = listener;
     handle->pid = getpid();
     handle->references = 1;
     pthread_mutex_init(&handle->mutex, NULL);
@@ -129,44 +130,6 @@ static struct handle *connect_handle(const char *name) {
     handles = handle;
     pthread_mutex_unlock(&handles_mutex);
     return handle;
-}
-
-/* Each type of request reads the fields that it knows. */
-static int call_on_lockspace(struct handle *handle, enum request_type type, uint32_t flags, mode_t mode, bool force) {
-    struct frame request = {.type = type};
-    put_record(&request, 5);
-    put_text_field(&request, "name", handle->name);
-    put_flag_field(&request, "exclusive", flags & DLM_LSFL_NEWEXCL);
-    put_flag_field(&request, "nodir", flags & DLM_LSFL_NODIR);
-    put_number_field(&request, "permissions", mode & 0777);
-    put_flag_field(&request, "force", force);
-    enter(handle);
-    int error = call(handle, &request);
-    leave(handle, 0);
-    return error;
-}
-
-struct handle *open_handle(enum request_type how, const char *name, uint32_t flags, mode_t permissions) {
-    struct handle *handle = connect_handle(name);
-    int error = handle ? call_on_lockspace(handle, how, flags, permissions, false) : 0;
-    if (error) {
-        dlm_close_lockspace(handle);
-        errno = error;
-        return NULL;
-    }
-    return handle;
-}
-
-dlm_lshandle_t dlm_new_lockspace(const char *name, mode_t permissions, uint32_t flags) {
-    return open_handle(CREATE_LOCKSPACE, name, flags, permissions);
-}
-
-dlm_lshandle_t dlm_create_lockspace(const char *name, mode_t permissions) {
-    return dlm_new_lockspace(name, permissions, 0);
-}
-
-dlm_lshandle_t dlm_open_lockspace(const char *name) {
-    return open_handle(ATTACH_LOCKSPACE, name, 0, 0);
 }
 
 static bool unlist(const struct handle *handle) {
@@ -200,30 +163,6 @@ int dlm_close_lockspace(dlm_lshandle_t space) {
         pthread_cond_wait(&handle->changed, &handle->mutex);
     }
     return leave(handle, 0);
-}
-
-int dlm_release_lockspace(const char *name, dlm_lshandle_t space, int force) {
-    struct handle *handle = space ? space : connect_handle(name);
-    if (!handle) {
-        return -1;
-    }
-    int error = call_on_lockspace(handle, RELEASE_LOCKSPACE, 0, 0, force);
-    dlm_close_lockspace(handle);
-    return result(error);
-}
-
-int dlm_ls_purge(dlm_lshandle_t space, int node, int pid) {
-    struct handle *handle = space;
-    if (!handle) {
-        return result(ENOTCONN);
-    }
-    struct frame request = {.type = PURGE_PROCESS};
-    put_record(&request, 3);
-    put_text_field(&request, "lockspace", handle->name);
-    put_number_field(&request, "node", node);
-    put_number_field(&request, "pid", pid);
-    enter(handle);
-    return leave(handle, call(handle, &request));
 }
 
 int dlm_ls_get_fd(dlm_lshandle_t space) {

@@ -12,9 +12,18 @@
 
 #pragma GCC visibility push(hidden)
 
+struct handle;
+
+/* Takes what concerns locks. Called with the mutex, by the thread that reads. */
+struct listener {
+    void (*received)(struct handle *handle, const struct frame *frame);
+    void (*failed)(struct handle *handle); /* the handle's error says why */
+};
+
 struct handle {
     char name[DLM_LOCKSPACE_LEN + 1];
     int fd;
+    const struct listener *listener;
     pid_t pid;              /* of the process with the thread; a forked child must not end the connection */
     struct handle *next;    /* among the open handles */
     pthread_mutex_t mutex;  /* guards all below; released while reading and during callbacks */
@@ -31,8 +40,8 @@ struct handle {
     void *locks;            /* a tsearch(3) tree, by id */
 };
 
-/* handle.c. All functions but enter, open_handle and result need the mutex. */
-struct handle *open_handle(enum request_type how, const char *name, uint32_t flags, mode_t permissions);
+/* All functions but connect_handle, enter and result need the mutex. */
+struct handle *connect_handle(const char *name, const struct listener *listener);
 void enter(struct handle *handle);
 /* Undoes enter and returns result(error). */
 int leave(struct handle *handle, int error);
@@ -44,11 +53,6 @@ int call(struct handle *handle, struct frame *request);
 int await(struct handle *handle, uint64_t id);
 /* Hands a status to those who await it; false if nobody does. */
 bool wake(struct handle *handle, uint64_t id, int status);
-
-/* locks.c */
-void deliver_to_lock(struct handle *handle, const struct frame *frame);
-/* Ends all pending operations with the handle's error. */
-void fail_locks(struct handle *handle);
 
 #pragma GCC visibility pop
 

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "handle.h"
+#include "locks.h"
 
 enum { NO_MODE = -1, KNOWN_FLAGS = 2 * LKF_TIMEOUT - 1, QUIET = 0x40000000 };
 enum operation { ASKING = 1, UNLOCKING = 2 };
@@ -85,7 +85,7 @@ static void complete(struct handle *handle, struct lock *lock, enum operation op
     run_callback(handle, awaited ? NULL : ended.done, ended.done_argument);
 }
 
-void deliver_to_lock(struct handle *handle, const struct frame *frame) {
+static void deliver_to_lock(struct handle *handle, const struct frame *frame) {
     if (frame->kind == EVENT) {
         struct lock *holder = frame->type == BLOCKING_EVENT ? find(handle, number_at(frame->payload, 4)) : NULL;
         if (holder && !(holder->pending & UNLOCKING)) {
@@ -109,7 +109,8 @@ void deliver_to_lock(struct handle *handle, const struct frame *frame) {
     complete(handle, lock, frame->id >> 32, status);
 }
 
-void fail_locks(struct handle *handle) {
+/* Ends all pending operations with the handle's error. */
+static void fail_locks(struct handle *handle) {
     while (handle->locks && !handle->closed) {
         struct lock *lock = *(struct lock **) handle->locks;
         lock->mode = NO_MODE;
@@ -120,6 +121,8 @@ void fail_locks(struct handle *handle) {
         }
     }
 }
+
+const struct listener lock_listener = {.received = deliver_to_lock, .failed = fail_locks};
 
 /* Waits for an operation, and returns the error of the call. Programs rely on how the two libraries differ here. */
 static int finish(struct handle *handle, uint64_t id, struct dlm_lksb *block) {
