@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>0.3.0</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Quorate</name>
   <description>High-availability cluster suite for Linux, compatible with Red Hat Cluster Suite</description>
@@ -16,6 +16,7 @@
   </licenses>
 
   <modules>
+    <module>client</module>
     <module>common</module>
     <!-- Its tests take longest, so a parallel build starts it first. -->
     <module>rgmanager</module>
@@ -27,19 +28,30 @@
     <module>tools</module>
     <module>conga</module>
     <module>simulation</module>
+    <module>demo</module>
     <module>dist</module>
+    <module>packaging</module>
+    <module>system-tests</module>
     <module>benchmarks</module>
   </modules>
 
   <properties>
+    <!-- The version of Quorate. All other places take it from here. -->
+    <revision>0.3.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <quorate.root>${maven.multiModuleProjectDirectory}</quorate.root>
     <!-- Most tests end before the optimizing JIT would pay off. -->
     <quorate.test.jit>-XX:TieredStopAtLevel=1</quorate.test.jit>
-    <!-- The tests to run, as a JUnit tag expression. -->
+    <!-- The tests to run, as a JUnit tag expression. CONTRIBUTING.md explains the tags. -->
     <quorate.tags>!nightly</quorate.tags>
+    <!-- Those of them that run in the phase test. The others follow in the phase integration-test. -->
+    <quorate.tags.quick>!system &amp; !installed &amp; (${quorate.tags})</quorate.tags.quick>
+    <skipTests>false</skipTests>
+    <quorate.skip.quick-tests>${skipTests}</quorate.skip.quick-tests>
+    <quorate.skip.system-tests>${skipTests}</quorate.skip.system-tests>
+    <quorate.coverage.agent/>
     <!-- For the lock benchmark only: a JGroups that still has a lock service. -->
     <jgroups.locking.version>5.3.13.Final</jgroups.locking.version>
   </properties>
@@ -98,6 +110,11 @@
         <groupId>org.eclipse.packager</groupId>
         <artifactId>packager-rpm</artifactId>
         <version>0.21.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-core-java</artifactId>
+        <version>10.2.1</version>
       </dependency>
       <dependency>
         <groupId>org.commonmark</groupId>
@@ -225,20 +242,23 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- For new files, with Maven on JDK 25: mvn spotless:apply -Dformat=ClassName. Not part of the build. -->
-          <groupId>com.diffplug.spotless</groupId>
-          <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.4.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.jacoco</groupId>
+          <artifactId>jacoco-maven-plugin</artifactId>
+          <version>0.8.16</version>
           <configuration>
-            <java>
-              <includes>
-                <include>src/**/${format}.java</include>
-              </includes>
-              <googleJavaFormat>
-                <version>1.30.0</version>
-                <style>AOSP</style>
-              </googleJavaFormat>
-            </java>
+            <includes>
+              <include>org/quorate/*/core/**</include>
+            </includes>
           </configuration>
         </plugin>
         <plugin>
@@ -246,8 +266,9 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>-ea -Xmx1g -XX:+UseSerialGC ${quorate.test.jit} --enable-native-access=ALL-UNNAMED</argLine>
-            <groups>${quorate.tags}</groups>
+            <argLine>
+              -ea -Xmx1g -XX:+UseSerialGC ${quorate.test.jit} --enable-native-access=ALL-UNNAMED @{quorate.coverage.agent}
+            </argLine>
             <trimStackTrace>true</trimStackTrace>
             <systemPropertyVariables>
               <logback.configurationFile>${quorate.root}/.mvn/logback-test.xml</logback.configurationFile>
@@ -275,29 +296,46 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-checkstyle-plugin</artifactId>
-        <version>3.6.0</version>
-        <dependencies>
-          <dependency>
-            <groupId>com.puppycrawl.tools</groupId>
-            <artifactId>checkstyle</artifactId>
-            <version>12.3.1</version>
-          </dependency>
-        </dependencies>
-        <configuration>
-          <configLocation>${quorate.root}/.mvn/checkstyle.xml</configLocation>
-          <includeTestSourceDirectory>true</includeTestSourceDirectory>
-          <consoleOutput>true</consoleOutput>
-          <violationSeverity>warning</violationSeverity>
-          <failsOnError>true</failsOnError>
-        </configuration>
+        <artifactId>maven-surefire-plugin</artifactId>
         <executions>
           <execution>
-            <id>code-style</id>
-            <phase>validate</phase>
+            <id>default-test</id>
+            <configuration>
+              <groups>${quorate.tags.quick}</groups>
+              <skipTests>${quorate.skip.quick-tests}</skipTests>
+            </configuration>
+          </execution>
+          <execution>
+            <id>system</id>
+            <phase>integration-test</phase>
             <goals>
-              <goal>check</goal>
+              <goal>test</goal>
             </goals>
+            <configuration>
+              <groups>system &amp; (${quorate.tags})</groups>
+              <skipTests>${quorate.skip.system-tests}</skipTests>
+              <!-- A class may have tests of both kinds, and needs a report for each. -->
+              <reportNameSuffix>system</reportNameSuffix>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.8.0</version>
+        <executions>
+          <execution>
+            <!-- The poms that "mvn install" stores name their version, and need no parent. -->
+            <id>installed-pom</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <configuration>
+              <flattenMode>ossrh</flattenMode>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -315,16 +353,89 @@
       </activation>
       <properties>
         <quorate.tags>any() | none()</quorate.tags>
+        <quorate.tags.quick>${quorate.tags}</quorate.tags.quick>
       </properties>
     </profile>
     <profile>
-      <id>error-prone</id>
-      <activation>
-        <property>
-          <name>!quorate.quick</name>
-        </property>
-      </activation>
+      <!-- Goes on after "mvn test", without compiling and running its tests again. -->
+      <id>after-test</id>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <quorate.skip.quick-tests>true</quorate.skip.quick-tests>
+      </properties>
       <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The module simulation writes the report. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>quorate.coverage.agent</propertyName>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Checkstyle and Error Prone. They double the time of a build. -->
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+            <version>3.6.0</version>
+            <dependencies>
+              <dependency>
+                <groupId>com.puppycrawl.tools</groupId>
+                <artifactId>checkstyle</artifactId>
+                <version>12.3.1</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <configLocation>${quorate.root}/.mvn/checkstyle.xml</configLocation>
+              <includeTestSourceDirectory>true</includeTestSourceDirectory>
+              <consoleOutput>true</consoleOutput>
+              <violationSeverity>warning</violationSeverity>
+              <failsOnError>true</failsOnError>
+            </configuration>
+            <executions>
+              <execution>
+                <id>code-style</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
         <pluginManagement>
           <plugins>
             <plugin>

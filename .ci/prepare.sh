@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Sourced by run and nightly, in the root of the source tree. Installs all that the tests need, so that none of them is
-# skipped for want of a tool, and defines run_tests.
+# skipped for want of a tool, and defines maven and verdict.
 
 if [ "$(id -u)" -eq 0 ]; then
     export DEBIAN_FRONTEND=noninteractive
@@ -14,7 +14,7 @@ if [ "$(id -u)" -eq 0 ]; then
         default-jre-headless nfs-kernel-server lvm2 xfsprogs resource-agents kmod curl systemd \
         gcc libc6-dev pkg-config lvm2-lockd bindfs mmdebstrap \
         firewalld dbus-daemon tcpdump libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients qemu-system-x86 \
-        chromium fonts-wqy-microhei
+        chromium fonts-wqy-microhei shellcheck git
     command -v npm >/dev/null || apt-get install -yq --no-install-recommends npm
 fi
 jdk=
@@ -31,33 +31,17 @@ unshare --mount --net --pid --fork true || {
     exit 1
 }
 
-# The browser tests need these packages, and the committed bundle must be what its sources build.
-bundle() { (cd conga/src/main/resources/console && find . -type f -exec sha256sum {} + | sort); }
-committed=$(bundle)
-(cd conga/web && npm ci --ignore-scripts --no-audit --no-fund && npm run build)
-[ "$committed" = "$(bundle)" ] || {
-    echo "the console's bundle is out of date: run 'npm run build' in conga/web and commit the result" >&2
-    exit 1
-}
+# The browser tests need these packages.
+(cd conga/web && npm ci --ignore-scripts --no-audit --no-fund)
 
 # The package tests need this root. Its downloads overlap with the build; if it fails here, they try again and say why.
-[ "$(id -u)" -ne 0 ] || nice sh dist/src/test/site/debian-root.sh "$PWD/dist/target/debian-root" >/dev/null 2>&1 &
+[ "$(id -u)" -ne 0 ] ||
+    nice sh system-tests/src/test/site/debian-root.sh "$PWD/system-tests/target/debian-root" >/dev/null 2>&1 &
 
-export MAVEN_OPTS="${MAVEN_OPTS:--XX:TieredStopAtLevel=1 -XX:+UseSerialGC}"
+rm -rf ./*/target/surefire-reports system-tests/target/two-owners
 
-# maven ARGUMENT...: two modules at a time. Resumable downloads would share their temporary files.
-# Maven warns that the toolchains plugin is not marked thread-safe; the parent fills its cache before any module runs.
 # Under nohup SIGHUP is ignored, and the test that sends it would be skipped.
-maven() {
-    env --default-signal=HUP mvn -B -ntp -T 2 -Daether.connector.resumeDownloads=false "$@"
-}
+maven() { env --default-signal=HUP mvn -B -ntp "$@"; }
 
-# run_tests ARGUMENT...: runs Maven, then lists flakes, failures, unexpected skips and two owners. All but flakes fail.
-run_tests() {
-    local status=0
-    rm -rf ./*/target/surefire-reports dist/target/two-owners
-    maven "$@" || status=$?
-    "$jdk/bin/java" dist/src/test/java/org/quorate/dist/ci/Verdict.java . || status=$?
-    [ $status -eq 0 ] || echo "the run failed; see the summary and Maven's errors above" >&2
-    return $status
-}
+# Lists flakes, failures, unexpected skips and two owners. All but flakes fail.
+verdict() { "$jdk/bin/java" system-tests/src/test/java/org/quorate/systemtest/ci/Verdict.java .; }

@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.quorate</groupId>
     <artifactId>quorate</artifactId>
-    <version>0.3.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>quorate-benchmarks</artifactId>
   <name>Quorate benchmarks</name>
@@ -45,6 +45,7 @@
     </dependency>
   </dependencies>
   <build>
+    <finalName>quorate-benchmarks</finalName>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

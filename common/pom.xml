@@ -5,30 +5,20 @@
   <parent>
     <groupId>org.quorate</groupId>
     <artifactId>quorate</artifactId>
-    <version>0.3.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>quorate-common</artifactId>
   <name>Quorate common</name>
-  <description>cluster.conf model, wire protocol, the client of each daemon, daemon harness, time</description>
+  <description>What daemons and commands share: cluster.conf, servers, logging and child processes</description>
   <dependencies>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>quorate-client</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>com.fasterxml.woodstox</groupId>
       <artifactId>woodstox-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-cbor</artifactId>
-      <exclusions>
-        <!-- Its parser and generator alone are used: what binds objects takes long to start. -->
-        <exclusion>
-          <groupId>com.fasterxml.jackson.core</groupId>
-          <artifactId>jackson-databind</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -39,4 +29,12 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
   </dependencies>
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/filtered</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
+  </build>
 </project>

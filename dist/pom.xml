@@ -5,17 +5,17 @@
   <parent>
     <groupId>org.quorate</groupId>
     <artifactId>quorate</artifactId>
-    <version>0.3.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>quorate-dist</artifactId>
   <name>Quorate dist</name>
-  <description>What an installed system looks like, and the site that shows it</description>
+  <description>Assembles the installation tree, dist/target/root</description>
+  <properties>
+    <!-- no: skips making start-up caches, which takes a minute -->
+    <quorate.caches>yes</quorate.caches>
+    <quorate.console>no</quorate.console>
+  </properties>
   <dependencies>
-    <dependency>
-      <groupId>org.quorate</groupId>
-      <artifactId>quorate-common</artifactId>
-      <version>${project.version}</version>
-    </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>quorate-ccsd</artifactId>
@@ -52,58 +52,18 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <!-- Provided: it is built first, but stays off the class path of the other programs. -->
       <groupId>org.quorate</groupId>
-      <artifactId>quorate-conga</artifactId>
+      <artifactId>quorate-demo</artifactId>
       <version>${project.version}</version>
-      <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- While building only: provided, so that it is not installed. -->
+      <!-- Provided: it writes the manual pages, and is not installed. -->
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
       <scope>provided</scope>
     </dependency>
-    <dependency>
-      <!-- While building only. Its Commons Compress also writes the .deb and the .tar.gz. -->
-      <groupId>org.eclipse.packager</groupId>
-      <artifactId>packager-rpm</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <!-- Installed, but kept off the common class path, where it would slow every command. -->
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
-  <properties>
-    <!-- no: skips making start-up caches, which takes some seconds -->
-    <quorate.caches>yes</quorate.caches>
-    <quorate.release>1</quorate.release>
-    <quorate.maintainer>Quorate maintainers &lt;quorate@example.org&gt;</quorate.maintainer>
-    <!-- The tests that run before packaging. -->
-    <quorate.tags.unpackaged>unit &amp; (${quorate.tags})</quorate.tags.unpackaged>
-    <!-- Written by the test kit's TwoOwners. -->
-    <quorate.two-owners>${project.build.directory}/two-owners</quorate.two-owners>
-  </properties>
   <build>
-    <finalName>quorate-dist</finalName>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -113,20 +73,6 @@
             <!-- Conga's manifest names its libraries as they lie in the installed tree, not in the build. -->
             <arg>-Xlint:-path</arg>
           </compilerArgs>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifest>
-              <!-- So that one short class path does for every program. -->
-              <addClasspath>true</addClasspath>
-              <classpathLayoutType>custom</classpathLayoutType>
-              <customClasspathLayout>${artifact.artifactId}${dashClassifier?}.${artifact.extension}</customClasspathLayout>
-            </manifest>
-          </archive>
         </configuration>
       </plugin>
       <plugin>
@@ -143,7 +89,6 @@
               <includeScope>runtime</includeScope>
               <stripVersion>true</stripVersion>
               <overWriteReleases>true</overWriteReleases>
-              <overWriteSnapshots>true</overWriteSnapshots>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
@@ -154,7 +99,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>commonmark,picocli</includeArtifactIds>
+              <includeArtifactIds>commonmark</includeArtifactIds>
               <stripVersion>true</stripVersion>
               <outputDirectory>${project.build.directory}/build-lib</outputDirectory>
             </configuration>
@@ -174,87 +119,11 @@
             <configuration>
               <executable>sh</executable>
               <arguments>
-                <argument>${project.basedir}/src/main/package/assemble.sh</argument>
+                <argument>${project.basedir}/src/main/assemble/assemble.sh</argument>
                 <argument>${quorate.root}</argument>
                 <argument>${quorate.caches}</argument>
+                <argument>${quorate.console}</argument>
               </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>forget-two-owners</id>
-            <phase>process-test-classes</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>rm</executable>
-              <arguments>
-                <argument>-f</argument>
-                <argument>${quorate.two-owners}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- A race rarely repeats, so a test that saw two owners fails the build even if its rerun passed. -->
-            <id>no-two-owners</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>sh</executable>
-              <arguments>
-                <argument>-c</argument>
-                <argument>if [ -s "$0" ]; then echo "Tests saw two owners:"; cat "$0"; exit 1; fi</argument>
-                <argument>${quorate.two-owners}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <quorate.source>${quorate.root}</quorate.source>
-          </systemPropertyVariables>
-        </configuration>
-        <executions>
-          <execution>
-            <!-- Never tried again: that would hide races in the launcher. -->
-            <id>default-test</id>
-            <configuration>
-              <groups>${quorate.tags.unpackaged}</groups>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- The other tests need the installed tree. Those tagged alone also need both cores, or boot systemd. -->
-            <id>alone</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <groups>alone &amp; (${quorate.tags})</groups>
-              <!-- Whole nodes share few cores: what fails once is tried again, and named as a flake. -->
-              <rerunFailingTestsCount>1</rerunFailingTestsCount>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- These need about one core each, so two run at a time. Only one of them may boot systemd, because
-                 machines of the same name share a control group. -->
-            <id>paired</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <groups>!unit &amp; !alone &amp; (${quorate.tags})</groups>
-              <forkCount>2</forkCount>
-              <!-- This order ends with short classes, so both forks finish together. -->
-              <runOrder>alphabetical</runOrder>
-              <rerunFailingTestsCount>1</rerunFailingTestsCount>
             </configuration>
           </execution>
         </executions>
@@ -263,69 +132,24 @@
   </build>
   <profiles>
     <profile>
-      <!-- So that one test on real nodes can run in the phase test, on the tree of an earlier build. -->
-      <id>named-tests</id>
+      <id>console</id>
       <activation>
         <property>
-          <name>test</name>
+          <name>!quorate.no-console</name>
         </property>
       </activation>
       <properties>
-        <quorate.tags.unpackaged>${quorate.tags}</quorate.tags.unpackaged>
+        <quorate.console>yes</quorate.console>
       </properties>
-    </profile>
-    <profile>
-      <id>packages</id>
-      <activation>
-        <property>
-          <name>!quorate.quick</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>packager-classpath</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>build-classpath</goal>
-                </goals>
-                <configuration>
-                  <includeScope>compile</includeScope>
-                  <excludeGroupIds>org.quorate,ch.qos.logback</excludeGroupIds>
-                  <outputFile>${project.build.directory}/packager.classpath</outputFile>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>packages</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>sh</executable>
-                  <arguments>
-                    <argument>${project.basedir}/src/main/packages/build.sh</argument>
-                    <argument>${quorate.root}</argument>
-                    <argument>${project.version}-${quorate.release}</argument>
-                    <argument>${project.build.outputTimestamp}</argument>
-                    <argument>${quorate.maintainer}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
+      <dependencies>
+        <dependency>
+          <!-- Provided: it is built first, but stays off the class path of the other programs. -->
+          <groupId>org.quorate</groupId>
+          <artifactId>quorate-conga</artifactId>
+          <version>${project.version}</version>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>

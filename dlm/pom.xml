@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.quorate</groupId>
     <artifactId>quorate</artifactId>
-    <version>0.3.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>quorate-dlm</artifactId>
   <name>Quorate dlm</name>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.quorate</groupId>
     <artifactId>quorate</artifactId>
-    <version>0.3.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>quorate-tools</artifactId>
   <name>Quorate tools</name>
@@ -15,6 +15,10 @@
       <groupId>org.quorate</groupId>
       <artifactId>quorate-common</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>io.github.java-diff-utils</groupId>

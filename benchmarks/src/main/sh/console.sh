@@ -5,11 +5,11 @@
 set -euo pipefail
 home=$1 tree=$2
 work=$(mktemp -d)
-java=$(sh "$home/dist/src/main/package/java.sh" "$tree/usr/lib/quorate/launch")
+java=$(sh "$tree/usr/lib/quorate/launcher/which-java")
 
 trap '[ -z "${holder:-}" ] || kill -KILL "$holder"; rm -rf "$work"' EXIT
 "$java" -Xmx64m -Dquorate.source="$home" -Dquorate.claim="$work/claim" \
-    -cp "$tree/usr/lib/quorate/quorate-dist.jar" org.quorate.dist.demo.Demo up --console > "$work/out"
+    -cp "$tree/usr/lib/quorate/quorate-dist.jar" org.quorate.demo.Demo up --console > "$work/out"
 . "$work/claim/site"
 line=$(grep ^One-time "$work/out")
 nsenter -t "$ground" -m -n -p sh /run/quorate-site/ground/site.sh at client \

@@ -13,7 +13,7 @@ tree=$2
 shift 2
 work=$source/benchmarks/target/beside
 . "$source/benchmarks/src/main/site/ground.bash"
-java=$(sh "$source/dist/src/main/package/java.sh" "$source/dist/src/main/tree/usr/lib/quorate/launch")
+java=$(sh "$source/dist/src/main/tree/usr/lib/quorate/launcher/which-java")
 classes=$source/benchmarks/target/classes
 rounds=${ROUNDS:-5}
 key=$work/conf/disk/etc/corosync/authkey

@@ -11,9 +11,9 @@ source=$1
 tree=$2
 shift 2
 work=$source/benchmarks/target/locks
-java=$(sh "$source/dist/src/main/package/java.sh" "$source/dist/src/main/tree/usr/lib/quorate/launch")
+java=$(sh "$source/dist/src/main/tree/usr/lib/quorate/launcher/which-java")
 
-on() { QUORATE_ROOT=$work/n$1 ip netns exec "n$1" "$tree/usr/sbin/${@:2}"; }
+on() { QUORATE_ROOT=$work/n$1 ip netns exec "n$1" "$tree/usr/sbin/$2" "${@:3}"; }
 
 measure() {
     local built=$source/benchmarks/target

@@ -19,7 +19,7 @@ work=$source/benchmarks/target/many-nodes
 nodes=${NODES:-32}
 busy=${BUSY:-60}
 token=${TOKEN:-10000}
-java=$(sh "$source/dist/src/main/package/java.sh" "$source/dist/src/main/tree/usr/lib/quorate/launch")
+java=$(sh "$source/dist/src/main/tree/usr/lib/quorate/launcher/which-java")
 rm -rf "$work"
 mkdir -p "$work"
 
@@ -28,7 +28,7 @@ measure() { "$java" -XX:+UseSerialGC -cp "$source/benchmarks/target/classes:$tre
 on() {
     host=$1
     shift
-    QUORATE_ROOT=$work/n$host ip netns exec "n$host" "$tree/usr/sbin/$@"
+    QUORATE_ROOT=$work/n$host ip netns exec "n$host" "$tree/usr/sbin/$1" "${@:2}"
 }
 
 host() {

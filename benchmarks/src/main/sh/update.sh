@@ -46,7 +46,7 @@ inside() {
         [ "$(on 1 ccs_tool status | grep -c '  quorate$')" = 3 ] && break
         sleep 0.1
     done
-    java=$(sh "$source/dist/src/main/package/java.sh" "$source/dist/src/main/tree/usr/lib/quorate/launch")
+    java=$(sh "$source/dist/src/main/tree/usr/lib/quorate/launcher/which-java")
     "$java" -cp "$source/benchmarks/target/classes:$tree/usr/lib/quorate/*" \
         org.quorate.benchmarks.UpdateRounds "$work/n1" "$rounds"
     for round in 1 2 3 4 5; do
@@ -67,7 +67,7 @@ inside() {
 on() {
     host=$1
     shift
-    QUORATE_ROOT=$work/n$host PATH=$tree/usr/sbin:$PATH ip netns exec n"$host" "$tree/usr/sbin/$@"
+    QUORATE_ROOT=$work/n$host PATH=$tree/usr/sbin:$PATH ip netns exec n"$host" "$tree/usr/sbin/$1" "${@:2}"
 }
 
 export -f inside on

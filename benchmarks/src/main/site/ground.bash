@@ -1,4 +1,4 @@
-# Hosts in namespaces for scripts of whole nodes, by dist/src/main/site/site.sh. Sourced; wants $source, $tree and $work.
+# Hosts in namespaces for scripts of whole nodes, by demo/src/main/site/site.sh. Sourced; wants $source, $tree and $work.
 #
 #   lay DISKS            lays the ground; hosts have at first what is in the folder "disk" of DISKS
 #   site VERB WORD...    what site.sh does: slot, on, off, enter, ...
@@ -22,7 +22,7 @@ lay() {
     mkfifo "$work/in" "$work/out"
     # shellcheck disable=SC2086
     unshare $user --mount --net --pid --fork --kill-child --propagation private sh \
-        "$source/dist/src/main/site/site.sh" ground "$tree" "$1" $userns <"$work/in" >"$work/out" 2>"$work/log" &
+        "$source/demo/src/main/site/site.sh" ground "$tree" "$1" $userns <"$work/in" >"$work/out" 2>"$work/log" &
     holder=$!
     exec 7>"$work/in"
     read -r said ground < "$work/out" && [ "$said" = up ] || { cat "$work/log" >&2; exit 1; }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.ccs.CcsClient;
@@ -36,6 +37,7 @@ import org.quorate.wire.server.LocalAcceptor;
  * As many nodes as RHEL 5 could have, or as {@code -Dquorate.nodes} says, all in one JVM: real files, real TLS on
  * loopback addresses, and group messages through real sockets, but no network between them.
  */
+@Tag("system")
 class ManyNodesTest {
     private static final int NODES = Integer.getInteger("quorate.nodes", 128);
     private static final int ROUNDS = Integer.getInteger("quorate.rounds", 3);

@@ -18,6 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.quorate.system.Paths;
 import org.quorate.system.SystemLog;
+import org.quorate.system.Version;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,9 +30,6 @@ import org.slf4j.LoggerFactory;
  * system property {@code quorate.ready} names: {@code ready}, or one and more of {@code error STATUS LINE}.
  */
 public final class Daemon {
-    /** Released with every version. */
-    public static final String VERSION = "0.3.0";
-
     private static final String HELP = """
             Usage: %s [options]
 
@@ -85,7 +83,7 @@ public final class Daemon {
                     foreground = true;
                     debug = true;
                 }
-                case "-V" -> finish(name + " " + VERSION + "\n");
+                case "-V" -> finish(name + " " + Version.NUMBER + "\n");
                 case "-h", "--help" -> finish(HELP.formatted(name) + ownOptions);
                 default -> arguments.add(arg);
             }
@@ -108,7 +106,7 @@ public final class Daemon {
             // Java would end, and with cmand the whole node; what reads its configuration again says so itself.
             Signals.on("HUP", () -> LOG.info("SIGHUP ignored; run ccs_tool update to activate a new cluster.conf"));
             daemon.complete(start(context, starter, pidFile));
-            LOG.info("{} {} started, pid {}", context.name(), VERSION, ProcessHandle.current().pid());
+            LOG.info("{} {} started, pid {}", context.name(), Version.NUMBER, ProcessHandle.current().pid());
             // Who waited for this may read next why it came to be so.
             Logs.flush();
             report("ready");

@@ -8,13 +8,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** libdlm, dlm_lock and the programs of src/test/c, built once for all tests. */
+/**
+ * libdlm, dlm_lock and the programs of src/test/c, built once for all tests. With {@code -Dquorate.sanitize}, they end
+ * with an error at an invalid memory access, a leak or undefined behaviour.
+ */
 final class CPrograms {
+    private static final boolean SANITIZE = System.getProperty("quorate.sanitize") != null;
+    private static final String SANITIZERS = "-g -fsanitize=address,undefined -fno-sanitize-recover=all";
     private static final Path TREE = Path.of("target/c").toAbsolutePath();
     private static final String BUILD = """
-            rm -rf "$0" && sh ../dist/src/main/package/libdlm.sh "$PWD/.." "$0"
+            rm -rf "$0" && sh ../dist/src/main/assemble/libdlm.sh "$PWD/.." "$0"
             [ -d "$0" ] || exit 0
-            cc="${CC:-cc} -Wall -pthread -I$0/usr/include/quorate -L$0/usr/lib/quorate/libdlm"
+            cc="${CC:-cc} $CFLAGS -Wall -pthread -I$0/usr/include/quorate -L$0/usr/lib/quorate/libdlm"
             $cc -o "$0/usr/sbin/api" src/test/c/api.c -ldlm
             $cc -o "$0/usr/sbin/history" src/test/c/history.c -ldlm_lt
             """;
@@ -25,13 +30,17 @@ final class CPrograms {
     /** A shell script on the node with this root, with the programs in PATH. Skips the test without a C compiler. */
     static synchronized ProcessBuilder shell(Path root, String script) throws IOException, InterruptedException {
         if (!built) {
-            output(new ProcessBuilder("sh", "-ec", BUILD, TREE.toString()).redirectErrorStream(true), 0);
+            var build = new ProcessBuilder("sh", "-ec", BUILD, TREE.toString()).redirectErrorStream(true);
+            build.environment().put("CFLAGS", SANITIZE ? SANITIZERS : "");
+            output(build, 0);
             built = true;
         }
         assumeTrue(Files.exists(TREE), "needs a C compiler");
         var builder = new ProcessBuilder("sh", "-ec", script).redirectErrorStream(true);
         builder.environment().put("QUORATE_ROOT", root.toString());
         builder.environment().put("LD_LIBRARY_PATH", TREE + "/usr/lib/quorate/libdlm");
+        // lvmlockd was built without the sanitizers, so their library is not the first that it loads.
+        builder.environment().put("ASAN_OPTIONS", "verify_asan_link_order=0");
         builder.environment().put("PATH", TREE + "/usr/sbin:/usr/sbin:/sbin:" + System.getenv("PATH"));
         return builder;
     }

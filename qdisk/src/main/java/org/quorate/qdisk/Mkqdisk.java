@@ -8,9 +8,9 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import org.quorate.cli.CommandLine;
-import org.quorate.daemon.Daemon;
 import org.quorate.qdisk.disk.DiskHeader;
 import org.quorate.system.Paths;
+import org.quorate.system.Version;
 
 /** The command that creates and lists quorum disks, mkqdisk(8). */
 public final class Mkqdisk {
@@ -36,7 +36,7 @@ public final class Mkqdisk {
     }
 
     static int run(List<String> args, Paths paths, InputStream in, PrintStream out, PrintStream err) {
-        out.print("mkqdisk v" + Daemon.VERSION + "\n\n");
+        out.print("mkqdisk v" + Version.NUMBER + "\n\n");
         var line = CommandLine.read("Lf:c:l:FdVh", List.of(new CommandLine.LongOption("help", 'h', false)), args);
         var mistake = line.mistake().map(Exception::getMessage)
                 .or(() -> line.words().stream().findFirst().map(word -> "unexpected argument " + word))

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.daemon.Daemon;
 import org.quorate.qdisk.disk.DeviceScan;
 import org.quorate.qdisk.disk.DiskLayout;
 import org.quorate.qdisk.disk.SharedDisk;
 import org.quorate.system.Paths;
+import org.quorate.system.Version;
 
 /** mkqdisk on files that stand for the block devices below a root of the test. */
 class MkqdiskTest {
@@ -41,7 +41,7 @@ class MkqdiskTest {
     void createsAndListsInTheFormatOfRhcs() throws IOException {
         var link = Files.createSymbolicLink(Files.createDirectories(root.resolve("dev/disk/by-id")).resolve("x"), disk);
         assertThat(run("y", "-c DISK -l one")).isZero();
-        assertThat(out).startsWith("mkqdisk v" + Daemon.VERSION + "\n\nWriting new quorum disk label 'one' to " + disk)
+        assertThat(out).startsWith("mkqdisk v" + Version.NUMBER + "\n\nWriting new quorum disk label 'one' to " + disk)
                 .contains("; proceed [N/y] ? ").endsWith("Initializing status block for node 16...\n");
 
         assertThat(run("", "-L")).isZero();

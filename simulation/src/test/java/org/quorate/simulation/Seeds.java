@@ -8,23 +8,37 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /**
- * Runs a scenario from many seeds. {@code -Dquorate.seed=N} runs one seed only, {@code -Dquorate.seeds=N} so many of
- * them, {@code -Dquorate.first=N} from that one on.
+ * A scenario and the seeds that it runs with. {@code -Dquorate.seed=N} runs one seed only, {@code -Dquorate.seeds=N} so
+ * many of them, {@code -Dquorate.first=N} from that one on.
  */
-final class Seeds {
+record Seeds(String name, int usualCount, LongFunction<Simulation> scenario) {
     private static final Duration TIME = Duration.ofMinutes(Scenario.MINUTES);
+    private static final Long ONLY = Long.getLong("quorate.seed");
 
-    private Seeds() {}
+    void checkFirstTwentieth() {
+        check(0, Math.ceilDiv(count(), 20));
+    }
+
+    void checkRest() {
+        check(Math.ceilDiv(count(), 20), count());
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+
+    private long count() {
+        return ONLY != null ? 1 : Long.getLong("quorate.seeds", usualCount);
+    }
 
     /** Fails with the traces of all seeds that fail. */
-    static void check(int count, LongFunction<Simulation> scenario) {
-        long only = Long.getLong("quorate.seed", -1);
-        long first = only >= 0 ? only : Long.getLong("quorate.first", 0);
-        long seeds = only >= 0 ? 1 : Long.getLong("quorate.seeds", count);
+    private void check(long from, long to) {
+        long first = ONLY != null ? ONLY : Long.getLong("quorate.first", 0);
         var known = new KnownQuorumDefects();
-        var failures = LongStream.range(first, first + seeds).parallel()
+        var failures = LongStream.range(first + from, first + to).parallel()
                 .mapToObj(seed -> failure(known.recordedIn(scenario.apply(seed)))).flatMap(Optional::stream).toList();
-        System.out.print(known.report(seeds));
+        System.out.print(known.report(to - from));
         assertThat(failures).as("seeds that fail").isEmpty();
     }
 

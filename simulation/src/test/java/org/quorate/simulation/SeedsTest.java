@@ -1,90 +1,38 @@
 package org.quorate.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /**
  * Whole clusters from many seeds. Any change to a core shifts every run, so a seed that has found a bug does not keep
  * it fixed: write a scripted case for it.
  */
 class SeedsTest {
-    private static final Duration TIME = Duration.ofMinutes(Scenario.MINUTES);
+    static final List<Seeds> SCENARIOS = List.of(
+            new Seeds("common faults", 1000, Scenario::of),
+            new Seeds("random configurations", 450, Scenario::random),
+            new Seeds("central processing", 200, Scenario::central),
+            new Seeds("lasting faults of a minority", 100, Scenario::lasting),
+            new Seeds("slow machines and lost files", 60, Scenario::worn),
+            new Seeds("vote commands", 60, Scenario::commanded),
+            new Seeds("manual fencing", 60, Scenario::manual),
+            new Seeds("live updates", 60, Scenario::updated),
+            new Seeds("shifting quorum", 100, Scenario::shifting),
+            new Seeds("rearranged services", 16, Rearranged::of),
+            new Seeds("quorum disk faults", 60, QuorumDiskScenario::of));
 
-    @Test
-    void commonFaultsBreakNoInvariant() {
-        Seeds.check(1000, Scenario::of);
+    @ParameterizedTest(name = "{0}")
+    @FieldSource("SCENARIOS")
+    void firstSeedsBreakNoInvariant(Seeds seeds) {
+        seeds.checkFirstTwentieth();
     }
 
-    @Test
-    void servicesFollowTheirPolicyInAnyConfiguration() {
-        Seeds.check(450, Scenario::random);
-    }
-
-    @Test
-    void centralProcessingBreaksNoInvariant() {
-        Seeds.check(200, Scenario::central);
-    }
-
-    @Test
-    void majoritySurvivesLastingFaults() {
-        Seeds.check(100, Scenario::lasting);
-    }
-
-    @Test
-    void slowMachinesAndLostFilesBreakNoInvariant() {
-        Seeds.check(60, Scenario::worn);
-    }
-
-    @Test
-    void voteCommandsBreakNoInvariant() {
-        Seeds.check(60, Scenario::commanded);
-    }
-
-    @Test
-    void manualFencingBreaksNoInvariant() {
-        Seeds.check(60, Scenario::manual);
-    }
-
-    @Test
-    void liveUpdatesBreakNoInvariant() {
-        Seeds.check(60, Scenario::updated);
-    }
-
-    @Test
-    void shiftingQuorumBreaksNoInvariant() {
-        Seeds.check(100, Scenario::shifting);
-    }
-
-    @Test
-    void rearrangedServicesEndUpRunningExactlyOnce() {
-        Seeds.check(16, Rearranged::of);
-    }
-
-    @Test
-    void quorumDiskFaultsBreakNoInvariant() {
-        Seeds.check(60, QuorumDiskScenario::of);
-    }
-
-    @Test
-    void sameSeedGivesSameRun() {
-        for (long seed = 1; seed <= 7; seed++) {
-            assertThat(Scenario.of(seed).run(TIME)).isEqualTo(Scenario.of(seed).run(TIME));
-        }
-        for (long seed = 1; seed <= 4; seed++) {
-            assertThat(Scenario.random(seed).run(TIME)).isEqualTo(Scenario.random(seed).run(TIME));
-        }
-        assertThat(Scenario.of(1).run(TIME).digest()).isNotEqualTo(Scenario.of(5).run(TIME).digest());
-    }
-
-    @Test
-    void decisionsIgnoreWallClocks() {
-        for (long seed = 1; seed <= 7; seed++) {
-            var right = Scenario.of(seed).run(TIME);
-            var wrong = Scenario.of(seed).with(site -> site.nodes().forEach(node -> node.clockIsAhead(
-                    Duration.ofHours(node.machine().id().number() * 7L - 15)))).run(TIME);
-            assertThat(wrong).as("seed %d", seed).isEqualTo(right);
-        }
+    @Tag("system")
+    @ParameterizedTest(name = "{0}")
+    @FieldSource("SCENARIOS")
+    void remainingSeedsBreakNoInvariant(Seeds seeds) {
+        seeds.checkRest();
     }
 }

@@ -11,9 +11,8 @@ import org.quorate.cli.CommandLine;
 import org.quorate.cli.CommandLine.LongOption;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
-import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
-import org.quorate.tools.cli.Preload;
+import org.quorate.system.Version;
 import org.quorate.tools.cli.Program;
 
 /** {@code ccs_config_dump}: prints the configuration in force, or the file's where no ccsd runs. */
@@ -41,14 +40,13 @@ public final class CcsConfigDump {
 
     /** Runs it. */
     public static void main(String[] args) {
-        Preload.wire();
         Program.exit(new CcsConfigDump(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 
     int run(List<String> words) {
         var line = CommandLine.read("rhV", List.of(new LongOption("help", 'h', false)), words);
         if (line.has('h') || line.has('V')) {
-            out.print(line.has('h') ? HELP : "ccs_config_dump " + Daemon.VERSION + "\n");
+            out.print(line.has('h') ? HELP : "ccs_config_dump " + Version.NUMBER + "\n");
             return 0;
         }
         var unknown = line.words().stream().findFirst().or(() -> line.mistake().map(CommandLine.Wrong::option));

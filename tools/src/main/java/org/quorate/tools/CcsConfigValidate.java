@@ -16,8 +16,8 @@ import org.quorate.api.ccs.CcsClient;
 import org.quorate.config.validation.ClusterValidation;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
-import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
+import org.quorate.system.Version;
 import org.quorate.tools.cli.Errno;
 
 /** {@code ccs_config_validate}: tells everything that is wrong with a cluster.conf, all at once. */
@@ -62,7 +62,7 @@ public final class CcsConfigValidate {
                 yield 0;
             }
             case VERSION -> {
-                out.println("ccs_config_validate version " + Daemon.VERSION);
+                out.println("ccs_config_validate version " + Version.NUMBER);
                 yield 0;
             }
             case VALIDATE -> validate(options);

@@ -11,9 +11,9 @@ import org.quorate.cli.CommandLine;
 import org.quorate.cli.CommandLine.LongOption;
 import org.quorate.config.edit.ClusterEdit;
 import org.quorate.config.xml.ClusterFile;
-import org.quorate.daemon.Daemon;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
+import org.quorate.system.Version;
 import org.quorate.tools.ccs.Updates;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.cli.Program;
@@ -58,7 +58,7 @@ public final class CcsSync {
     int run(List<String> words) {
         var line = CommandLine.read("f:c:p:iwhV", List.of(new LongOption("help", 'h', false)), words);
         if (line.has('h') || line.has('V')) {
-            out.print(line.has('h') ? HELP : "ccs_sync " + Daemon.VERSION + "\n");
+            out.print(line.has('h') ? HELP : "ccs_sync " + Version.NUMBER + "\n");
             return 0;
         }
         if (line.mistake().isPresent()) {

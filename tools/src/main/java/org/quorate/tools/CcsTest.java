@@ -11,12 +11,11 @@ import org.quorate.api.ccs.CcsClient;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
-import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
+import org.quorate.system.Version;
 import org.quorate.tools.ccs.query.ConfQuery;
 import org.quorate.tools.ccs.query.Descriptors;
 import org.quorate.tools.cli.Errno;
-import org.quorate.tools.cli.Preload;
 import org.quorate.tools.cli.Program;
 import org.quorate.wire.RefusedException;
 
@@ -53,7 +52,6 @@ public final class CcsTest {
 
     /** Runs it. */
     public static void main(String[] args) {
-        Preload.wire();
         Program.exit(new CcsTest(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 
@@ -71,7 +69,7 @@ public final class CcsTest {
         try {
             return switch (command) {
                 case "-V" -> {
-                    out.println("ccs_test " + Daemon.VERSION);
+                    out.println("ccs_test " + Version.NUMBER);
                     yield 0;
                 }
                 case "connect" -> connect(arguments);
@@ -160,7 +158,6 @@ public final class CcsTest {
     }
 
     private int get(String name, List<String> arguments, boolean list) throws IOException {
-        ConfQuery.preload();
         int descriptor = number(arguments);
         Optional<Descriptors.State> state = descriptors.look(descriptor, System.currentTimeMillis());
         if (state.isEmpty()) {

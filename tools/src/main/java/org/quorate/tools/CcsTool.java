@@ -8,15 +8,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.daemon.Daemon;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
+import org.quorate.system.Version;
 import org.quorate.tools.ccs.Updates;
 import org.quorate.tools.ccs.VersionCommands;
 import org.quorate.tools.ccs.edit.Edits;
 import org.quorate.tools.ccs.query.Queries;
 import org.quorate.tools.cli.Errno;
-import org.quorate.tools.cli.Preload;
 import org.quorate.tools.cli.Program;
 import org.quorate.wire.peer.ClusterKey;
 import org.quorate.wire.peer.ClusterKeyException;
@@ -71,7 +70,6 @@ public final class CcsTool {
 
     /** Runs it. */
     public static void main(String[] args) {
-        Preload.wire();
         Program.exit(new CcsTool(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 
@@ -86,7 +84,7 @@ public final class CcsTool {
                 yield 0;
             }
             case "-V" -> {
-                out.println("ccs_tool " + Daemon.VERSION);
+                out.println("ccs_tool " + Version.NUMBER);
                 yield 0;
             }
             case "update" -> updates.update(arguments, verbose);

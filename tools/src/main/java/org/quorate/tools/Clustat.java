@@ -10,11 +10,10 @@ import org.quorate.api.cman.CmanReply;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.cli.CommandLine;
-import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
+import org.quorate.system.Version;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Errno;
-import org.quorate.tools.cli.Preload;
 import org.quorate.tools.cli.Printf;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.service.ClustatFilter;
@@ -86,7 +85,6 @@ public final class Clustat {
 
     /** Runs it. */
     public static void main(String[] args) {
-        Preload.wire();
         var times = ClockText.local();
         int columns = columnsOf(System.getProperty("quorate.terminal", ""));     // set by the launcher
         Program.exit(new Clustat(Paths.ofSystem(), System.out, System.err, columns, InstantSource.system(), times)
@@ -124,7 +122,7 @@ public final class Clustat {
                 case JSON -> json = true;
                 case WHY -> why = ServiceName.parse(option.text()).text();
                 case 'v' -> {
-                    out.println("clustat version " + Daemon.VERSION);
+                    out.println("clustat version " + Version.NUMBER);
                     return Optional.of(0);
                 }
                 case 'h', '?', HELPED -> {

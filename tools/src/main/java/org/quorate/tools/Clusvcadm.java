@@ -16,10 +16,9 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.cli.CommandLine;
-import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
+import org.quorate.system.Version;
 import org.quorate.tools.cli.Errno;
-import org.quorate.tools.cli.Preload;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.cli.WaitReporter;
 import org.quorate.tools.cman.ClusterWaits;
@@ -79,7 +78,6 @@ public final class Clusvcadm {
 
     /** Runs it. */
     public static void main(String[] args) {
-        Preload.wire();
         Program.exit(new Clusvcadm(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 
@@ -112,7 +110,7 @@ public final class Clusvcadm {
                     return Optional.of(lock(new RgRequest.LockQuery(), "Query"));
                 }
                 case 'v' -> {
-                    out.println(Daemon.VERSION);
+                    out.println(Version.NUMBER);
                     return Optional.of(0);
                 }
                 case 'q' -> out = new PrintStream(OutputStream.nullOutputStream());

@@ -9,10 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.quorate.api.cman.CmanReply;
-import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
+import org.quorate.system.Version;
 import org.quorate.tools.cli.ClockText;
-import org.quorate.tools.cli.Preload;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.cman.Changes;
 import org.quorate.tools.cman.CmanDaemon;
@@ -92,7 +91,6 @@ public final class CmanTool {
 
     /** Runs it. */
     public static void main(String[] args) {
-        Preload.wire();
         Program.exit(new CmanTool(Paths.ofSystem(), System.getenv(), System.out, System.err).run(List.of(args)));
     }
 
@@ -102,7 +100,7 @@ public final class CmanTool {
             if (options.help()) {
                 out.print(HELP);
             } else if (options.programVersion()) {
-                out.println(NAME + " " + Daemon.VERSION);
+                out.println(NAME + " " + Version.NUMBER);
                 out.println("Free software under the Apache License 2.0");
             } else {
                 perform(options);

@@ -10,7 +10,6 @@ import org.quorate.api.dlm.DlmClient;
 import org.quorate.cli.CommandLine;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
-import org.quorate.tools.cli.Preload;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.cman.DaemonLog;
 import org.quorate.tools.lock.LockDaemons;
@@ -68,7 +67,6 @@ public final class DlmTool {
 
     /** Runs it. */
     public static void main(String[] args) {
-        Preload.wire();
         Program.exit(new DlmTool(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 

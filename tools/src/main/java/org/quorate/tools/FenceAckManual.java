@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.api.fence.FenceClient;
 import org.quorate.cli.CommandLine;
-import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
+import org.quorate.system.Version;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.fence.Polling;
 import org.quorate.wire.RefusedException;
@@ -65,7 +65,7 @@ public final class FenceAckManual {
                 return 0;
             }
             if (line.has('V')) {
-                out.println("fence_ack_manual " + Daemon.VERSION);
+                out.println("fence_ack_manual " + Version.NUMBER);
                 return 0;
             }
             // A node that cluster.conf has forgotten is shown as "node 3".

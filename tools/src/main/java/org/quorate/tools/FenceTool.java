@@ -8,7 +8,6 @@ import org.quorate.api.fence.FenceClient;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.cli.CommandLine;
 import org.quorate.system.Paths;
-import org.quorate.tools.cli.Preload;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.fence.Cman;
 import org.quorate.tools.fence.Polling;
@@ -58,7 +57,6 @@ public final class FenceTool {
 
     /** Runs it. */
     public static void main(String[] args) {
-        Preload.wire();
         Program.exit(new FenceTool(Paths.ofSystem(), System.out, System.err, Polling.USUAL).run(List.of(args)));
     }
 

@@ -9,7 +9,6 @@ import org.quorate.api.cman.CmanReply;
 import org.quorate.cli.CommandLine;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
-import org.quorate.tools.cli.Preload;
 import org.quorate.tools.cli.Printf;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.cman.DaemonGroup;
@@ -60,7 +59,6 @@ public final class GroupTool {
 
     /** Runs it. */
     public static void main(String[] args) {
-        Preload.wire();
         Program.exit(new GroupTool(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 

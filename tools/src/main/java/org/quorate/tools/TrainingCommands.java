@@ -1,12 +1,14 @@
 package org.quorate.tools;
 
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.ClockText;
-import org.quorate.tools.cli.Preload;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.fence.Polling;
 
@@ -19,13 +21,23 @@ public final class TrainingCommands {
 
     private TrainingCommands() {}
 
-    /** Runs the named groups, {@code status} and {@code config}, and ignores their exit status. */
-    public static void main(String[] groups) {
-        Preload.wire();
-        if (List.of(groups).contains("status")) {
+    /**
+     * Loads the classes that other commands were seen to need, then runs the common ones and ignores their exit status.
+     *
+     * @param arguments a file with one class name in each line, then the groups to run: {@code status}, {@code config}
+     */
+    public static void main(String[] arguments) throws IOException {
+        for (String name : Files.readAllLines(Path.of(arguments[0]))) {
+            try {
+                Class.forName(name, false, TrainingCommands.class.getClassLoader());
+            } catch (ClassNotFoundException | LinkageError generatedAtRunTime) {
+                System.err.println("cannot be cached: " + name);
+            }
+        }
+        if (List.of(arguments).contains("status")) {
             askDaemons(Paths.ofSystem(), System.out, System.err);
         }
-        if (List.of(groups).contains("config")) {
+        if (List.of(arguments).contains("config")) {
             readConfiguration(Paths.ofSystem(), System.out, System.err);
         }
         Program.exit(0);
@@ -36,10 +48,10 @@ public final class TrainingCommands {
                 "status", "nodes", "nodes -a -f", "nodes -F id,name,type,addr", "services", "version", "wait -q",
                 "expected -e 1", "votes -v 1");
         each(line -> new Clustat(paths, out, err, COLUMNS, InstantSource.system(), ClockText.local()).run(line),
-                "-f", "-l", "-x", "-Q", "-I", "--json", "-s rehearsal", "-m amcluster1", "--why rehearsal",
-                "--json --why rehearsal");
-        each(line -> new Clusvcadm(paths, out, err).run(line), "-S", "-d rehearsal", "-e rehearsal",
-                "-r rehearsal -m amcluster1", "-Z rehearsal", "-U rehearsal");
+                "-f", "-l", "-x", "-Q", "-I", "--json", "-s training", "-m amcluster1", "--why training",
+                "--json --why training");
+        each(line -> new Clusvcadm(paths, out, err).run(line), "-S", "-d training", "-e training",
+                "-r training -m amcluster1", "-Z training", "-U training");
         each(line -> new FenceTool(paths, out, err, Polling.USUAL).run(line), "ls", "ls -n", "dump");
         each(line -> new GroupTool(paths, out, err).run(line), "ls");
         each(line -> new DlmTool(paths, out, err).run(line), "ls", "lockdump rgmanager", "lockdebug rgmanager");

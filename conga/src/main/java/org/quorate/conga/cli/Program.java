@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import org.quorate.conga.http.ApiException;
-import org.quorate.daemon.Daemon;
+import org.quorate.system.Version;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
@@ -39,7 +39,7 @@ public final class Program {
     public static CommandLine parse(Object command, String[] arguments) {
         var parser = new CommandLine(command).setExpandAtFiles(false).setOverwrittenOptionsAllowed(true)
                 .setCaseInsensitiveEnumValuesAllowed(true);
-        var spec = parser.getCommandSpec().version(parser.getCommandName() + " " + Daemon.VERSION);
+        var spec = parser.getCommandSpec().version(parser.getCommandName() + " " + Version.NUMBER);
         spec.usageMessage().sortOptions(false).abbreviateSynopsis(true);
         spec.addOption(OptionSpec.builder("-V").versionHelp(true).description("Print the version.").build());
         spec.addOption(OptionSpec.builder("-h", "--help").usageHelp(true).scopeType(ScopeType.INHERIT)

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.daemon.Daemon;
+import org.quorate.system.Version;
 
 /** Derives an OpenAPI 3.1 document from a router and the records that its routes take and return. */
 public final class OpenApi {
@@ -36,7 +36,7 @@ public final class OpenApi {
             paths.computeIfAbsent(route.path(), _ -> new TreeMap<>())
                     .put(route.method().toLowerCase(Locale.ROOT), operation);
         }
-        return Map.of("openapi", "3.1.0", "info", Map.of("title", title, "version", Daemon.VERSION), "paths", paths,
+        return Map.of("openapi", "3.1.0", "info", Map.of("title", title, "version", Version.NUMBER), "paths", paths,
                 "components", Map.of("schemas", api.schemas, "securitySchemes", schemes));
     }
 

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.conga.host.InitScript;
-import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
+import org.quorate.system.Version;
 
 /**
  * A node's machine, as far as files tell. No program is run, so a hung disk or libvirt does not block it.
@@ -33,7 +33,7 @@ public record Inventory(String version, long bootedAtMs, String load, List<InitS
                 .findFirst().orElse(0);
         var disks = table("partitions").filter(row -> row[0].matches("\\d+") && !row[3].matches("z?ram\\d+"))
                 .map(row -> new Disk(row[3], Long.parseLong(row[2]) << 10)).toList();
-        return new Inventory(Daemon.VERSION, booted * 1000, table("loadavg").toList().getFirst()[0], daemons,
+        return new Inventory(Version.NUMBER, booted * 1000, table("loadavg").toList().getFirst()[0], daemons,
                 readAddresses(), disks, definedIn(paths.at("etc/libvirt/qemu")), packageSets);
     }
 

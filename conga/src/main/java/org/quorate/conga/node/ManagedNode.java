@@ -9,8 +9,8 @@ import org.quorate.api.fence.FenceClient;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.security.FileTail;
 import org.quorate.conga.security.HostCertificate;
-import org.quorate.daemon.Daemon;
 import org.quorate.system.Paths;
+import org.quorate.system.Version;
 import org.quorate.wire.RefusedException;
 
 /** The parts through which ricci reaches its node. */
@@ -41,7 +41,7 @@ public record ManagedNode(Paths paths, StatusWatch status, Tasks tasks, NodeConf
 
     public Greeting greeting() throws IOException {
         return new Greeting(HostCertificate.hostName(),
-                configuration.root().map(root -> root.attribute("name", "")).orElse(""), Daemon.VERSION);
+                configuration.root().map(root -> root.attribute("name", "")).orElse(""), Version.NUMBER);
     }
 
     /** Whether the processor reports a hypervisor. */

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Runs rehearse.sh's one-node cluster on a machine that may be a live node. renew-caches calls it in new namespaces.
-# The rehearsal gets /usr and /etc read-only, no devices and no network, and writes only to WORK/var.
+# Runs run.sh's one-node cluster on a machine that may be a live node. renew-caches calls it in new namespaces.
+# The training run gets /usr and /etc read-only, no devices and no network, and writes only to WORK/var.
 #
 #   sandbox.sh WORK JAVA-HOME
 set -eu
@@ -15,7 +15,7 @@ share() {
     mount --bind -o ro "$1" "$2"
 }
 
-mount -t tmpfs -o mode=755 rehearsal "$work/root"
+mount -t tmpfs -o mode=755 training "$work/root"
 cd "$work/root"
 mkdir -p dev etc/init.d proc run/cluster run/lock/subsys tmp var
 mount --bind "$work/var" var
@@ -62,4 +62,4 @@ ip link set switch up
 ip link set cluster up
 
 # Without the capabilities for a reboot or for real-time priority.
-exec nice setpriv --bounding-set=-all,+net_bind_service env -i PATH=$PATH JAVA_HOME="$java_home" sh $training/rehearse.sh
+exec nice setpriv --bounding-set=-all,+net_bind_service env -i PATH=$PATH JAVA_HOME="$java_home" sh $training/run.sh

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.rgmanager.agents.Program.Outcome;
 
 /** The agents that mount, when the names in their attributes no longer lead to what they mounted. */
+@Tag("system")
 class ChangedMountTest {
     @TempDir
     private Path folder;

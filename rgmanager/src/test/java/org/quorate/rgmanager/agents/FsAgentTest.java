@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.rgmanager.agents.Program.Outcome;
 
 /** The file system agent on a real file system in a file; its mounts are seen by nobody else. */
+@Tag("system")
 class FsAgentTest {
     private static final String LABEL = "quorate-test";
 

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.rgmanager.agents.Program.Outcome;
 
 /** The file system agent on real file systems: how it gets rid of those who hold one, and what it does if it cannot. */
+@Tag("system")
 class FsStopTest {
     @TempDir
     private Path folder;

@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stops in which a program hangs on dead storage. The agents' seconds pass in milliseconds here. */
+@Tag("system")
 class HungStopTest {
     private static final String HANG = "trap '' TERM; exec /bin/sleep 100\n";
 

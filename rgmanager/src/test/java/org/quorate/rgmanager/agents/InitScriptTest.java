@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.rgmanager.agents.Program.Outcome;
 
 /** The init scripts against the exit codes of the Linux Standard Base, with daemons that only pretend. */
+@Tag("system")
 class InitScriptTest {
     private static final List<String> IN_ORDER = List.of("ccsd", "cman", "fenced", "rgmanager");
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.rgmanager.LoneNode;
@@ -24,6 +25,7 @@ import org.quorate.system.Paths;
  * rgmanager as a process of its own, killed while a service with a real file system, a real address and a server on top
  * of them runs: the service must neither notice nor be left behind.
  */
+@Tag("system")
 class KilledManagerTest {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final String SERVER = """

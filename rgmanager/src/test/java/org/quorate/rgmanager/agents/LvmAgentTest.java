@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.quorate.rgmanager.agents.Program.Outcome;
  * The volume agent over a stand-in for lvm with the group vg, its volumes a and b, and their tags as files. The
  * stand-in also keeps the kernel's list of mapped devices.
  */
+@Tag("system")
 class LvmAgentTest {
     private static final String LVM = """
             cd "$QUORATE_ROOT/lvm" || exit 5

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.rgmanager.agents.Program.Outcome;
 
 /** Exports by the real exportfs, whose table is the test's own; the server in the kernel is written as a file. */
+@Tag("system")
 class NfsAgentsTest {
     /** An init script for the server: its threads are a number in a file. */
     private static final String SERVER = """

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -33,6 +34,7 @@ import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 /** Agents of the package resource-agents as they come, called as rgmanager calls them, on a node of their own. */
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("servers")
+@Tag("system")
 class OcfAgentsTest {
     private static final OcfFolder INSTALLED = new OcfFolder(Path.of("/usr/lib/ocf"));
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -15,6 +16,7 @@ import org.quorate.rgmanager.agents.Program.Outcome;
 
 /** The address agent on two nodes whose switch, a Linux bridge, answers ARP and neighbour discovery for hosts. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("system")
 class ProxiedAddressTest {
     private static final String NO_DAD =
             "for i in all default; do echo 0 > /proc/sys/net/ipv6/conf/$i/accept_dad; done; ";

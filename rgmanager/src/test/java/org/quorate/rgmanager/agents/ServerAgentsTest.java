@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -25,6 +26,7 @@ import org.quorate.rgmanager.agents.Program.Outcome;
 /** The agents of servers with the servers themselves, as Debian packages them; one that is not installed is skipped. */
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("servers")
+@Tag("system")
 class ServerAgentsTest {
     @TempDir
     private Path folder;

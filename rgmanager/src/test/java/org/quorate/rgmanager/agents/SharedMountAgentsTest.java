@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.rgmanager.agents.Program.Outcome;
 
 /** The agents of file systems that others use as well. What is mounted here is memory; its source is but a name. */
+@Tag("system")
 class SharedMountAgentsTest {
     /** Mounts memory under the name of what was asked for, and writes down the call. */
     private static final String MOUNT = """

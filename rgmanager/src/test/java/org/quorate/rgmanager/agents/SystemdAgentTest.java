@@ -14,6 +14,7 @@ import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -27,6 +28,7 @@ import org.quorate.rgmanager.agents.Program.Outcome;
  */
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("systemd")
+@Tag("system")
 class SystemdAgentTest {
     private static final Path SYSTEMD = Path.of("/usr/lib/systemd/systemd");
     private static final Map<String, String> PATH = Map.of("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");

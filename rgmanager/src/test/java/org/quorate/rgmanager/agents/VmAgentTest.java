@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.quorate.rgmanager.agents.Program.Outcome;
  * The VM agent over a stand-in for virsh: the state of a VM is a file, of one on the target another, and each
  * call is written down.
  */
+@Tag("system")
 class VmAgentTest {
     private static final String VIRSH = """
             cd "$QUORATE_ROOT/virt" || exit 1

@@ -3,13 +3,12 @@ package org.quorate.tools.ccs;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TimeZone;
 import org.quorate.api.ccs.Change;
 import org.quorate.tools.cli.ClockText;
 
 /** {@code ccs_tool history}: a line for each configuration that was in force on this node. */
 final class HistoryText {
-    private static final ClockText TIMES = new ClockText(TimeZone::getDefault);
+    private static final ClockText TIMES = ClockText.local();
     private static final int CHECKSUM = 12;
 
     private HistoryText() {}

@@ -22,11 +22,9 @@ public final class ClockText {
         this.zone = zone;
     }
 
-    /** Formats times in the system's zone, and starts loading it so that it is ready when a daemon has answered. */
+    /** Formats times in the system's zone. */
     public static ClockText local() {
-        var times = new ClockText(TimeZone::getDefault);
-        Preload.start(() -> times.at(0));
-        return times;
+        return new ClockText(TimeZone::getDefault);
     }
 
     /** As ctime(3), without the newline: {@code Tue Mar  3 10:15:42 2009}. */
@@ -43,12 +41,11 @@ public final class ClockText {
         return time.toLocalDate() + " " + timeOfDay(time);
     }
 
-    // Synchronized so that two threads never initialize java.time's interdependent classes at once.
-    private synchronized LocalDateTime at(long epochSeconds) {
+    private LocalDateTime at(long epochSeconds) {
         return LocalDateTime.ofEpochSecond(localSeconds(epochSeconds), 0, ZoneOffset.UTC);
     }
 
-    private synchronized long localSeconds(long epochSeconds) {
+    private long localSeconds(long epochSeconds) {
         return epochSeconds + zone.get().getOffset(epochSeconds * 1000) / 1000;
     }
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import org.quorate.cli.CommandLine;
-import org.quorate.daemon.Daemon;
+import org.quorate.system.Version;
 
 /**
  * A command's way to speak: prints its help and its version, and says what is wrong with its command line.
@@ -14,7 +14,6 @@ import org.quorate.daemon.Daemon;
  * @param help    what {@code -h} and {@code --help} print
  */
 public record Program(String name, String letters, String help, PrintStream out, PrintStream err) {
-    private static final int THREAD_END_MILLIS = 5;
     private static final List<CommandLine.LongOption> LONG_OPTIONS = List.of(
             new CommandLine.LongOption("help", 'h', false), new CommandLine.LongOption("version", 'V', false));
 
@@ -35,7 +34,7 @@ public record Program(String name, String letters, String help, PrintStream out,
                 return 0;
             }
             if (line.has('V')) {
-                out.println(name + " " + Daemon.VERSION);
+                out.println(name + " " + Version.NUMBER);
                 return 0;
             }
             return work.run(line);
@@ -51,29 +50,11 @@ public record Program(String name, String letters, String help, PrintStream out,
         }
     }
 
-    /**
-     * Ends a command that has no shutdown hooks. {@link System#exit} would first open every jar in search of a logger.
-     */
+    /** Ends a command that has no shutdown hooks. {@link System#exit} would first search every jar for a logger. */
     public static void exit(int status) {
         System.out.flush();
         System.err.flush();
-        awaitOtherThreads();
         Runtime.getRuntime().halt(status);
-    }
-
-    /** The JVM sleeps 10 ms at its end if a thread is in a system call, like the reader of a socket just closed. */
-    private static void awaitOtherThreads() {
-        var threads = new Thread[Thread.activeCount()];
-        int count = Thread.enumerate(threads);
-        try {
-            for (int i = 0; i < count; i++) {
-                if (threads[i] != Thread.currentThread()) {
-                    threads[i].join(THREAD_END_MILLIS);
-                }
-            }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /** Says why it failed, in one line; the answer is 1. */

@@ -11,8 +11,6 @@ import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
 import org.quorate.config.xml.Element;
-import org.quorate.config.xml.Location;
-import org.quorate.tools.cli.Preload;
 import org.w3c.dom.Attr;
 import org.w3c.dom.Document;
 import org.w3c.dom.Node;
@@ -37,12 +35,6 @@ public final class ConfQuery {
             throw new IllegalStateException("the JDK's default XML parser is unavailable", impossible);
         }
         document.appendChild(node(root));
-    }
-
-    /** Starts to initialize the JDK's XPath, which takes as long as fetching the configuration. */
-    public static void preload() {
-        var empty = new Element("cluster", List.of(), List.of(), "", new Location(1, 1));
-        Preload.start(() -> new ConfQuery(empty).all("/cluster/@name"));
     }
 
     private Node node(Element element) {

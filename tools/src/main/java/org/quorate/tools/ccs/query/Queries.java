@@ -25,7 +25,6 @@ public final class Queries {
             err.println("Usage: ccs_tool query [-n] <xpath>...");
             return 1;
         }
-        ConfQuery.preload();
         Optional<Element> root = configuration(paths);
         if (root.isEmpty()) {
             err.println("Query failed: " + Errno.ENODATA.words());

@@ -1,0 +1,92 @@
+#!/bin/sh
+# Makes the installation tree, dist/target/root, from what the build has left. Run by Maven in the phase "package".
+#
+#   assemble.sh SOURCE-TREE CACHES CONSOLE      yes or no: whether to make start-up caches, and to include Conga
+set -eu
+# The order of files and the times inside jars must not depend on the builder.
+export LC_ALL=C.UTF-8 TZ=UTC
+
+source=$1 caches=$2 console=$3
+dist=$source/dist
+tree=$dist/target/root
+lib=$tree/usr/lib/quorate
+
+rm -rf "$tree"
+mkdir -p "$tree"
+cp -R "$dist/src/main/tree/." "$tree"
+# SELinux labels programs by their directory. The link keeps the old path working.
+install -D -m 755 "$lib/launch" "$tree/usr/libexec/quorate/launch"
+ln -sf ../../libexec/quorate/launch "$lib/launch"
+
+JAVA=$(sh "$lib/launcher/which-java")
+sh "$dist/src/main/assemble/jars.sh" "$source" "$lib" "$JAVA" "$console"
+
+# put FROM TO MODE: the files of a folder, if there is one
+put() {
+    [ -d "$1" ] || return 0
+    mkdir -p "$2"
+    for file in "$1"/*; do
+        [ -f "$file" ] || continue
+        cp "$file" "$2"
+        chmod "$3" "$2/${file##*/}"
+    done
+}
+
+put "$source/etc/init.d" "$tree/etc/init.d" 755
+put "$source/etc/sysconfig" "$tree/etc/sysconfig" 644
+put "$source/etc/logrotate.d" "$tree/etc/logrotate.d" 644
+put "$source/etc/apparmor.d" "$tree/etc/apparmor.d/abstractions/base.d" 644
+put "$source/etc/needrestart" "$tree/etc/needrestart/conf.d" 644
+put "$source/etc/firewalld" "$tree/usr/lib/firewalld/services" 644
+put "$source/etc/sysusers.d" "$tree/usr/lib/sysusers.d" 644
+# For cluster.conf and the key, which the administrator makes.
+mkdir -p "$tree/etc/cluster"
+put "$source/etc/systemd" "$tree/usr/lib/systemd/system" 644
+# By the name of its init script too: else systemd makes a unit of that, which the others do not know.
+ln -s cmand.service "$tree/usr/lib/systemd/system/cman.service"
+put "$source/etc/cluster" "$tree/usr/share/doc/quorate/examples" 644
+put "$source/rgmanager/src/main/agents" "$tree/usr/share/cluster" 755
+"$JAVA" -XX:TieredStopAtLevel=1 -cp "$dist/target/classes:$dist/target/build-lib/commonmark.jar" org.quorate.dist.ManualPages \
+    "$source/docs/man" "$tree/usr/share/man"
+# The pages of docs/ are installed beside the README, so the links between them change.
+doc=$tree/usr/share/doc/quorate
+cp -R "$source/docs/." "$source"/*.md "$source/LICENSE" "$doc"
+sed -i 's,](docs/,](,g; s,](\.\./etc/cluster/,](examples/,g; s,](\.\./,](,g' "$doc"/*.md
+sed -i 's,](\.\./\.\./,](../,g' "$doc"/man/*.md
+sed -n '/^```nft/,/^```/{/^```/!p}' "$doc/network.md" > "$doc/examples/nftables.conf"
+# What is only read by others is not run: rgmanager takes every executable file there for an agent.
+for file in "$tree"/usr/share/cluster/* "$tree"/etc/init.d/*-functions; do
+    case $file in *.sh) ;; *) [ ! -f "$file" ] || chmod 644 "$file" ;; esac
+done
+
+echo "${JAVA%/bin/java}" > "$lib/jdk"
+mkdir -p "$tree/usr/share/quorate/fence"
+put "$source/rgmanager/src/main/sbin" "$tree/usr/sbin" 755
+while read -r name kind _ main; do
+    case $name in '' | \#*) continue ;; esac
+    case $console$main in noorg.quorate.conga.*) continue ;; esac
+    case $kind in
+        fence) ln -s ../../../libexec/quorate/launch "$tree/usr/share/quorate/fence/$name" ;;
+        inner) ln -s launch "$lib/$name" ;;
+        *) ln -s ../libexec/quorate/launch "$tree/usr/sbin/$name" ;;
+    esac
+done < "$lib/programs"
+# Debian's fence-agents has a program of that name in usr/sbin, which speaks to another fenced and would replace this one.
+mkdir -p "$tree/usr/local/sbin"
+ln -s ../../libexec/quorate/launch "$tree/usr/local/sbin/fence_ack_manual"
+
+sh "$dist/src/main/assemble/libdlm.sh" "$source" "$tree"
+
+# For "quorate demo".
+cp -R "$source/demo/src/main/site" "$tree/usr/share/quorate"
+
+completions=$tree/usr/share/bash-completion/completions
+mkdir -p "$completions"
+"$tree/usr/sbin/quorate" generate-completion > "$completions/quorate"
+"$JAVA" -cp "$dist/target/classes" org.quorate.dist.Completions "$source/docs/man" "$tree"
+
+if [ "$caches" = yes ]; then
+    sh "$dist/src/main/assemble/train.sh" "$source" "$tree"
+fi
+
+sh "$lib/training/contents.sh" "$lib"

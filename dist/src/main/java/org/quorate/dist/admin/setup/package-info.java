@@ -1,2 +1,0 @@
-/** {@code quorate setup}: checks installed nodes, then configures and starts them. It never replaces a file. */
-package org.quorate.dist.admin.setup;

@@ -1,0 +1,87 @@
+# shellcheck shell=sh disable=SC2034,SC2154
+# Part of the launcher: Java's options and start-up caches. Reads name and files.
+
+# Java would warn on standard output, which belongs to whoever reads it, and at each start about the caches of another
+# JDK. Its usual way to start a process needs a helper program that an update of the JDK removes; a fork needs none.
+options='-Xlog:disable -Xlog:all=warning,aot*=off,cds*=off:stderr -Djdk.lang.Process.launchMechanism=FORK
+    --enable-native-access=ALL-UNNAMED -ea:org.quorate...'
+# Several JVMs run on each node, so each must be small. They share the pages of a cache that is not relocated.
+options="$options -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:-UsePerfData
+    -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
+export MALLOC_ARENA_MAX=1
+# Names in cluster.conf may have any letters, and Java can pass an agent only those that the locale has.
+export LC_ALL=C.UTF-8
+
+# command_options ARGUMENT...: adds to options, and sets cache to one more option or to nothing.
+command_options() {
+    # A command ends before compiling, or generating code for reflection, pays off. Java would store machine code in a
+    # cache, and load it without checking that this CPU can run it.
+    options="$options -Xms8m -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10
+        -Djdk.reflect.useNativeAccessorOnly=true
+        -XX:+IgnoreUnrecognizedVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching -XX:-AOTReplayTraining"
+    # Naming these providers saves searching every jar for them.
+    options="$options -Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider
+        -Djavax.xml.stream.XMLInputFactory=com.ctc.wstx.stax.WstxInputFactory"
+    # Java loads all classes of a cache, so commands that only talk to a daemon have smaller ones.
+    case "$name $*" in
+        clustat* | clusvcadm* | group_tool* | dlm_tool* | 'fence_tool ls'* | 'fence_tool dump' | 'ccs_tool status' | \
+            'ccs_tool history'* | 'cman_tool status'* | 'cman_tool nodes'* | 'cman_tool services'* | \
+            'cman_tool version' | 'cman_tool wait'* | 'cman_tool expected'* | 'cman_tool votes'*)
+            file=$files/aot/status.aot ;;
+        ccs_test* | ccs_config_dump* | 'ccs_tool query'* | 'ccs_tool ls'*) file=$files/aot/config.aot ;;
+        *) file=$files/aot/tools.aot ;;
+    esac
+    cache=
+    if [ -n "${QUORATE_TRAINING:-}" ]; then
+        cache=-Xlog:class+load:file=$QUORATE_TRAINING/$name.$$.classes
+    elif cache_is_intact "$file"; then
+        cache=-XX:AOTCache=$file
+    fi
+}
+
+# Adds to options, and sets cache to one more option or to nothing.
+daemon_options() {
+    options="$options -Xms4m -XX:StringTableSize=4096 -XX:TrimNativeHeapInterval=10000 -XX:+CrashOnOutOfMemoryError
+        -XX:ErrorFile=/var/log/cluster/$name-crash.log"
+    # What agents start gets the system's limit of open files, not the highest one, which Java would set.
+    case $name in ccsd | cmand | dlmd) ;; *) options="$options -XX:-MaxFDLimit" ;; esac
+    add_compiler_options
+    cache=
+    if [ -z "${QUORATE_TRAINING:-}" ]; then
+        ! cache_is_intact "$files/aot/daemons.jsa" || use_archive "$files/aot/daemons.jsa" "$files/aot/$name.jsa"
+    elif [ -r "$QUORATE_TRAINING/daemons.jsa" ]; then
+        use_archive "$QUORATE_TRAINING/daemons.jsa"
+        options="$options -XX:ArchiveClassesAtExit=$QUORATE_TRAINING/$name.jsa"
+    else
+        cache=-XX:DumpLoadedClassList=$QUORATE_TRAINING/$name.seen
+    fi
+}
+
+add_compiler_options() {
+    if [ "$name" = dlmd ]; then
+        # Only heavy lock traffic reaches these thresholds, so an idle dlmd pays little for the optimizing compiler. A
+        # small code cache would trigger full collections. Recovery's loops run once, so they are compiled early. Each
+        # lock changes an old object, and small cards make that cheaper to collect.
+        options="$options -XX:ReservedCodeCacheSize=192m -XX:CICompilerCount=2 -XX:Tier3InvocationThreshold=3000
+            -XX:Tier3MinInvocationThreshold=1000 -XX:Tier3CompileThreshold=30000 -XX:Tier4InvocationThreshold=40000
+            -XX:Tier4MinInvocationThreshold=10000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=200000
+            -XX:Tier3BackEdgeThreshold=5000 -XX:MaxNewSize=12m -XX:GCCardSizeInBytes=128"
+        return
+    fi
+    # The others sleep most of the time. The optimizing compiler would still be at work when a failover is over.
+    options="$options -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=24m"
+    case $name in
+        # Most of its code runs only at the start, and is not worth the memory to compile it.
+        ricci) options="$options -XX:CompileThresholdScaling=3" ;;
+        # Returns memory after each full collection.
+        luci) options="$options -XX:MaxNewSize=16m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=25
+            -XX:-ShrinkHeapInSteps" ;;
+    esac
+}
+
+# use_archive BASE [LAYER]: a layer records the path of its base, so that path must not depend on where the tree is.
+use_archive() {
+    exec 5< "$1"
+    cache=-XX:SharedArchiveFile=/proc/self/fd/5
+    ! cache_is_intact "${2:-}" || cache=$cache:$2
+}

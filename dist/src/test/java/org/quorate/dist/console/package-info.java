@@ -1,2 +1,0 @@
-/** Conga's programs as installed: in a real browser, and against real nodes. */
-package org.quorate.dist.console;

@@ -1,5 +1,0 @@
-/**
- * An administrator's ordinary days on whole machines: the suite is installed, started, stopped, upgraded and replaced
- * by the commands that the documentation names, while services run.
- */
-package org.quorate.dist.operation;

@@ -1,0 +1,55 @@
+package org.quorate.packaging;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+
+/**
+ * Writes a .deb and an .rpm for each directory in {@code packaging/target/stage}, one .tar.gz of them all, and their
+ * bill of materials.
+ *
+ * <p>{@code Packager SOURCE-TREE OUTPUT-DIRECTORY VERSION-RELEASE TIMESTAMP MAINTAINER}
+ */
+public final class Packager {
+    private final Path source;
+    private final Release release;
+
+    Packager(Path source, Release release) {
+        this.source = source;
+        this.release = release;
+    }
+
+    /** Writes all packages. */
+    public static void main(String[] args) throws IOException {
+        new Packager(Path.of(args[0]), new Release(args[2], Instant.parse(args[3]), args[4])).write(Path.of(args[1]));
+    }
+
+    void write(Path output) throws IOException {
+        var everything = new Payload();
+        var materials = new BillOfMaterials(release,
+                Files.readString(source.resolve("packaging/target/bundled-libraries")),
+                source.resolve("packaging/src/main/packages/libraries"));
+        try (var stages = Files.list(source.resolve("packaging/target/stage"))) {
+            for (Path stage : stages.sorted().toList()) {
+                var recipe = Recipe.read(source.resolve("packaging/src/main/packages/" + stage.getFileName()), release);
+                new DebFormat(recipe, payload(recipe, stage, "deb")).write(output);
+                new RpmFormat(recipe, payload(recipe, stage, "rpm")).write(output);
+                everything.entries().putAll(payload(recipe, stage, "tar").entries());
+                materials.add(recipe, stage);
+            }
+        }
+        Files.write(output.resolve("quorate-" + release.version() + "." + RpmFormat.machine() + ".tar.gz"),
+                TarFormat.bytes(everything.withoutSystemDirectories(), release.time()));
+        Files.writeString(output.resolve("quorate-" + release.version() + ".cdx.json"), materials.json());
+    }
+
+    private Payload payload(Recipe recipe, Path stage, String format) throws IOException {
+        var payload = new Payload();
+        payload.addTree(stage.resolve("all"));
+        payload.addTree(stage.resolve(format));
+        payload.addText("/usr/share/doc/" + recipe.name() + "/copyright",
+                Copyright.text(recipe, stage, source.resolve("LICENSE")));
+        return payload;
+    }
+}

@@ -1,0 +1,10 @@
+#!/bin/sh
+# Writes the staged packages and their bill of materials.
+#
+#   packager.sh SOURCE-TREE OUTPUT-DIRECTORY VERSION-RELEASE TIMESTAMP MAINTAINER
+set -eu
+export LC_ALL=C
+
+read -r jdk < "$1/dist/target/root/usr/lib/quorate/jdk"
+exec "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR \
+    -cp "$1/packaging/target/classes:$(cat "$1/packaging/target/packager.classpath")" org.quorate.packaging.Packager "$@"

@@ -1,0 +1,73 @@
+package org.quorate.systemtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.quorate.systemtest.kit.Build;
+
+/** Checks the links of the documentation, and the messages that it quotes. */
+class DocumentationTest {
+    private static final Path DOCS = Build.HOME.resolve("docs");
+
+    @Test
+    void linksLeadToExistingFilesAndHeadings() throws IOException {
+        var pages = new ArrayList<>(files(DOCS, ".md"));
+        List.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md")
+                .forEach(name -> pages.add(Build.HOME.resolve(name)));
+        for (Path page : pages) {
+            for (String link : matches(page, "\\]\\(([^):]+)\\)")) {
+                String[] parts = link.split("#");
+                Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
+                assertThat(target).as("link in %s", page).exists();
+                if (parts.length > 1) {
+                    assertThat(matches(target, "(?m)^#+ (.*)")).map(DocumentationTest::anchor)
+                            .as("%s in %s", link, page).contains(parts[1]);
+                }
+            }
+        }
+    }
+
+    @Test
+    void troubleshootingQuotesExistingMessages() throws IOException {
+        var missing = new ArrayList<>(matches(DOCS.resolve("troubleshooting.md"), "(?m)^\\| \"([^\"]+)\""));
+        assertThat(missing).isNotEmpty();
+        for (String module : matches(Build.HOME.resolve("pom.xml"), "<module>(.*)</module>")) {
+            for (Path source : files(Build.HOME.resolve(module).resolve("src"), ".java")) {
+                if (source.startsWith(Build.HOME.resolve(module).resolve("src/test"))) {
+                    continue;
+                }
+                String joinedLiterals = Files.readString(source).replaceAll("\"\\s+\\+ \"", "");
+                missing.removeIf(joinedLiterals::contains);
+            }
+        }
+        assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void manualPagesHaveNoTables() throws IOException {
+        for (Path page : files(DOCS.resolve("man"), ".md")) {
+            assertThat(matches(page, "(?m)^(\\|.*)")).as("%s: man(1) would show raw Markdown", page).isEmpty();
+        }
+    }
+
+    private static String anchor(String heading) {
+        return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-');
+    }
+
+    private static List<String> matches(Path file, String regex) throws IOException {
+        return Pattern.compile(regex).matcher(Files.readString(file)).results().map(found -> found.group(1)).toList();
+    }
+
+    private static List<Path> files(Path directory, String suffix) throws IOException {
+        try (var all = Files.walk(directory)) {
+            return all.filter(file -> file.toString().endsWith(suffix)).toList();
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package org.quorate.systemtest.kit;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The commands of a page of the documentation: the lines of its code blocks that begin with a prompt, such as
+ * {@code node1# clustat}, each with the document that it reads up to the word END. Other lines are what is printed.
+ */
+public record Page(List<Command> commands) {
+    private static final Pattern PROMPT = Pattern.compile(" {4,6}([a-z0-9]+)# (.*)");
+
+    /**
+     * A command and what the page says that it prints.
+     *
+     * @param heading the section that it stands in
+     * @param where   whose prompt it is
+     */
+    public record Command(String heading, String where, String line, List<String> printed) {
+        @Override
+        public String toString() {
+            return where + "# " + line;
+        }
+    }
+
+    /** Reads a page of {@code docs/}. */
+    public static Page of(String name) throws IOException {
+        List<Command> commands = new ArrayList<>();
+        String heading = "";
+        boolean document = false;
+        for (String line : Files.readAllLines(Build.HOME.resolve("docs").resolve(name))) {
+            Matcher prompt = PROMPT.matcher(line);
+            if (document) {
+                Command last = commands.removeLast();
+                commands.add(new Command(heading, last.where(), last.line() + "\n" + line.substring(4),
+                        last.printed()));
+                document = last.line().contains("<<'END'") ? !line.strip().equals("END") : line.endsWith("\\");
+            } else if (line.startsWith("#")) {
+                heading = line.replaceFirst("#+ ", "");
+            } else if (prompt.matches()) {
+                commands.add(new Command(heading, prompt.group(1), prompt.group(2), new ArrayList<>()));
+                document = line.endsWith("<<'END'") || line.endsWith("\\");
+            } else if (line.startsWith("    ") && !commands.isEmpty() && commands.getLast().heading().equals(heading)) {
+                commands.getLast().printed().add(line.strip());
+            }
+        }
+        return new Page(List.copyOf(commands));
+    }
+
+    /** The commands of one section. */
+    public List<Command> section(String heading) {
+        return commands.stream().filter(command -> command.heading().equals(heading)).toList();
+    }
+}

@@ -1,0 +1,168 @@
+package org.quorate.systemtest.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.demo.site.Blade;
+import org.quorate.systemtest.kit.Build;
+import org.quorate.systemtest.kit.DebianRoot;
+import org.quorate.systemtest.kit.Machines;
+import org.quorate.systemtest.kit.Packages;
+import org.quorate.systemtest.kit.Page;
+import org.quorate.systemtest.kit.TwoOwners;
+
+/**
+ * Runs every command of docs/getting-started.md, administration.md and upgrade.md, as written, on three fresh Debian
+ * machines with systemd, ssh and a firewall. {@code ipmitool} and {@code poweroff} are stand-ins.
+ */
+@Tag("installed")
+@Tag("alone")
+class GettingStartedTest {
+    private static final Duration LIMIT = Duration.ofSeconds(120);
+
+    @TempDir
+    private Path folder;
+    private Machines machines;
+
+    @AfterEach
+    void close() throws IOException {
+        if (machines != null) {
+            try (Machines ending = machines) {
+                ending.report(Path.of("target", "getting-started"));
+            }
+        }
+    }
+
+    @Test
+    void theGuidesWorkAsWritten() throws Exception {
+        machines = Machines.bootDebianWithSystemd(folder, Build.HOME.resolve("system-tests/src/test/site/guides"), 3);
+        for (Blade machine : machines.all()) {
+            machines.await("systemd has booted", () -> machine.run("systemctl", "is-system-running").success());
+            machines.sh(machine, "rm -r /etc/cluster /usr/lib/quorate && " + Packages.NO_CACHES);
+            machines.deliver(Packages.BUILT, machine);
+        }
+        Set<String> fresh = DebianRoot.files(machines.machine(3));
+
+        var guide = Page.of("getting-started.md");
+        var install = guide.section("1. Install");
+        var firewall = guide.section("2. Open the firewall");
+        follow(install);
+        unconfiguredNodeStartsNoDaemon();
+        setupRefuses("-a none", "node3: 5405/udp 5505/tcp 21064/tcp 50006/tcp cannot be reached from node1, node2");
+        follow(firewall);
+        setupRefuses("-a fence_absent -o node1:plug=1 -o node2:plug=2 -o node3:plug=3", "fence_absent: not found");
+        follow(guide.commands().subList(install.size() + firewall.size(), guide.commands().size()));
+        List<String> switched = machines.switched();
+        assertThat(switched).startsWith("blade 2 off", "blade 2 on").doesNotContain("blade 1 on");
+        assertThat(addressHolders()).containsExactly(machines.machine(3));
+
+        follow(Page.of("administration.md").commands());
+        reportHasAllNodesAndNoSecrets();
+        upgradeLeavesTheDaemonsRunning(machines.machine(3));
+        purgeHandsOverTheService(machines.machine(3), fresh);
+        assertThat(machines.switched()).as("routine tasks fence no node").isEqualTo(switched);
+    }
+
+    private void unconfiguredNodeStartsNoDaemon() {
+        assertThat(machines.sh(machines.machine(3), "systemctl is-enabled quorate.target"
+                + " && systemctl start quorate.target && ! pgrep java && systemctl is-system-running"))
+                .isEqualTo("enabled\nrunning\n");
+    }
+
+    private void setupRefuses(String options, String problem) {
+        assertThat(machines.sh(machines.machine(1), "! quorate setup shop node1 node2 node3 2>&1 " + options))
+                .contains(problem, "Nothing was changed");
+        machines.everywhere("[ -z \"$(ls -A /etc/cluster)\" ] && ! pgrep java");
+    }
+
+    private void reportHasAllNodesAndNoSecrets() {
+        var first = machines.machine(1);
+        machines.sh(machines.machine(2), "echo 'the board refused secret' > /var/log/cluster/own.log");
+        assertThat(machines.sh(first, "cd /tmp && quorate report -o r.tgz && stat -c %a r.tgz && tar -xvzf r.tgz"))
+                .contains("3 of 3 nodes", "\n600\n", "node1/log/fenced.log", "node3/history/cluster.conf-1-")
+                .doesNotContain("authkey");
+        assertThat(machines.sh(first, "cd /tmp/quorate-report && ! grep -r secret . && cat node2/log/own.log"
+                + " node3/config/cluster.conf node3/state/cman_tool_status.txt"))
+                .contains("refused (hidden)", "password=\"(hidden)\"", "Node name: node3");
+    }
+
+    /** Also makes the start-up caches, beside the running cluster. */
+    private void upgradeLeavesTheDaemonsRunning(Blade machine) throws Exception {
+        machines.deliver(Packages.nextRelease(), machine);
+        machines.sh(machine, "rm /etc/default/cluster && clusvcadm -r web -m node3");
+        String daemons = "ps -o pid,lstart $(cat /run/cluster/*.pid)";
+        String before = machines.sh(machine, daemons);
+        var commands = Page.of("upgrade.md").section("Node by node");
+
+        run(machine, commands.getFirst());
+        assertThat(machines.sh(machine, daemons)).isEqualTo(before);
+        assertThat(addressHolders()).containsExactly(machine);
+
+        commands.stream().skip(1).forEach(command -> run(machine, command));
+        assertThat(machines.sh(machine, "cat /proc/$(cat /run/cluster/cmand.pid)/maps")).contains("aot/daemons.jsa");
+        assertThat(machines.sh(machine, "QUORATE_JAVA_OPTS=-Xlog:class+load clustat -v | grep 'Clustat source'"))
+                .contains("shared objects file");
+    }
+
+    private void purgeHandsOverTheService(Blade machine, Set<String> fresh) {
+        machines.await("the service is back", () -> machine.run("clusvcadm", "-r", "web", "-m", "node3").success());
+        machines.sh(machine, "apt-get purge -y 'quorate*' && ! pgrep java");
+        machines.await("another node has the address", () -> addressHolders().size() == 1);
+        assertThat(addressHolders()).doesNotContain(machine);
+        assertThat(DebianRoot.files(machine)).filteredOn(file -> !fresh.contains(file))
+                .containsExactly("/etc/cluster", "/etc/cluster/authkey", "/etc/cluster/cluster.conf");
+    }
+
+    private void follow(List<Page.Command> commands) {
+        assertThat(commands).isNotEmpty();
+        for (Page.Command command : commands) {
+            if (command.where().equals("node")) {
+                machines.everywhere(machine -> run(machine, command));
+            } else {
+                var machine = machines.machine(Integer.parseInt(command.where().substring("node".length())));
+                if (!machine.isOn()) {
+                    // The guide tells the reader to switch on the node that was turned off.
+                    machine.powerOn();
+                }
+                run(machine, command);
+            }
+        }
+    }
+
+    private void run(Blade machine, Page.Command command) {
+        switch (command.line().split(" ")[0]) {
+            // The machine dies under the command, so there is no exit status to check.
+            case "poweroff" -> machine.run("sh", "-c", command.line());
+            // A reader repeats clustat until the cluster has caught up. All other commands must work the first time.
+            case "clustat" -> await(command.toString()).atMost(LIMIT).pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(500)).ignoreException(IllegalStateException.class)
+                    .untilAsserted(() -> check(machine, command));
+            default -> check(machine, command);
+        }
+    }
+
+    /** The page shortens output: the words of each of its lines must appear, in order, in one printed line. */
+    private void check(Blade machine, Page.Command command) {
+        List<String> output = machines.sh(machine, "exec 2>&1; " + command.line()).lines().toList();
+        for (String shown : command.printed()) {
+            assertThat(output).as("%s", command)
+                    .anySatisfy(line -> assertThat(line.split("[ ,]+")).containsSubsequence(shown.split(" ")));
+        }
+    }
+
+    private List<Blade> addressHolders() {
+        var holders = machines.all().stream()
+                .filter(machine -> machines.sh(machine, "ip -brief address").contains("192.168.100.30/")).toList();
+        TwoOwners.assertNone(holders.size() > 1 ? List.of("the address on " + holders) : List.of());
+        return holders;
+    }
+}

@@ -1,0 +1,145 @@
+package org.quorate.systemtest.ordinary;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.quorate.demo.site.Blade;
+import org.quorate.demo.site.Output;
+import org.quorate.demo.site.Site;
+import org.quorate.systemtest.kit.Build;
+import org.quorate.systemtest.kit.Sites;
+
+/** Nodes with a power switch, shared storage and one service. Nothing here repairs or restarts anything. */
+final class Cluster implements AutoCloseable {
+    /** Longer than any time limit of the table, so that a late recovery is measured. */
+    static final Duration PATIENCE = Duration.ofSeconds(150);
+    /** Longer than the token timeout, so that a node that has gone mute is noticed. */
+    private static final Duration QUIET = Duration.ofSeconds(12);
+    private static final Duration COMMAND = Duration.ofSeconds(30);
+
+    private final Layout layout;
+    private final Site site;
+    private final ServiceWatch service;
+
+    private Cluster(Layout layout, Site site) {
+        this.layout = layout;
+        this.site = site;
+        service = new ServiceWatch(site.blades());
+    }
+
+    /** Builds the nodes in an empty folder; they are off. */
+    static Cluster build(Layout layout, Path folder) throws IOException {
+        Path disks = Files.createDirectory(folder.resolve("disks"));
+        String disk = Build.HOME + "/system-tests/src/test/site/ordinary/disk";
+        Output.of(COMMAND, List.of("cp", "-a", disk, disks.toString())).text();
+        Files.writeString(Files.createDirectories(disks.resolve("disk/etc/cluster")).resolve("cluster.conf"),
+                layout.configuration());
+        return new Cluster(layout, Sites.installed(folder, disks, layout.nodes()));
+    }
+
+    /** One cluster at a time, because a boot takes all the processors. */
+    void boot() {
+        synchronized (Cluster.class) {
+            nodes().forEach(Blade::powerOn);
+            await("the daemons", this::allDaemonsRun);
+        }
+        awaitHealth();
+    }
+
+    List<Blade> nodes() {
+        return site.blades();
+    }
+
+    List<Blade> others(Blade node) {
+        return nodes().stream().filter(other -> other != node).toList();
+    }
+
+    ServiceWatch service() {
+        return service;
+    }
+
+    Optional<Blade> owner() {
+        return service.run().map(ServiceWatch.Run::owner);
+    }
+
+    /** How often each node has booted; all must be on. */
+    Map<Blade, Integer> boots() {
+        return nodes().stream().collect(Collectors.toMap(node -> node,
+                node -> (int) NodeFiles.text(node, "var/log/boots").lines().count()));
+    }
+
+    /** The power switch's lines about nodes that it has switched off since a moment of {@link System#nanoTime}. */
+    List<String> fencedSince(long nanos) {
+        return site.switchedSince(nanos).stream().filter(switched -> !switched.on()).map(Site.Switched::what).toList();
+    }
+
+    void await(String event, Callable<Boolean> happened) {
+        waiting(event).pollInterval(Duration.ofMillis(100)).until(happened);
+    }
+
+    /** Waits until the service runs and answers, and every node could take it over. */
+    void awaitHealth() {
+        waiting("a healthy cluster").pollInterval(Duration.ofSeconds(1)).until(this::defect, String::isEmpty);
+    }
+
+    /** Gives late consequences of a fault the time to show. */
+    void awaitQuiet() {
+        waiting("a quiet cluster").during(QUIET).until(() -> allDaemonsRun() && owner().isPresent());
+        awaitHealth();
+    }
+
+    /** Other threads run other clusters, and their exceptions are not ours. */
+    private static ConditionFactory waiting(String event) {
+        return Awaitility.await(event).dontCatchUncaughtExceptions().pollInSameThread().pollDelay(Duration.ZERO)
+                .atMost(PATIENCE);
+    }
+
+    private boolean allDaemonsRun() {
+        return nodes().stream().allMatch(node -> layout.daemons().stream()
+                .allMatch(daemon -> NodeFiles.daemon(node, daemon).isPresent()));
+    }
+
+    /** The first sign that the cluster is not healthy; empty if it is. */
+    private String defect() {
+        if (owner().isEmpty()) {
+            return "the service does not run";
+        }
+        if (!allDaemonsRun()) {
+            return "a node is off or lacks a daemon";
+        }
+        for (Blade node : nodes()) {
+            String services = node.run("clustat", "-x").out();
+            if (services.lines().filter(line -> line.contains(" rgmanager=\"1\"")).count() != layout.nodes()
+                    || !services.contains("state_str=\"started\"")) {
+                return node + " says " + services;
+            }
+            String status = node.run("cman_tool", "status").out();
+            if (status.contains("Waiting for") || status.contains("Warning")
+                    || layout == Layout.DISK && !status.contains("Total votes: 3\n")) {
+                return node + " says " + status;
+            }
+        }
+        return site.module().run(COMMAND, "arping", "-f", "-w", "2", "-I", "eth0", Layout.ADDRESS).success() ? ""
+                : "the service's address does not answer";
+    }
+
+    /** Saves the logs. A node that is off is switched on for that. */
+    void report(Path folder) throws IOException {
+        nodes().forEach(Blade::powerOn);
+        Sites.report(site, folder);
+    }
+
+    @Override
+    public void close() {
+        service.close();
+        site.close();
+    }
+}

@@ -1,0 +1,30 @@
+package org.quorate.systemtest.ordinary;
+
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.quorate.demo.site.Blade;
+
+/**
+ * One fault, and the nodes that it may cost.
+ *
+ * @param title  its line in the table of the documentation, which states the time limit
+ * @param inject gets the cluster and the service's owner; returns when the fault has passed or has been acted on
+ */
+record Fault(String title, Reboots reboots, BiConsumer<Cluster, Blade> inject) {
+    /** The nodes that may boot again, whether they were fenced or rebooted themselves. */
+    enum Reboots {
+        NONE, OWNER, EITHER, ALL;
+
+        /** Judges the number of boots of each node that booted. */
+        boolean allow(Map<Blade, Integer> boots, Blade owner) {
+            boolean onceEach = boots.values().stream().allMatch(count -> count == 1);
+            return switch (this) {
+                case NONE -> boots.isEmpty();
+                // A node that cannot stop its service reboots itself. Its peers cannot know that, and fence it too.
+                case OWNER -> boots.keySet().stream().allMatch(owner::equals) && boots.getOrDefault(owner, 0) <= 2;
+                case EITHER -> onceEach && boots.size() <= 1;
+                case ALL -> onceEach;
+            };
+        }
+    }
+}

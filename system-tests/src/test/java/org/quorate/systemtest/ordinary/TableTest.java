@@ -1,0 +1,31 @@
+package org.quorate.systemtest.ordinary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/** The table itself, without a cluster. */
+class TableTest {
+    @Test
+    void ciRunsEachRowOnce() {
+        assertThat(Cell.select("ci")).map(Cell::trouble).containsExactly(Trouble.values());
+        assertThat(Cell.select("all")).hasSize(27);
+    }
+
+    @Test
+    void selectsCellsRowsAndColumns() {
+        assertThat(Cell.select("power:two, links")).map(Cell::toString)
+                .containsExactly("links:two", "links:disk", "links:three", "power:two");
+        assertThat(Cell.select("disk")).hasSize(9).allMatch(cell -> cell.layout() == Layout.DISK);
+        assertThatThrownBy(() -> Cell.select("links,link:two")).hasMessageContaining("'link:two'");
+    }
+
+    @Test
+    void documentationStatesALimitForEachFault() throws IOException {
+        var limits = TimeLimits.read();
+        assertThat(Cell.select("all")).flatMap(cell -> cell.trouble().faults(cell.layout()))
+                .allSatisfy(fault -> assertThat(limits.of(fault)).isLessThan(Cluster.PATIENCE));
+    }
+}

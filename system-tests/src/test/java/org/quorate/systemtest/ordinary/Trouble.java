@@ -1,0 +1,151 @@
+package org.quorate.systemtest.ordinary;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import org.quorate.demo.site.Blade;
+import org.quorate.demo.site.Links;
+import org.quorate.systemtest.ordinary.Fault.Reboots;
+
+/** A row of the table, with the column in which CI runs it. The columns' shares take about the same time. */
+enum Trouble {
+    LINKS(Layout.THREE),
+    MULTICAST(Layout.TWO),
+    INTERFACE(Layout.TWO),
+    STORAGE(Layout.DISK),
+    KILLED(Layout.THREE),
+    HUNG(Layout.THREE),
+    CHECK(Layout.TWO),
+    SCRIPT(Layout.DISK),
+    POWER(Layout.DISK);
+
+    /** A switch's reboot: more than twice the token timeout. */
+    private static final Duration SWITCH_OUTAGE = Duration.ofSeconds(25);
+    private static final Duration INTERFACE_OUTAGE = Duration.ofSeconds(1);
+    private static final Duration STORAGE_OUTAGE = Duration.ofSeconds(15);
+    /** More than the 4 s after which the quorum disk takes a silent node for dead. */
+    private static final Duration LAST_PATH_DELAY = Duration.ofSeconds(6);
+    private static final Duration BETWEEN_BOOTS = Duration.ofSeconds(20);
+    /** The daemons that peers expect to hear from while nothing else happens. */
+    private static final Set<String> WATCHED_DAEMONS = Set.of("cmand", "dlmd", "rgmanager", "qdiskd");
+
+    private final Layout inCi;
+
+    Trouble(Layout inCi) {
+        this.inCi = inCi;
+    }
+
+    Layout inCi() {
+        return inCi;
+    }
+
+    /** The faults of a cell. The cluster recovers from each before the next. */
+    List<Fault> faults(Layout layout) {
+        return switch (this) {
+            case LINKS -> List.of(new Fault("All links are down for 25 s", afterPartition(layout),
+                    (cluster, _) -> switchOutage(cluster, Links.UNPLUGGED)));
+            case MULTICAST -> List.of(new Fault("Multicast stops for 25 s", afterPartition(layout),
+                    (cluster, _) -> switchOutage(cluster, Links.NO_MULTICAST)));
+            case INTERFACE -> List.of(new Fault("The interface is made anew", Reboots.NONE, Trouble::restartNetwork));
+            case STORAGE -> List.of(new Fault("Storage hangs and returns unevenly", Reboots.NONE,
+                    Trouble::storageOutage));
+            case KILLED -> layout.daemons().stream().map(Trouble::killed).toList();
+            case HUNG -> layout.daemons().stream().filter(WATCHED_DAEMONS::contains).map(Trouble::hung).toList();
+            case CHECK -> List.of(new Fault("A check hangs", Reboots.NONE, Trouble::hangServer));
+            // The owner is not healthy: it runs a server that it cannot stop.
+            case SCRIPT -> List.of(new Fault("The service's script is removed", Reboots.OWNER, Trouble::removeScript));
+            case POWER -> List.of(new Fault("All nodes lose power", Reboots.ALL, Trouble::powerCut));
+        };
+    }
+
+    /**
+     * The one exception to "no healthy node is fenced". Of two nodes, one alone is quorate, by two_node or by the disk.
+     * It cannot tell a silent peer from a hung one that still runs the service, so it must fence it. The two are alike,
+     * so either may lose, but never both. Of three separated nodes none is quorate, and none may be fenced.
+     */
+    private static Reboots afterPartition(Layout layout) {
+        return layout.nodes() == 2 ? Reboots.EITHER : Reboots.NONE;
+    }
+
+    private static void switchOutage(Cluster cluster, Links passing) {
+        cluster.nodes().forEach(node -> node.links(passing));
+        lasts(SWITCH_OUTAGE);
+        cluster.nodes().forEach(node -> node.links(Links.BOTH));
+    }
+
+    /** On all nodes at once, as a configuration tool does it. The service's address goes with the interface. */
+    private static void restartNetwork(Cluster cluster, Blade owner) {
+        cluster.nodes().forEach(node -> node.run("/etc/init.d/network", "stop").text());
+        lasts(INTERFACE_OUTAGE);
+        cluster.nodes().forEach(node -> node.run("/etc/init.d/network", "start").text());
+    }
+
+    /** The outage goes on until a check has run into it, so that a cluster without a quorum disk feels it too. */
+    private static void storageOutage(Cluster cluster, Blade owner) {
+        cluster.nodes().forEach(node -> node.signal("san", "STOP"));
+        lasts(STORAGE_OUTAGE);
+        cluster.await("a check waits for the storage", () -> NodeFiles.exists(owner, "run/job.asked"));
+        cluster.others(owner).forEach(node -> node.signal("san", "CONT"));
+        lasts(LAST_PATH_DELAY);
+        owner.signal("san", "CONT");
+    }
+
+    /** A node without cmand or dlmd has lost its locks and is not healthy. The other daemons are restarted. */
+    private static Fault killed(String daemon) {
+        return List.of("cmand", "dlmd").contains(daemon)
+                ? signalled("cmand or dlmd is killed", Reboots.OWNER, daemon, "KILL")
+                : signalled("Another daemon is killed", Reboots.NONE, daemon, "KILL");
+    }
+
+    private static Fault hung(String daemon) {
+        return signalled(daemon + " hangs", Reboots.OWNER, daemon, "STOP");
+    }
+
+    private static Fault signalled(String title, Reboots reboots, String daemon, String signal) {
+        return new Fault(title, reboots, (cluster, owner) -> {
+            var process = NodeFiles.daemon(owner, daemon).orElseThrow();
+            owner.signal(daemon, signal);
+            cluster.await("the end of " + daemon, () -> !process.lives());
+        });
+    }
+
+    private static void hangServer(Cluster cluster, Blade owner) {
+        var server = NodeFiles.server(owner).orElseThrow();
+        owner.signal("job", "STOP");
+        cluster.await("the end of the hung server", () -> !server.lives());
+    }
+
+    /** The script is put back only after the service has moved, for the cells that follow. */
+    private static void removeScript(Cluster cluster, Blade owner) {
+        owner.run("mv", "/etc/init.d/job", "/etc/job.removed").text();
+        cluster.await("the service on another node", () -> cluster.owner().filter(node -> node != owner).isPresent());
+        cluster.awaitHealth();
+        owner.run("mv", "/etc/job.removed", "/etc/init.d/job").text();
+    }
+
+    /** The nodes return one by one. The old owner is the last, and the service must not wait for it. */
+    private static void powerCut(Cluster cluster, Blade owner) {
+        // A fence device's "off" counts only once fenced has seen it say "on", some seconds after a join.
+        cluster.await("the fence devices have been checked", () -> cluster.nodes().stream()
+                .allMatch(node -> NodeFiles.exists(node, "var/lib/cluster/fenced.devices")));
+        cluster.nodes().forEach(Blade::powerOff);
+        cluster.await("the service is down", () -> cluster.owner().isEmpty());
+        List<Blade> early = cluster.others(owner);
+        early.getFirst().powerOn();
+        for (Blade node : early.subList(1, early.size())) {
+            lasts(BETWEEN_BOOTS);
+            node.powerOn();
+        }
+        cluster.await("the service, without its old owner", () -> cluster.owner().isPresent());
+        owner.powerOn();
+    }
+
+    /** The length of a fault is part of the input; there is no event to await. */
+    private static void lasts(Duration time) {
+        long end = System.nanoTime() + time.toNanos();
+        for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
+            LockSupport.parkNanos(left);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package org.quorate.tools.admin;
+
+import java.io.IOException;
+import org.quorate.system.Version;
+import org.quorate.tools.admin.report.ReportCommand;
+import org.quorate.tools.admin.setup.FenceProbe;
+import org.quorate.tools.admin.setup.PortProbe;
+import org.quorate.tools.admin.setup.SetupCommand;
+import org.quorate.tools.cli.Errno;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ScopeType;
+
+/** {@code quorate}: tasks that span all nodes. quorate(8). */
+@Command(name = "quorate", versionProvider = Quorate.VersionLine.class, mixinStandardHelpOptions = true,
+        scope = ScopeType.INHERIT, description = "Sets up a cluster, reports on it, or shows a failover.",
+        subcommands = {SetupCommand.class, ReportCommand.class, DemoCommand.class,
+            AutoComplete.GenerateCompletion.class, PortProbe.class, FenceProbe.class})
+public final class Quorate {
+    private Quorate() {}
+
+    static final class VersionLine implements CommandLine.IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            return new String[] {"quorate " + Version.NUMBER};
+        }
+    }
+
+    /** Runs it. */
+    public static void main(String[] args) {
+        System.exit(commandLine().execute(args));
+    }
+
+    static CommandLine commandLine() {
+        return new CommandLine(new Quorate()).setExpandAtFiles(false).setPosixClusteredShortOptionsAllowed(false)
+                .setParameterExceptionHandler((wrong, _) -> {
+                    var command = wrong.getCommandLine();
+                    String name = command.getCommandSpec().qualifiedName();
+                    command.getErr().println(name + ": " + wrong.getMessage() + "; see '" + name + " --help'");
+                    return CommandLine.ExitCode.USAGE;
+                })
+                .setExecutionExceptionHandler((failure, command, _) -> {
+                    if (!(failure instanceof IOException cause)) {
+                        throw failure;
+                    }
+                    command.getErr().println(command.getCommandSpec().qualifiedName() + ": " + Errno.inWords(cause));
+                    return CommandLine.ExitCode.SOFTWARE;
+                });
+    }
+}

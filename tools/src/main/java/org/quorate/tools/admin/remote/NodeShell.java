@@ -1,0 +1,91 @@
+package org.quorate.tools.admin.remote;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import org.quorate.system.ChildProcess;
+
+/** A root shell on a node. Credentials belong on its standard input, because every user can read a command line. */
+public record NodeShell(String name) {
+    private static final String ENVIRONMENT = "export LC_ALL=C.UTF-8 PATH=/usr/sbin:/sbin:$PATH\n";
+    private static final int NO_ANSWER = 124;
+
+    /** The exit status and output of a script. */
+    public record Result(int status, String out, String err) {
+        public boolean success() {
+            return status == 0;
+        }
+
+        /** The cause of a failure, in one line. */
+        public String reason() {
+            var lines = (err.isBlank() ? out : err).strip().lines().toList();
+            return lines.isEmpty() ? "exit status " + status : lines.getLast().strip();
+        }
+    }
+
+    /** Whether a word can be a host name or an address. Such a word is also safe in a script and as a file name. */
+    public static boolean isHostName(String word) {
+        return word.matches("\\w[\\w.:-]*");
+    }
+
+    /** Applies an action to all items at the same time, and returns the results in their order. */
+    public static <T, R> List<R> inParallel(List<T> items, Function<T, R> action) {
+        try (var threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("node-", 1).factory())) {
+            var running = items.stream().map(item -> CompletableFuture.supplyAsync(() -> action.apply(item), threads));
+            return running.toList().stream().map(CompletableFuture::join).toList();
+        }
+    }
+
+    /** A word as the shell reads it back unchanged. */
+    public static String quoted(String word) {
+        return "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /** Starts a script; the caller handles its streams. */
+    public ChildProcess start(String script) throws IOException {
+        return ChildProcess.start(isLocal() ? new ProcessBuilder("sh", "-c", ENVIRONMENT + script)
+                : new ProcessBuilder("ssh", "-T", "-o", "BatchMode=yes", "-o", "ConnectTimeout=10",
+                        "-o", "ServerAliveInterval=10", "-l", "root", "--", name,
+                        "sh -c " + quoted(ENVIRONMENT + script)));
+    }
+
+    /** Runs a script to its end, or kills it at the limit. An unreachable node is a failed result. */
+    public Result run(String script, String input, Duration limit) {
+        try {
+            var child = start(script);
+            var out = new ByteArrayOutputStream();
+            var err = new ByteArrayOutputStream();
+            child.copyOutputTo(out);
+            child.copyErrorsTo(err);
+            // A script that ends without reading its input reports why by its exit status.
+            child.feed(input, _ -> {});
+            var status = child.await(limit);
+            return status.isPresent() ? new Result(status.getAsInt(), out.toString(UTF_8), err.toString(UTF_8))
+                    : new Result(NO_ANSWER, "", "not finished within " + limit.toSeconds() + " s");
+        } catch (IOException failed) {
+            return new Result(1, "", failed.getMessage());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return new Result(1, "", "interrupted");
+        }
+    }
+
+    private boolean isLocal() throws IOException {
+        try {
+            var address = InetAddress.getByName(name);
+            return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+        } catch (UnknownHostException unknown) {
+            // ssh may still know the name from its own configuration.
+            return false;
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package org.quorate.tools.admin.report;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Comparator;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.quorate.config.Secrets;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.XmlFault;
+import org.quorate.config.xml.XmlText;
+
+/** Removes credentials from a report: by attribute name in configurations, and by value in every other text. */
+final class Redaction {
+    private static final String HIDDEN = "(hidden)";
+    private static final Pattern ATTRIBUTE = Pattern.compile("([\\w.:-]++)\\s*+=\\s*+(\"[^\"<]*+\"|'[^'<]*+')");
+    private static final Pattern COMMENT = Pattern.compile("(?s)<!--.*?-->");
+    private static final Pattern ASSIGNMENT =
+            Pattern.compile("(?<![\\w-])([\\w-]++)=(?=(\"[^\"\n]*+\"|'[^'\n]*+'|\\S{1,1000}+))");
+    private static final Pattern URL_PASSWORD = Pattern.compile("(://[^/:@\\s]++:)[^/@\\s]++@");
+
+    /** Longest first, because one may contain another. */
+    private final SortedSet<String> secrets =
+            new TreeSet<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+
+    /** Remembers the credentials in a cluster.conf, both as written and as an agent gets them. */
+    void learn(byte[] configuration) {
+        ATTRIBUTE.matcher(decode(configuration)).results().filter(Redaction::isSecret).forEach(found -> {
+            secrets.add(value(found));
+            ClusterFile.parse(("<a v=" + found.group(2) + "/>").getBytes(UTF_8)).root()
+                    .flatMap(root -> root.attribute("v")).ifPresent(secrets::add);
+        });
+        secrets.removeIf(String::isBlank);
+    }
+
+    /** A cluster.conf without credentials and comments, with its line numbers unchanged. */
+    String configuration(byte[] bytes) {
+        if (ClusterFile.parse(bytes).root().isEmpty()) {
+            return "Left out: the file is not well-formed, so its passwords cannot be found.\n";
+        }
+        String text = COMMENT.matcher(decode(bytes))
+                .replaceAll(comment -> "<!-- " + HIDDEN + comment.group().replaceAll("[^\n]", "") + " -->");
+        return withoutKnownSecrets(ATTRIBUTE.matcher(text).replaceAll(found ->
+                Matcher.quoteReplacement(isSecret(found) ? found.group(1) + "=\"" + HIDDEN + '"' : found.group())));
+    }
+
+    /** A log, a settings file or a command's output, without credentials. */
+    String text(byte[] bytes) {
+        String text = withoutKnownSecrets(new String(bytes, UTF_8));
+        var result = new StringBuilder();
+        int copied = 0;
+        for (var found = ASSIGNMENT.matcher(text); found.find();) {
+            if (found.start() >= copied && Secrets.holdsSecret(found.group(1), found.group(2))) {
+                result.append(text, copied, found.end()).append(HIDDEN);
+                copied = found.end(2);
+            }
+        }
+        return URL_PASSWORD.matcher(result.append(text, copied, text.length())).replaceAll("$1" + HIDDEN + "@");
+    }
+
+    private String withoutKnownSecrets(String text) {
+        for (String secret : secrets) {
+            // A short value, such as a SCSI reservation key, also occurs inside unrelated words and numbers.
+            text = secret.length() >= 4 ? text.replace(secret, HIDDEN)
+                    : text.replaceAll("(?<!\\S)" + Pattern.quote(secret) + "(?!\\S)", HIDDEN);
+        }
+        return text;
+    }
+
+    private static String decode(byte[] configuration) {
+        try {
+            return XmlText.decode(configuration).text();
+        } catch (XmlFault undecodable) {
+            return new String(configuration, UTF_8);
+        }
+    }
+
+    private static boolean isSecret(MatchResult attribute) {
+        return Secrets.holdsSecret(attribute.group(1), value(attribute));
+    }
+
+    private static String value(MatchResult attribute) {
+        return attribute.group(2).substring(1, attribute.group(2).length() - 1);
+    }
+}

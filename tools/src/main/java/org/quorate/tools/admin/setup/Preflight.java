@@ -1,0 +1,93 @@
+package org.quorate.tools.admin.setup;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.config.ClusterConfig;
+import org.quorate.system.Version;
+
+/** The rules for whether nodes can become the planned cluster. Each problem is one line that ends with a remedy. */
+record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
+    static final String KEY = "authkey";
+    static final String CONFIGURATION = "cluster.conf";
+
+    List<String> installationProblems() {
+        var problems = new ArrayList<String>();
+        for (var node : nodes) {
+            if (!node.value("user").equals("0")) {
+                problems.add(node + ": not logged in as root; run the setup as root");
+            } else if (!List.of(node.value("version").split(" ")).contains(Version.NUMBER)) {
+                problems.add(node + ": Quorate " + Version.NUMBER + " is not installed; install its packages");
+            }
+        }
+        return problems;
+    }
+
+    List<String> nameProblems() {
+        return nodes.stream().flatMap(node -> nodes.stream().flatMap(peer -> nameProblem(node, peer).stream()
+                .map(problem -> node + ": " + peer + " " + problem + "; correct /etc/hosts or DNS"))).toList();
+    }
+
+    private Optional<String> nameProblem(NodeFacts node, NodeFacts peer) {
+        String address = node.resolved(peer.node());
+        String peersOwn = peer.resolved(peer.node());
+        if (address.isEmpty()) {
+            return Optional.of("does not resolve");
+        } else if (isLoopback(address)) {
+            return Optional.of("resolves to the loopback address " + address);
+        } else if (!List.of(peer.value("addresses").split(" ")).contains(address)) {
+            return Optional.of("resolves to " + address + ", which is not an address of " + peer);
+        } else if (node != peer && List.of(node.value("addresses").split(" ")).contains(address)) {
+            return Optional.of("resolves to " + address + ", which is an address of " + node);
+        } else if (!address.equals(peersOwn) && !peersOwn.isEmpty() && !isLoopback(peersOwn)) {
+            return Optional.of("resolves to " + address + ", but to " + peersOwn + " on " + peer);
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isLoopback(String address) {
+        return address.startsWith("127.") || address.equals("::1");
+    }
+
+    /** Files from an earlier run are fine. Files of another cluster are not. */
+    List<String> fileProblems(Optional<FencePlan> fencing) {
+        var problems = new ArrayList<String>();
+        var keyHolders = nodes.stream().filter(node -> node.file(KEY).isPresent()).toList();
+        for (var node : keyHolders) {
+            if (!node.value(KEY).equals(keyHolders.getFirst().value(KEY))) {
+                problems.add(node + ": /etc/cluster/authkey differs from that of " + keyHolders.getFirst()
+                        + "; remove the wrong one");
+            }
+        }
+        for (var node : nodes) {
+            node.file(CONFIGURATION).flatMap(bytes -> configurationProblem(bytes, fencing))
+                    .ifPresent(problem -> problems.add(node + ": /etc/cluster/cluster.conf " + problem));
+            if (node.isRunning() && (node.file(KEY).isEmpty() || node.file(CONFIGURATION).isEmpty())) {
+                problems.add(node + ": daemons run, but the key or cluster.conf is missing; stop them");
+            }
+        }
+        return problems;
+    }
+
+    private Optional<String> configurationProblem(byte[] bytes, Optional<FencePlan> fencing) {
+        var reading = ClusterConfig.read(bytes);
+        if (!reading.accepted()) {
+            return Optional.of("is not valid; check it with ccs_config_validate, or remove it");
+        }
+        var existing = reading.config().orElseThrow();
+        if (!plan.matches(existing)) {
+            return Optional.of("describes cluster " + existing.name() + " of " + String.join(" ", existing.nodeNames())
+                    + "; give those names, or change it with ccs_tool");
+        } else if (fencing.isPresent() && !plan.fencesAlike(existing, fencing.get())) {
+            return Optional.of("has other fence settings; leave out the fence options, or change it with ccs_tool");
+        } else if (!Arrays.equals(bytes, existingFile(CONFIGURATION).orElseThrow())) {
+            return Optional.of("differs from that of another node; copy the right one to both");
+        }
+        return Optional.empty();
+    }
+
+    Optional<byte[]> existingFile(String name) {
+        return nodes.stream().flatMap(node -> node.file(name).stream()).findFirst();
+    }
+}

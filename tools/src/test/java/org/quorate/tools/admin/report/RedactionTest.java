@@ -1,0 +1,46 @@
+package org.quorate.tools.admin.report;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RedactionTest {
+    private final Redaction redaction = new Redaction();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"<d passwd='hunter2'/>", "<d snmp_priv_passwd =\n\"hunter2\"/>", "<d community='hunter2'/>",
+        "<netfs options='user=a,password=hunter2'/>", "<vm uri='qemu://a:hunter2@b/'/>", "<!-- it is hunter2 -->",
+        "<d token='hunter2hunter2'/>", "<d password='hunter2' note='hunter2'/>"})
+    void hidesCredentialsInEachEncodingAndKeepsTheRest(String element) {
+        for (var charset : List.of(UTF_8, UTF_16)) {
+            byte[] file = ("<cluster><totem token='3000'/>" + element + "</cluster>").getBytes(charset);
+            redaction.learn(file);
+            assertThat(redaction.configuration(file)).contains("token='3000'", "(hidden)").doesNotContain("hunter2");
+        }
+    }
+
+    @Test
+    void leavesOutAFileThatIsNotWellFormed() {
+        assertThat(redaction.configuration("<cluster passwd=hunter2>".getBytes(UTF_8))).startsWith("Left out");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ipmitool -Pr&d-lab failed     | ipmitool -P(hidden) failed
+        found r&amp;d-lab             | found (hidden)
+        12:01:11 key 1                | 12:01:11 key (hidden)
+        AWS_SECRET="a b" token=3000   | AWS_SECRET=(hidden) token=3000
+        mount -o password=x failed    | mount -o password=(hidden) failed
+        at https://me:x@host/         | at https://me:(hidden)@host/
+        """)
+    void hidesCredentialsInLogs(String line, String expected) {
+        redaction.learn("<d passwd='r&amp;d-lab' key='1'/>".getBytes(UTF_8));
+        assertThat(redaction.text(line.getBytes(UTF_8))).isEqualTo(expected);
+    }
+}
