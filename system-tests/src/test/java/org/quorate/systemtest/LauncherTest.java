@@ -277,8 +277,8 @@ class LauncherTest {
         version(lib, "two");
         run("calm", "-f");
         assertThat(Files.readAllLines(folder.resolve("commands"))).extracting(line -> line.replaceAll(
-                ".* -cp (\\S+)/quorate-\\w+.jar\\b.*", "$1")).containsExactly(lib.toString(), copy("one"), copy("one"),
-                copy("two"));
+                ".* -cp ([^: ]+)/quorate-\\w+.jar\\b.*", "$1")).containsExactly(lib.toString(), copy("one"),
+                copy("one"), copy("two"));
         assertThat(Path.of(copy("two"), "quorate-dist.jar")).hasContent("two");
         assertThat(Path.of(copy("one"))).as("nobody uses it any more").doesNotExist();
     }

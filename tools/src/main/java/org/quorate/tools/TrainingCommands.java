@@ -49,7 +49,7 @@ public final class TrainingCommands {
                 "expected -e 1", "votes -v 1");
         each(line -> new Clustat(paths, out, err, COLUMNS, InstantSource.system(), ClockText.local()).run(line),
                 "-f", "-l", "-x", "-Q", "-I", "--json", "-s training", "-m amcluster1", "--why training",
-                "--json --why training");
+                "--json --why training", "-v");
         each(line -> new Clusvcadm(paths, out, err).run(line), "-S", "-d training", "-e training",
                 "-r training -m amcluster1", "-Z training", "-U training");
         each(line -> new FenceTool(paths, out, err, Polling.USUAL).run(line), "ls", "ls -n", "dump");
@@ -63,7 +63,8 @@ public final class TrainingCommands {
                 "query /cluster/clusternodes/clusternode[@name='amcluster1']/@nodeid",
                 "query /cluster/rm/service[1]/@name");
         each(line -> new CcsTest(paths, out, err).run(line), "connect", "connect force", "get 0 /cluster/@name",
-                "get_list 0 //clusternode/@name", "set_state 0 /cluster", "get_state 0", "disconnect 0");
+                "get_list 0 //clusternode/@name", "set_state 0 /cluster", "get_state 0", "disconnect 0",
+                "-V");
         new CcsConfigDump(paths, out, err).run(List.of());
         each(line -> new CcsTool(paths, out, err).run(line), "lsnode", "lsfence", "lsservice");
     }

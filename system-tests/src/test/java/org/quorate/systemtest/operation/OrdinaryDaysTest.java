@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,21 +81,15 @@ class OrdinaryDaysTest {
         return Collections.frequency(told(TOLD), "service:web is started on " + node);
     }
 
-    /** Checks the causes, because times depend on the load. Each of these classes costs 3 to 30 ms. */
-    private void statusCommandsAvoidSlowStartUp(Blade machine) {
+    /** Checks the cause of slow commands, because times depend on the load: classes that no training run loaded. */
+    private void statusCommandsAreCached(Blade machine) {
         assumingThat(Files.exists(Build.TREE.resolve("usr/lib/quorate/aot/status.aot")), () -> {
             for (String command : List.of("clustat", "clustat -x", "clustat --json", "cman_tool status",
                     "cman_tool nodes", "cman_tool services", "fence_tool ls", "dlm_tool ls", "ccs_tool status",
                     "cman_tool version", "ccs_tool query /cluster/@name", "ccs_test connect", "ccs_config_dump")) {
-                var initialized = machines.sh(machine, "QUORATE_JAVA_OPTS=-Xlog:class+init " + command).lines()
-                        .filter(line -> line.contains("Initializing '")).map(line -> line.split("'")[1]);
-                assertThat(initialized).as(command).contains("org/quorate/wire/Cbor").filteredOn(Set.of(
-                        "java/math/BigDecimal",
-                        "java/time/format/DateTimeFormatter",
-                        "sun/security/provider/SunEntries",
-                        "sun/util/locale/provider/LocaleProviderAdapter",
-                        "jdk/internal/loader/URLClassPath$JarLoader",
-                        "jdk/internal/classfile/impl/ClassFileImpl")::contains).isEmpty();
+                assertThat(machines.sh(machine, "QUORATE_JAVA_OPTS=-Xlog:class+load " + command).lines()).as(command)
+                        .anyMatch(line -> line.contains("org.quorate.wire.Cbor source: shared objects file"))
+                        .noneMatch(line -> line.contains("source: file:"));
             }
         });
     }
@@ -124,7 +117,7 @@ class OrdinaryDaysTest {
         String name = "amcluster" + owner.number();
         awaitTold("service:web is started on " + name);
         machines.await("all take part", () -> machines.sh(owner, "clustat").split("rgmanager", -1).length == 4);
-        statusCommandsAvoidSlowStartUp(owner);
+        statusCommandsAreCached(owner);
         Blade other = machines.all().stream().filter(m -> !m.equals(owner)).findFirst().orElseThrow();
 
         machines.sh(other, "ccs_tool maintenance " + name + " on");
