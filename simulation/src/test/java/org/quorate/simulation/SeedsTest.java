@@ -30,6 +30,7 @@ class SeedsTest {
     }
 
     @Tag("system")
+    @Tag("seeds")
     @ParameterizedTest(name = "{0}")
     @FieldSource("SCENARIOS")
     void remainingSeedsBreakNoInvariant(Seeds seeds) {

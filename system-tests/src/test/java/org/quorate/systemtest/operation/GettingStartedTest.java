@@ -25,7 +25,7 @@ import org.quorate.systemtest.kit.TwoOwners;
  * machines with systemd, ssh and a firewall. {@code ipmitool} and {@code poweroff} are stand-ins.
  */
 @Tag("installed")
-@Tag("alone")
+@Tag("nightly")
 class GettingStartedTest {
     private static final Duration LIMIT = Duration.ofSeconds(120);
 

@@ -71,6 +71,7 @@ class PackagesTest {
     }
 
     @Test
+    @Tag("nightly")
     void rpmsInstallUpgradeUnderARunningNodeAndErase() throws Exception {
         // As on RHEL. A package without files stands for RHEL's packages.
         sh("mkdir /etc/rc.d; mv /etc/init.d /etc/rc.d; ln -s rc.d/init.d /etc");

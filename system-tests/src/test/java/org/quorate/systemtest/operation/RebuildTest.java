@@ -15,7 +15,6 @@ import org.quorate.systemtest.kit.Packages;
 
 /** A second build from a clone of the last commit, in another directory, time zone and umask. */
 @Tag("installed")
-@Tag("alone")
 @Tag("nightly")
 class RebuildTest {
     @TempDir

@@ -20,7 +20,7 @@ import org.quorate.systemtest.kit.Page;
 
 /** Three nodes of an earlier release are brought to this one, one after the other, by docs/upgrade.md. */
 @Tag("installed")
-@Tag("alone")
+@Tag("nightly")
 class UpgradeTest {
     private static final String RELEASE_0_1 = "0f321f5";
     private static final String RELEASE_0_2 = "3aa7ea56";
@@ -49,7 +49,6 @@ class UpgradeTest {
     }
 
     @Test
-    @Tag("nightly")
     void upgradesTheSecondReleaseNodeByNode() throws Exception {
         start(release(RELEASE_0_2));
         // Its tree stands in for its packages, so dpkg would ask about these files.

@@ -27,7 +27,7 @@ import org.quorate.systemtest.kit.Needs;
 
 /**
  * In each cell the service has one owner at all times and is back within the stated time without a person, and no
- * healthy node is fenced. {@code -Dquorate.trouble} {@linkplain Cell#select selects} the cells.
+ * healthy node is fenced. {@code -Dquorate.trouble} {@linkplain Cell#select selects} cells of the whole table.
  *
  * <p>The cells mostly wait, so the columns run side by side. The cells of a column share a cluster until one fails.
  * Times and logs are in {@code target/ordinary-trouble}.
@@ -42,14 +42,23 @@ class OrdinaryTroubleTest {
     private final List<Executable> failures = new CopyOnWriteArrayList<>();
 
     @Test
-    void serviceComesBackByItself() throws Exception {
+    void serviceComesBackInOneColumnOfEachRow() throws Exception {
+        run(Cell.select("ci"));
+    }
+
+    @Test
+    @Tag("nightly")
+    void serviceComesBackInTheWholeTable() throws Exception {
+        run(Cell.select(System.getProperty("quorate.trouble", "all")));
+    }
+
+    private void run(List<Cell> cells) throws Exception {
         Needs.tree();
         Needs.root();
         Needs.packagedFenceAgent();
         Needs.programs("bindfs", "arping");
         assumeTrue(Files.exists(Path.of("/dev/fuse")), "needs FUSE");
         Needs.namespaces(false);
-        List<Cell> cells = Cell.select(System.getProperty("quorate.trouble", "ci"));
         Files.createDirectories(OUTPUT);
         Files.writeString(TIMES, "");
 

@@ -11,7 +11,6 @@ import org.quorate.systemtest.kit.Machines;
 
 /** cmand dies on both nodes, so that nobody can fence, and {@code quorate-rejoin.service} brings them back. */
 @Tag("installed")
-@Tag("alone")
 @Tag("nightly")
 class RejoinUnitTest {
     @Test

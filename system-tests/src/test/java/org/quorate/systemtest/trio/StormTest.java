@@ -26,7 +26,6 @@ import org.quorate.demo.site.Links;
  * <p>Each run has a fresh seed. {@code -Dquorate.strikes=40 -Dquorate.seed=1} sets the number of faults and the seed.
  */
 @Tag("installed")
-@Tag("alone")
 @Tag("nightly")
 class StormTest {
     private static final List<String> SERVICES =
