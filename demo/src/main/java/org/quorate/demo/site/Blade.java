@@ -96,7 +96,7 @@ public final class Blade {
      */
     public void signal(String daemon, String signal) {
         long pid = pidOf(daemon).orElseThrow(() -> new IllegalStateException(daemon + " does not run on " + name));
-        run("kill", "-" + signal, Long.toString(pid)).text();
+        run("sh", "-c", "kill -" + signal + " " + pid).text();
     }
 
     /** Its place in the networks, for programs of this machine to listen and speak there as the blade does. */

@@ -15,6 +15,7 @@ public final class HungStorage implements AutoCloseable {
     public HungStorage(Path folder) throws IOException {
         assumeTrue(Files.isWritable(Path.of("/dev/fuse")) && "root".equals(System.getProperty("user.name")),
                 "needs root and FUSE");
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "needs python3");
         mount = Files.createTempDirectory(folder, "hung");
         server = new ProcessBuilder("unshare", "--mount", "python3", "../common/src/test/python/hung_storage.py",
                 mount.toString()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
