@@ -115,7 +115,7 @@ class RecoveryTest {
         var enable = CompletableFuture.supplyAsync(() -> trio.clusvcadm(1, "-e", "slow"));
         trio.await("the first attempt", () -> trio.state("service:slow").equals("starting 1"));
 
-        trio.says(2, 0, "Local machine disabling service:slow...Success", "-d", "slow");
+        assertThat(trio.clusvcadm(2, "-d", "slow").text()).isEqualTo("Local machine disabling service:slow...Success");
 
         assertThat(enable.join().err()).contains("no other member is tried");
         assertThat(why("slow")).doesNotContain("start on amcluster2", "start on amcluster3");
@@ -160,7 +160,7 @@ class RecoveryTest {
         trio.awaitOn(1, "work:web");
         int web = trio.pid("work:web");
         trio.blade(3).powerOff();
-        trio.await("it is a victim", () -> trio.at(1, "clustat").out().contains("fencing of amcluster3"));
+        trio.await("it is a victim", () -> trio.at(1, "clustat").err().contains("fencing of amcluster3"));
 
         var refused = trio.clusvcadm(1, "-r", "web");
 
