@@ -42,8 +42,7 @@ public final class CmanTool {
         boolean idle = node.cmand().isEmpty() && node.dlmd().isEmpty() && node.rgmanager().isEmpty();
         if (node.machine().isOn() && idle) {
             node.say("init", "starting the daemons again");
-            node.machine().process("init").ifPresent(init -> init.end());
-            node.boot();
+            node.startAgain();
         }
     }
 }

@@ -161,6 +161,21 @@ public final class SimulatedNode {
         startDaemons(machine.start("init"), now().plus(site.chance().between(QUICKEST_BOOT, SLOWEST_BOOT)));
     }
 
+    /**
+     * Runs the init scripts again without a reboot. As on a real node, stopping cman has cancelled a rejoin, and
+     * starting it does not: the start may be refused.
+     */
+    void startAgain() {
+        if (stopping) {
+            machine.runDirectory().remove(Rejoin.WANTED);
+        }
+        machine.process("init").ifPresent(SimulatedProcess::end);
+        boot();
+        if (isRejoining()) {
+            new Rejoin(this, machine.process("init").orElseThrow()).begin();
+        }
+    }
+
     void startDaemons(SimulatedProcess init, Moment first) {
         var when = first;
         for (var step : new Runnable[] {this::startCmand, this::startFenced, this::startDlmd, this::startRgmanager,
