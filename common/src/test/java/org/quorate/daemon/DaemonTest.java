@@ -66,7 +66,7 @@ class DaemonTest {
             assertThat(Files.readString(root.resolve("second")))
                     .startsWith("error 3 idled is already running as process " + daemon.pid());
 
-            assertThat(new ProcessBuilder("kill", "-HUP", Long.toString(daemon.pid())).start().waitFor()).isZero();
+            assertThat(new ProcessBuilder("sh", "-c", "kill -HUP " + daemon.pid()).start().waitFor()).isZero();
             await().atMost(60, TimeUnit.SECONDS).until(() -> !daemon.isAlive()
                     || Files.readString(root.resolve("output")).contains("SIGHUP ignored"));
             assertThat(daemon.isAlive()).isTrue();

@@ -27,7 +27,9 @@ class ChildProcessTest {
 
     @AfterEach
     void kill() {
-        child.kill();
+        if (child != null) {
+            child.kill();
+        }
     }
 
     @ParameterizedTest

@@ -245,7 +245,7 @@ class RgmanagerTest {
     }
 
     private static void signal(String name) throws Exception {
-        var kill = new ProcessBuilder("kill", "-" + name, Long.toString(ProcessHandle.current().pid())).start();
+        var kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + ProcessHandle.current().pid()).start();
         assertThat(kill.waitFor()).isZero();
     }
 
