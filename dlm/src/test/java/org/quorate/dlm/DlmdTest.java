@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -62,9 +60,7 @@ class DlmdTest {
         var key = Files.write(root.resolve("authkey"), ClusterKey.generate());
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("r--------"));
         sockets = PeerSockets.keyed(ClusterKey.read(key));
-        try (var free = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.11"))) {
-            port = free.getLocalPort();
-        }
+        port = ThreeDaemons.freePort();
         for (int node = 1; node <= 3; node++) {
             boot(node);
         }

@@ -2,8 +2,8 @@ package org.quorate.dlm;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -40,8 +40,10 @@ final class ThreeDaemons implements Closeable {
                 _ -> { });
     }
 
+    /** A port that is free on the addresses of all nodes. The probe does not listen. */
     static int freePort() throws IOException {
-        try (var free = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.11"))) {
+        try (var free = new Socket()) {
+            free.bind(new InetSocketAddress(0));
             return free.getLocalPort();
         }
     }
