@@ -269,6 +269,10 @@
             <argLine>
               -ea -Xmx1g -XX:+UseSerialGC ${quorate.test.jit} --enable-native-access=ALL-UNNAMED @{quorate.coverage.agent}
             </argLine>
+            <environmentVariables>
+              <!-- As the launcher sets it: the locale limits the letters that Java can pass to a program. -->
+              <LC_ALL>C.UTF-8</LC_ALL>
+            </environmentVariables>
             <trimStackTrace>true</trimStackTrace>
             <systemPropertyVariables>
               <logback.configurationFile>${quorate.root}/.mvn/logback-test.xml</logback.configurationFile>
