@@ -283,6 +283,8 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <!-- It is not marked thread-safe, and .mvn/jvm.config hides that warning: the parent fills its cache before
+             any module runs. .mvn/maven.config turns off resumable downloads, which would share temporary files. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.3.0</version>
