@@ -13,13 +13,16 @@ enum operation { ASKING = 1, UNLOCKING = 2 };
 /* Offsets in the answer to an operation. */
 enum { STATUS_AT = 4, MODE_AT = 8, FLAGS_AT = 9, VALUE_AT = 10 };
 
+/* A caller's block may lie at any address: lvmlockd keeps it in an array of bytes. */
+typedef struct dlm_lksb __attribute__((aligned(1))) status_block;
+
 struct lock {
     uint32_t id;
     int mode;
     int pending;     /* bits of enum operation; both only during a forced unlock */
     bool cancelling;
     bool uses_value; /* whether the last request had LKF_VALBLK, which then applies to the unlock */
-    struct dlm_lksb *status;
+    status_block *status;
     void (*done)(void *);
     void *done_argument;
     void (*blocking)(void *);
@@ -125,7 +128,7 @@ static void fail_locks(struct handle *handle) {
 const struct listener lock_listener = {.received = deliver_to_lock, .failed = fail_locks};
 
 /* Waits for an operation, and returns the error of the call. Programs rely on how the two libraries differ here. */
-static int finish(struct handle *handle, uint64_t id, struct dlm_lksb *block) {
+static int finish(struct handle *handle, uint64_t id, status_block *block) {
     int status = block->sb_status = await(handle, id);
 #ifdef LIBDLM_LT
     return status == EUNLOCK ? 0 : status;
@@ -185,7 +188,7 @@ static void join_transaction(struct handle *handle, const struct lock *lock, uin
     send_frame(handle->fd, &event);
 }
 
-int dlm_ls_lockx(dlm_lshandle_t space, uint32_t mode, struct dlm_lksb *status, uint32_t flags, const void *name,
+int dlm_ls_lockx(dlm_lshandle_t space, uint32_t mode, status_block *status, uint32_t flags, const void *name,
                  unsigned int length, uint32_t parent, void (*done)(void *), void *argument, void (*blocking)(void *),
                  uint64_t *transaction, uint64_t *centiseconds) {
     struct handle *handle = space;
@@ -233,14 +236,14 @@ int dlm_ls_lockx(dlm_lshandle_t space, uint32_t mode, struct dlm_lksb *status, u
     return leave(handle, error);
 }
 
-int dlm_ls_lock(dlm_lshandle_t space, uint32_t mode, struct dlm_lksb *status, uint32_t flags, const void *name,
+int dlm_ls_lock(dlm_lshandle_t space, uint32_t mode, status_block *status, uint32_t flags, const void *name,
                 unsigned int length, uint32_t parent, void (*done)(void *), void *argument, void (*blocking)(void *),
                 void *range) {
     return range ? result(ENOSYS)
         : dlm_ls_lockx(space, mode, status, flags, name, length, parent, done, argument, blocking, NULL, NULL);
 }
 
-int dlm_ls_lock_wait(dlm_lshandle_t space, uint32_t mode, struct dlm_lksb *status, uint32_t flags, const void *name,
+int dlm_ls_lock_wait(dlm_lshandle_t space, uint32_t mode, status_block *status, uint32_t flags, const void *name,
                      unsigned int length, uint32_t parent, void *argument, void (*blocking)(void *), void *range) {
     return dlm_ls_lock(space, mode, status, flags | LKF_WAIT, name, length, parent, NULL, argument, blocking, range);
 }
@@ -255,7 +258,7 @@ static int check_unlock(const struct lock *lock, uint32_t flags) {
     return lock->pending & UNLOCKING || (flags & LKF_CANCEL && lock->cancelling) ? EINVAL : 0;
 }
 
-static int send_unlock(struct handle *handle, const struct lock *lock, uint32_t flags, const struct dlm_lksb *status) {
+static int send_unlock(struct handle *handle, const struct lock *lock, uint32_t flags, const status_block *status) {
     /* A cancellation needs no answer: it shows in the answer to the cancelled request. */
     struct frame request = {.kind = flags & LKF_CANCEL ? EVENT : REQUEST, .type = UNLOCK,
                             .id = request_id(lock, UNLOCKING)};
@@ -268,7 +271,7 @@ static int send_unlock(struct handle *handle, const struct lock *lock, uint32_t 
     return send_frame(handle->fd, &request);
 }
 
-int dlm_ls_unlock(dlm_lshandle_t space, uint32_t id, uint32_t flags, struct dlm_lksb *status, void *argument) {
+int dlm_ls_unlock(dlm_lshandle_t space, uint32_t id, uint32_t flags, status_block *status, void *argument) {
     struct handle *handle = space;
     if (!handle) {
         return result(ENOTCONN);
@@ -293,7 +296,7 @@ int dlm_ls_unlock(dlm_lshandle_t space, uint32_t id, uint32_t flags, struct dlm_
     return leave(handle, flags & LKF_WAIT ? finish(handle, request_id(lock, awaited), status) : 0);
 }
 
-int dlm_ls_unlock_wait(dlm_lshandle_t space, uint32_t id, uint32_t flags, struct dlm_lksb *status) {
+int dlm_ls_unlock_wait(dlm_lshandle_t space, uint32_t id, uint32_t flags, status_block *status) {
     return dlm_ls_unlock(space, id, flags | LKF_WAIT, status, NULL);
 }
 

@@ -94,7 +94,7 @@ class LibdlmTest {
     void lvmlockdRespectsAGlobalLockHeldOnAnotherNode() throws Exception {
         assumeTrue(CPrograms.shell(directory, "command -v lvmlockd; unshare --mount true").start().waitFor() == 0,
                 "needs root and the package lvm2-lockd");
-        assertThat(run(1, "unshare --mount --net --pid --fork --kill-child sh -e src/test/sh/lvmlockd.sh "
+        assertThat(run(1, "unshare --mount-proc --net --pid --fork --kill-child sh -e src/test/sh/lvmlockd.sh "
                 + daemons.root(2), 0)).containsSubsequence("free: 0", "held by other host", "held: 5", "free: 0");
     }
 }
