@@ -32,10 +32,11 @@ import org.quorate.config.xml.Section;
  * @param quorumDevPoll        a quorum device silent for so long is lost; the token timeout unless written
  * @param shutdownTimeout      how long a leave waits for those who have a say
  * @param waitForAll           whether nodes that start are quorate only once all have been together
+ * @param lastNodeStanding     whether nodes that left or are fenced lose their votes
  */
 public record CmanConfig(int expectedVotes, boolean twoNode, Transport transport, MulticastConfig multicast,
         MulticastConfig altMulticast, ClusterId clusterId, Optional<String> keyfile, Duration quorumDevPoll,
-        Duration shutdownTimeout, boolean waitForAll) {
+        Duration shutdownTimeout, boolean waitForAll, boolean lastNodeStanding) {
     private static final int PORT = 5405;
     private static final int ALT_BROADCAST_PORT = 5407;
     private static final InetAddress EVERYBODY = InetAddress.ofLiteral("255.255.255.255");
@@ -61,7 +62,7 @@ public record CmanConfig(int expectedVotes, boolean twoNode, Transport transport
                         Range.POSITIVE.codes("expected-votes", "expected-votes-range")),
                 twoNode, transport, ring0, ring1, clusterId(cman, clusterName, upgrading), cman.text("keyfile"),
                 values.time("quorum_dev_poll", totem.token()), values.time("shutdown_timeout"),
-                values.flag("wait_for_all"));
+                values.flag("wait_for_all"), values.flag("last_node_standing"));
     }
 
     private static Transport transport(Section cman) {

@@ -34,7 +34,7 @@ class ClusterConfigDefaultsTest {
     void cmanHasItsDefaults() {
         MulticastConfig ring = new MulticastConfig(Optional.empty(), 5405, 1);
         assertThat(config.cman()).isEqualTo(new CmanConfig(2, false, Transport.UDP, ring, ring, new ClusterId(26777),
-                Optional.empty(), Duration.ofMillis(10000), Duration.ofMillis(5000), false));
+                Optional.empty(), Duration.ofMillis(10000), Duration.ofMillis(5000), false, false));
     }
 
     @Test

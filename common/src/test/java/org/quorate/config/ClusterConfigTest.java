@@ -47,7 +47,7 @@ class ClusterConfigTest {
         assertThat(full.cman()).isEqualTo(new CmanConfig(6, false, Transport.UDP,
                 new MulticastConfig(address("239.1.2.3"), 5407, 2), new MulticastConfig(address("239.1.2.4"), 5411, 3),
                 new ClusterId(77), Optional.of("/etc/cluster/key"), Duration.ofSeconds(20), Duration.ofSeconds(6),
-                true));
+                true, true));
     }
 
     @Test

@@ -30,6 +30,8 @@ public sealed interface CmanReply {
      *                        nothing is
      * @param warning         the consequences of a quorum disk that is configured and gives no votes; else empty
      * @param countsServices  whether this cmand knows {@link CmanRequest.ReportServices}
+     * @param overrideFences  the nodes that are switched off if an administrator makes this epoch quorate; empty if it
+     *                        is quorate, or a member runs 0.2.0. The epoch's takeover says whether they stay off
      */
     record Status(
             String state,
@@ -50,10 +52,22 @@ public sealed interface CmanReply {
             Epoch present,
             String waitsFor,
             String warning,
-            boolean countsServices) implements CmanReply {
+            boolean countsServices,
+            List<String> overrideFences) implements CmanReply {
         public Status {
             waitsFor = waitsFor == null ? "" : waitsFor;
             warning = warning == null ? "" : warning;
+            overrideFences = overrideFences == null ? List.of() : List.copyOf(overrideFences);
+        }
+
+        /** The status of a node on which an override would fence nobody. */
+        public Status(String state, int configVersion, String clusterName, int clusterId, long epoch,
+                int expectedVotes, int deviceVotes, int nodeVotes, List<String> flags, int subsystems,
+                List<Integer> ports, String nodeName, int nodeId, List<String> multicast, List<String> addresses,
+                Epoch present, String waitsFor, String warning, boolean countsServices) {
+            this(state, configVersion, clusterName, clusterId, epoch, expectedVotes, deviceVotes, nodeVotes, flags,
+                    subsystems, ports, nodeName, nodeId, multicast, addresses, present, waitsFor, warning,
+                    countsServices, List.of());
         }
 
         /** The status of a node without a warning. */
@@ -78,7 +92,7 @@ public sealed interface CmanReply {
         public Status waitingFor(String what) {
             return new Status(state, configVersion, clusterName, clusterId, epoch, expectedVotes, deviceVotes,
                     nodeVotes, flags, subsystems, ports, nodeName, nodeId, multicast, addresses, present, what,
-                    warning, countsServices);
+                    warning, countsServices, overrideFences);
         }
     }
 
@@ -121,18 +135,25 @@ public sealed interface CmanReply {
      *
      * @param epoch     the present epoch
      * @param reachable its members with which this node is still in contact, itself included
+     * @param records   the voting records that the quorum disk's master is to store in its block; empty for none
      */
-    record Partition(Epoch epoch, List<NodeId> reachable) implements CmanReply {
+    record Partition(Epoch epoch, List<NodeId> reachable, String records) implements CmanReply {
         /** The partition of a node that has not joined. */
         public static final Partition NONE = new Partition(Epoch.NONE, List.of());
 
         public Partition {
             reachable = reachable == null ? List.of() : List.copyOf(reachable);
+            records = records == null ? "" : records;
+        }
+
+        /** A partition that has nothing to store. */
+        public Partition(Epoch epoch, List<NodeId> reachable) {
+            this(epoch, reachable, "");
         }
 
         /** The request for the next change. */
         public CmanRequest awaitChange() {
-            return new CmanRequest.AwaitPartition(epoch.number(), reachable);
+            return new CmanRequest.AwaitPartition(epoch.number(), reachable, records);
         }
     }
 }

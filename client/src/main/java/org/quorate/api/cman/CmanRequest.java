@@ -128,24 +128,41 @@ public sealed interface CmanRequest {
      *                   node stands by: cmand waits for the disk's decision before it gives up quorum
      * @param untilNanos the end of the lease on this machine's monotonic clock, so that a delayed request cannot
      *                   extend it; a moment in the past withdraws the lease
+     * @param stores     whether this qdiskd can store {@link CmanReply.Partition#records}, and has read the disk as its
+     *                   master
+     * @param records    the voting records in all status blocks, from the master's latest cycle that wrote its block
+     *                   and then read no other claim; empty if the disk has none, or may have lost some
      */
-    record LeaseDevice(String name, List<NodeId> granted, long untilNanos) implements CmanRequest {
+    record LeaseDevice(String name, List<NodeId> granted, long untilNanos, boolean stores, List<String> records)
+            implements CmanRequest {
         /** The group that a qdiskd joins once it has written to its disk. */
         public static final String GROUP = "qdisk";
 
         public LeaseDevice {
             name = name == null ? "" : name;
             granted = granted == null ? List.of() : List.copyOf(granted);
+            records = records == null ? List.of() : List.copyOf(records);
+        }
+
+        /** The lease of a disk that stores no voting records. */
+        public LeaseDevice(String name, List<NodeId> granted, long untilNanos) {
+            this(name, granted, untilNanos, false, List.of());
         }
     }
 
     /**
-     * Waits until the epoch or its reachable members differ from these; answered with {@link CmanReply.Partition}.
-     * One program at a time is told.
+     * Waits until the epoch, its reachable members or the records to store differ from these; answered with
+     * {@link CmanReply.Partition}. One program at a time is told.
      */
-    record AwaitPartition(long epoch, List<NodeId> reachable) implements CmanRequest {
+    record AwaitPartition(long epoch, List<NodeId> reachable, String records) implements CmanRequest {
         public AwaitPartition {
             reachable = reachable == null ? List.of() : List.copyOf(reachable);
+            records = records == null ? "" : records;
+        }
+
+        /** The request of a qdiskd that stores no voting records. */
+        public AwaitPartition(long epoch, List<NodeId> reachable) {
+            this(epoch, reachable, "");
         }
     }
 }

@@ -11,16 +11,17 @@ import java.util.Optional;
  * such take each other for a member. So the number in a message tells enough to whoever speaks and listens only to
  * members of its own epoch.
  *
- * @param number  larger than that of any epoch that any member has seen
- * @param members in the order of their ids
- * @param quorate whether these members may act
- * @param quorum  votes needed, at least 1
- * @param votes   votes present
- * @param joined  members that were none in the receiver's last epoch, freshly started ones among them
- * @param left    nodes of the receiver's last epoch that are gone or have started anew
- * @param victims nodes that failed, in this epoch or before, and are not fenced yet; the same for all members
- * @param met     nodes that have been members together with the receiver since its cmand started, in the order of
- *                their ids; an older cmand does not tell
+ * @param number   larger than that of any epoch that any member has seen
+ * @param members  in the order of their ids
+ * @param quorate  whether these members may act
+ * @param quorum   votes needed, at least 1
+ * @param votes    votes present
+ * @param joined   members that were none in the receiver's last epoch, freshly started ones among them
+ * @param left     nodes of the receiver's last epoch that are gone or have started anew
+ * @param victims  nodes that may hold locks and are not fenced yet; the same nodes for all members of a quorate epoch
+ * @param met      nodes that have been members together with the receiver since its cmand started, in the order of
+ *                 their ids; an older cmand does not tell
+ * @param takeover {@link Takeover#NONE} unless the members have to switch off all other nodes first
  */
 public record Epoch(
         long number,
@@ -31,7 +32,8 @@ public record Epoch(
         List<NodeId> joined,
         List<Departure> left,
         List<Victim> victims,
-        List<NodeId> met) {
+        List<NodeId> met,
+        Takeover takeover) {
     /** What there is before any: nobody, and not quorate. */
     public static final Epoch NONE = new Epoch(0, List.of(), false, 1, 0, List.of(), List.of(), List.of());
 
@@ -41,7 +43,14 @@ public record Epoch(
         this(number, members, quorate, quorum, votes, joined, left, victims, List.of());
     }
 
+    /** An epoch without a takeover. */
+    public Epoch(long number, List<Member> members, boolean quorate, int quorum, int votes, List<NodeId> joined,
+            List<Departure> left, List<Victim> victims, List<NodeId> met) {
+        this(number, members, quorate, quorum, votes, joined, left, victims, met, Takeover.NONE);
+    }
+
     public Epoch {
+        takeover = takeover == null ? Takeover.NONE : takeover;
         members = members == null ? List.of() : List.copyOf(members);
         joined = joined == null ? List.of() : List.copyOf(joined);
         left = left == null ? List.of() : List.copyOf(left);
@@ -51,7 +60,12 @@ public record Epoch(
 
     /** The same epoch after some of its victims have been fenced. */
     public Epoch withVictims(List<Victim> remaining) {
-        return new Epoch(number, members, quorate, quorum, votes, joined, left, remaining, met);
+        return new Epoch(number, members, quorate, quorum, votes, joined, left, remaining, met, takeover);
+    }
+
+    /** Whether these members may fence their victims. */
+    public boolean mayFence() {
+        return quorate || takeover.underWay();
     }
 
     /** The member with this id. */
