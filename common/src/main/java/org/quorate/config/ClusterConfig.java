@@ -70,6 +70,16 @@ public record ClusterConfig(String name, String alias, int version, CmanConfig c
         return nodes.stream().filter(node -> node.hasId() && node.id() == id).findFirst();
     }
 
+    /**
+     * Whether {@code clean_start} is set and counts. It is ignored where a minority may start: with {@code two_node},
+     * and with an {@code expected_votes} whose quorum is below a majority of all votes, the quorum disk's included.
+     * There the absent nodes may be running the cluster.
+     */
+    public boolean cleanStartApplies() {
+        int allVotes = nodes.stream().mapToInt(NodeConfig::votes).sum() + QuorumDiskConfig.votes(root, nodes.size());
+        return fence.cleanStart() && !cman.twoNode() && cman.expectedVotes() / 2 >= allVotes / 2;
+    }
+
     /** Whether a quorum disk is configured. */
     public boolean hasQuorumDisk() {
         return root.child("quorumd").isPresent();

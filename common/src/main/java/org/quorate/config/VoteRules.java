@@ -44,6 +44,23 @@ public final class VoteRules {
         }
     }
 
+    /** Warns of settings that have no effect with these votes. */
+    public static void checkIgnored(Section cluster, ClusterConfig config) {
+        boolean twoNode = config.cman().twoNode();
+        if (config.fence().cleanStart() && !config.cleanStartApplies()) {
+            String cause = twoNode ? "two_node: a node that starts alone"
+                    : "expected_votes " + config.cman().expectedVotes() + ": a minority that starts alone";
+            cluster.child("fence_daemon").warning("clean-start-ignored",
+                    "clean_start is ignored with " + cause + " could start services that run elsewhere",
+                    twoNode ? "remove clean_start" : "remove clean_start or expected_votes");
+        }
+        if (twoNode && config.cman().lastNodeStanding()) {
+            cluster.child("cman").warning("two-node-last-standing",
+                    "last_node_standing has no effect with two_node: either node can already go on alone",
+                    "remove last_node_standing");
+        }
+    }
+
     private void twoNode() {
         if (!config.twoNode()) {
             return;

@@ -33,7 +33,7 @@ final class ServiceSections {
                 post_fail_delay | s 0.. | 0 | now | wait before fencing a node that failed
                 override_time | s 0.. | 3 | now | delay between failed rounds, to allow a manual override
                 override_path | path | /var/run/cluster/fenced_override | join | pipe for manual overrides
-                clean_start | flag | 0 | join | assume that nodes absent at start are off; dangerous
+                clean_start | flag | 0 | join | at start, fence only the absent nodes that may hold locks
                 skip_undefined | flag | 0 | old never | do not fence nodes without methods at start
                 fence_check_delay | s 0.. | 5 | old never | used by the fencing check
                 race_delay | s 0.. | as the fence devices need | now | head start of the first node in a two-node race

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterReader;
+import org.quorate.config.VoteRules;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Problems;
@@ -46,6 +47,7 @@ public record ClusterValidation(Optional<ClusterConfig> config, List<Problem> pr
     private static void check(ClusterConfig config, ResourceTypes types, Problems problems) {
         Section cluster = Section.of(config.root(), problems);
         SchemaRules.check(config.root(), problems);
+        VoteRules.checkIgnored(cluster, config);
         QuorumDiskRules.check(cluster, config);
         SecondRingRules.check(cluster, config);
         for (Section node : cluster.child("clusternodes").children("clusternode")) {

@@ -51,7 +51,6 @@ public final class QuorumDiskRules {
             rules.heuristics();
             rules.masterWins();
             rules.votes();
-            rules.startupFencing();
             rules.process();
         }
     }
@@ -134,14 +133,6 @@ public final class QuorumDiskRules {
         } else if (!wrong(quorumd, "votes")) {
             int disk = number(quorumd, "votes").orElse(Math.max(0, config.nodes().size() - 1));
             VoteRules.checkWithDisk(cluster, config, disk);
-        }
-    }
-
-    private void startupFencing() {
-        if (config.fence().cleanStart() && config.nodes().size() > 1) {
-            cluster.child("fence_daemon").warning("qdisk-clean-start",
-                    "with clean_start, a node that starts alone with the quorum disk can run a frozen node's services",
-                    "remove clean_start, so that absent nodes are fenced first");
         }
     }
 
