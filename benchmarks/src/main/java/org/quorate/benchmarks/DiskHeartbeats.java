@@ -10,6 +10,7 @@ import org.quorate.config.QuorumDiskConfig;
 import org.quorate.qdisk.core.DiskState;
 import org.quorate.qdisk.core.NetworkView;
 import org.quorate.qdisk.core.NodeSet;
+import org.quorate.qdisk.core.RecordArea;
 import org.quorate.qdisk.core.StatusBlock;
 import org.quorate.qdisk.disk.SharedDisk;
 
@@ -28,7 +29,7 @@ public final class DiskHeartbeats {
                     var alone = new NetworkView(1, NodeSet.of(List.of(node)), NodeSet.EMPTY,
                             QuorumDiskConfig.MAX_NODES);
                     disk.cycle(Optional.of(new StatusBlock(node, 1, counter, TIMEOUT, DiskState.RUNNING, false, 1, 1,
-                            alone, NodeSet.EMPTY, new TreeMap<>())));
+                            alone, NodeSet.EMPTY, new TreeMap<>())), RecordArea.EMPTY);
                 }
                 Thread.sleep(INTERVAL);
             }

@@ -22,7 +22,6 @@ import org.quorate.daemon.Signals;
 import org.quorate.qdisk.core.QdiskEffect;
 import org.quorate.qdisk.core.QdiskEvent;
 import org.quorate.qdisk.core.QuorumDisk;
-import org.quorate.qdisk.core.StatusBlock;
 import org.quorate.qdisk.disk.DiskReopening;
 import org.quorate.qdisk.disk.SharedDisk;
 import org.quorate.system.Rebooter;
@@ -95,7 +94,7 @@ final class QdiskLoop implements Closeable {
 
     private void carryOut(QdiskEffect effect) {
         switch (effect) {
-            case QdiskEffect.RunCycle(var write) -> diskThread.execute(() -> loop.tell(cycle(write)));
+            case QdiskEffect.RunCycle cycle -> diskThread.execute(() -> loop.tell(run(cycle)));
             case QdiskEffect.RunHeuristic(var index, var heuristic) -> heuristics.start(index, heuristic);
             case QdiskEffect.Lease(var number, var lease) ->
                 cman.ask(lease, _ -> loop.tell(new QdiskEvent.LeaseAccepted(number)), this::stopIfRefused);
@@ -110,9 +109,9 @@ final class QdiskLoop implements Closeable {
         }
     }
 
-    private QdiskEvent cycle(Optional<StatusBlock> write) {
+    private QdiskEvent run(QdiskEffect.RunCycle cycle) {
         try {
-            return new QdiskEvent.DiskRead(reopening.cycle(write, Clock.MONOTONIC.now()));
+            return reopening.cycle(cycle.write(), cycle.area(), Clock.MONOTONIC.now());
         } catch (IOException failed) {
             return new QdiskEvent.DiskFailed(failed.getMessage());
         }

@@ -33,12 +33,12 @@ final class Cycles {
     }
 
     /** Begins a cycle. The first only reads, to learn the counter that the last qdiskd of this node reached. */
-    QdiskEffect begin(LongFunction<StatusBlock> blockWithCounter, Moment now) {
+    QdiskEffect begin(LongFunction<StatusBlock> blockWithCounter, RecordArea area, Moment now) {
         assert !running;
         running = true;
         start = now;
         written = knowsCounter() ? Optional.of(blockWithCounter.apply(++counter)) : Optional.empty();
-        return new QdiskEffect.RunCycle(written);
+        return new QdiskEffect.RunCycle(written, area);
     }
 
     /** Whether a read shows this cycle's write. If not, nothing in it can be trusted to be current. */

@@ -1,6 +1,8 @@
 package org.quorate.qdisk.core;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.time.Moment;
 
@@ -26,13 +28,19 @@ final class Leases {
         votesEnd = now;
     }
 
-    QdiskEffect next(NodeSet granted, Moment until) {
+    /** The next lease of a node that is not master. */
+    QdiskEffect withoutVotes(Moment until) {
+        return next(NodeSet.EMPTY, until, Optional.empty());
+    }
+
+    QdiskEffect next(NodeSet granted, Moment until, Optional<List<String>> records) {
         sent++;
         if (!granted.isEmpty()) {
             lastWithVotes = sent;
             votesEnd = until;
         }
-        return new QdiskEffect.Lease(sent, new CmanRequest.LeaseDevice(deviceName, granted.ids(), until.nanos()));
+        return new QdiskEffect.Lease(sent, new CmanRequest.LeaseDevice(deviceName, granted.ids(), until.nanos(),
+                records.isPresent(), records.orElse(List.of())));
     }
 
     void accepted(long number, Moment now) {

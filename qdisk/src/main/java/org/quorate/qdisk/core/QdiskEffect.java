@@ -7,8 +7,8 @@ import org.quorate.time.Moment;
 
 /** An action for the shell to carry out: each once, in the order given. */
 public sealed interface QdiskEffect {
-    /** Writes the block, if any, and only then reads all blocks. At most one cycle is under way. */
-    record RunCycle(Optional<StatusBlock> write) implements QdiskEffect {}
+    /** Writes the block, if any, with this record area, and only then reads all. At most one cycle is under way. */
+    record RunCycle(Optional<StatusBlock> write, RecordArea area) implements QdiskEffect {}
 
     /** Runs a heuristic once. */
     record RunHeuristic(int index, QuorumDiskConfig.Heuristic heuristic) implements QdiskEffect {}

@@ -12,8 +12,14 @@ public sealed interface QdiskEvent {
     /** An interval has passed. The shell sends the first one; the core asks for the rest. */
     record IntervalPassed() implements QdiskEvent {}
 
-    /** A cycle has ended with these blocks read; a block without a valid copy is missing. */
-    record DiskRead(SortedMap<NodeId, StatusBlock> blocks) implements QdiskEvent {}
+    /**
+     * A cycle has ended with a read.
+     *
+     * @param blocks the newest valid copy of each block; a block without one is missing
+     * @param areas  all valid copies of each block's record area, which can outlast the rest of the block
+     */
+    record DiskRead(SortedMap<NodeId, StatusBlock> blocks, SortedMap<NodeId, List<RecordArea>> areas)
+            implements QdiskEvent {}
 
     /** A cycle has ended with an error. */
     record DiskFailed(String why) implements QdiskEvent {}
@@ -24,7 +30,7 @@ public sealed interface QdiskEvent {
     /** A heuristic has ended; {@code outcome} says how, for the log. */
     record HeuristicEnded(int index, boolean success, String outcome) implements QdiskEvent {}
 
-    /** cmand has a new epoch, or has lost contact with a member. */
+    /** cmand has a new epoch, has lost contact with a member, or has other voting records to store. */
     record PartitionChanged(CmanReply.Partition partition) implements QdiskEvent {}
 
     /** cmand has accepted the {@link QdiskEffect.Lease} of this number. */

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.random.RandomGenerator;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
@@ -28,6 +27,7 @@ public final class QuorumDisk {
     private final Election election;
     private final Leases leases;
     private final SharedFault sharedFault;
+    private final DiskRecords records;
     /** The latest configuration, for votes and reactions; changes with {@code nodes}. */
     private QuorumDiskConfig live;
     /** The nodes of the latest configuration. */
@@ -73,6 +73,7 @@ public final class QuorumDisk {
         election = new Election(timing);
         leases = new Leases(deviceName, now);
         sharedFault = new SharedFault(timing, now);
+        records = new DiskRecords(self);
         incarnation = random.nextLong() | 1;
     }
 
@@ -86,12 +87,13 @@ public final class QuorumDisk {
         switch (event) {
             case QdiskEvent.IntervalPassed() -> tick(now, effects);
             case QdiskEvent.DiskRead _, QdiskEvent.DiskFailed _ when state == DiskState.STOPPED -> cycles.abandon();
-            case QdiskEvent.DiskRead(var blocks) -> read(blocks, now, effects);
+            case QdiskEvent.DiskRead read -> read(read, now, effects);
             case QdiskEvent.DiskFailed(var why) -> fail(why, effects);
             case QdiskEvent.HeuristicDue(var index) -> heuristics.run(index, now, effects);
             case QdiskEvent.HeuristicEnded run -> heuristics.ended(run, now, effects);
             case QdiskEvent.PartitionChanged(var changed) -> {
                 partition = changed;
+                records.request(changed.records(), effects);
                 lease(now, effects);
             }
             case QdiskEvent.LeaseAccepted(var number) -> leases.accepted(number, now);
@@ -104,6 +106,11 @@ public final class QuorumDisk {
                 enter(DiskState.STOPPED, "cmand is gone", effects);
                 leases.cmanLost();
             }
+        }
+        if (!election.isMaster()) {
+            records.endTerm();
+        } else if (!cycles.isRunning() && records.adoptRequest()) {
+            beginCycle(now, effects);
         }
         if (state == DiskState.STOPPED && !ended) {
             signOff(now, effects);
@@ -136,12 +143,17 @@ public final class QuorumDisk {
             lease(now, effects);
             // An earlier qdiskd's claim may be overwritten only once cmand has dropped its lease.
             if (!cycles.isRunning() && (leases.anyAccepted() || !cycles.knowsCounter())) {
-                effects.add(cycles.begin(counter -> block(counter, now), now));
+                beginCycle(now, effects);
             }
         }
     }
 
-    private void read(SortedMap<NodeId, StatusBlock> blocks, Moment now, List<QdiskEffect> effects) {
+    private void beginCycle(Moment now, List<QdiskEffect> effects) {
+        effects.add(cycles.begin(counter -> block(counter, now), records.own(), now));
+    }
+
+    private void read(QdiskEvent.DiskRead read, Moment now, List<QdiskEffect> effects) {
+        var blocks = read.blocks();
         if (!cycles.isCurrent(blocks)) {
             fail("it does not return the block just written; check for a cache on the way to it, and for another"
                     + " machine that uses it as node " + self, effects);
@@ -156,8 +168,11 @@ public final class QuorumDisk {
             sharedFault.diskReturned(now);
         }
         cycles.succeeded(effects);
-        if (cycles.written().isEmpty() && blocks.containsKey(self)) {
-            peers.inherit(blocks.get(self));
+        if (cycles.written().isEmpty()) {
+            peers.inherit(blocks.getOrDefault(self, StatusBlock.unused(self)));
+            records.inherit(read.areas(), incarnation, effects);
+        } else {
+            records.observe(read.areas());
         }
         peers.observe(blocks, cycles.start(), now, effects);
         peers.checkSharedWith(partition.epoch());
@@ -170,6 +185,9 @@ public final class QuorumDisk {
             peers.evictorOf(incarnation).ifPresentOrElse(master -> evicted(master, effects),
                     () -> advance(now, effects));
         });
+        if (election.isMaster() && !peers.anyClaim()) {
+            records.renewReport(effects);
+        }
         lease(now, effects);
     }
 
@@ -281,18 +299,18 @@ public final class QuorumDisk {
         downgradeIfUnfit(now, effects);
         election.arbitrate(arbitration(now), effects);
         if (election.isMaster()) {
-            effects.add(leases.next(election.granted(), election.leaseEnd()));
+            effects.add(leases.next(election.granted(), election.leaseEnd(), records.reported()));
             return;
         }
         boolean lost = peers.master().map(StatusBlock::granted)
                 .filter(granted -> !granted.isEmpty() && !granted.overlaps(network(now).partition())).isPresent();
-        effects.add(leases.next(NodeSet.EMPTY, state == DiskState.RUNNING && !lost ? cycles.deadline() : now));
+        effects.add(leases.withoutVotes(state == DiskState.RUNNING && !lost ? cycles.deadline() : now));
     }
 
     private void stop(Moment now, List<QdiskEffect> effects) {
         if (state != DiskState.STOPPED) {
             enter(DiskState.STOPPED, "qdiskd is stopping", effects);
-            effects.add(leases.next(NodeSet.EMPTY, now));
+            effects.add(leases.withoutVotes(now));
             effects.add(new QdiskEffect.AskCman(new CmanRequest.UnregisterDevice()));
         }
     }
@@ -303,7 +321,7 @@ public final class QuorumDisk {
             return;
         }
         if (cycles.written().filter(block -> block.state() != DiskState.STOPPED).isPresent()) {
-            effects.add(cycles.begin(counter -> block(counter, now), now));
+            beginCycle(now, effects);
         } else {
             end(new QdiskEffect.Stopped(), effects);
         }

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.quorate.api.cman.NodeId;
 import org.quorate.qdisk.core.NodeSet;
+import org.quorate.qdisk.core.RecordArea;
 import org.quorate.qdisk.core.StatusBlock;
 
 /** A block device or file, read and written past the page cache. For one thread; any call may hang. */
@@ -125,7 +126,7 @@ public final class BlockDevice implements Closeable {
         writeBoth(0, ByteBuffer.allocate(DiskLayout.BLOCK_BYTES));
         for (var node : NodeSet.ALL.ids()) {
             progress.accept(node);
-            writeBoth(node.number(), StoredBlock.of(StatusBlock.unused(node)).encode(header.id()));
+            writeBoth(node.number(), StoredBlock.of(StatusBlock.unused(node)).encode(header.id(), RecordArea.EMPTY));
         }
         writeBoth(0, header.encode());
     }

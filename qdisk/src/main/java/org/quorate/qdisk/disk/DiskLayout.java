@@ -16,7 +16,7 @@ public final class DiskLayout {
     static final int COPY_DISTANCE = 512 * 1024;
     /** The smallest usable device. */
     public static final int MIN_BYTES = COPIES * COPY_DISTANCE;
-    /** Data and checksum share the first 512-byte sector, which a disk writes whole. */
+    /** The status and the checksum share the first 512-byte sector, which a disk writes whole. */
     private static final int CHECKSUM_OFFSET = 508;
 
     private DiskLayout() {}

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
-import org.quorate.api.cman.NodeId;
+import org.quorate.qdisk.core.QdiskEvent;
+import org.quorate.qdisk.core.RecordArea;
 import org.quorate.qdisk.core.StatusBlock;
 import org.quorate.system.Paths;
 import org.quorate.time.Moment;
@@ -55,17 +55,17 @@ public final class DiskReopening {
     }
 
     /** Like {@link SharedDisk#cycle}. */
-    public SortedMap<NodeId, StatusBlock> cycle(Optional<StatusBlock> write, Moment now) throws IOException {
+    public QdiskEvent.DiskRead cycle(Optional<StatusBlock> write, RecordArea area, Moment now) throws IOException {
         if (search.isDone()) {
             search.join().ifPresent(this::moveTo);
             search = CompletableFuture.completedFuture(Optional.empty());
         }
         try {
-            var blocks = disk.cycle(write);
+            var read = disk.cycle(write, area);
             if (DeviceScan.isHeld(paths, device)) {
                 searchAfter(PAUSE_WHILE_WORKING, now);
             }
-            return blocks;
+            return read;
         } catch (IOException failed) {
             searchAfter(PAUSE_WHILE_FAILING, now);
             throw failed;

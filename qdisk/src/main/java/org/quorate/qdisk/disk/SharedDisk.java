@@ -6,10 +6,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.quorate.api.cman.NodeId;
+import org.quorate.qdisk.core.QdiskEvent;
+import org.quorate.qdisk.core.RecordArea;
 import org.quorate.qdisk.core.StatusBlock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,7 +84,7 @@ public final class SharedDisk implements Closeable {
     }
 
     /** Writes a block, if any, and then reads all. Writes nothing to a device that has been put to another use. */
-    public SortedMap<NodeId, StatusBlock> cycle(Optional<StatusBlock> write) throws IOException {
+    public QdiskEvent.DiskRead cycle(Optional<StatusBlock> write, RecordArea area) throws IOException {
         long start = System.nanoTime();
         if (write.isPresent()) {
             if (!device.startsWith(header)) {
@@ -91,15 +92,16 @@ public final class SharedDisk implements Closeable {
             }
             var average = Duration.ofNanos(totalNanos / Math.max(1, cycles));
             var stored = new StoredBlock(write.get(), Instant.now(), lastCycle, average);
-            device.writeBoth(write.get().node().number(), stored.encode(header.id()));
+            device.writeBoth(write.get().node().number(), stored.encode(header.id(), area));
             lastWritten = write;
         }
         var blocks = new TreeMap<NodeId, StatusBlock>();
-        readAndRepair().blocks().forEach((node, stored) -> blocks.put(node, stored.status()));
+        var contents = readAndRepair();
+        contents.blocks().forEach((node, stored) -> blocks.put(node, stored.status()));
         lastCycle = Duration.ofNanos(System.nanoTime() - start);
         totalNanos += lastCycle.toNanos();
         cycles++;
-        return blocks;
+        return new QdiskEvent.DiskRead(blocks, contents.areas());
     }
 
     /**

@@ -12,6 +12,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.qdisk.core.DiskState;
 import org.quorate.qdisk.core.NetworkView;
 import org.quorate.qdisk.core.NodeSet;
+import org.quorate.qdisk.core.RecordArea;
 import org.quorate.qdisk.core.StatusBlock;
 
 /**
@@ -67,8 +68,8 @@ public record StoredBlock(StatusBlock status, Instant written, Duration lastCycl
         return evictions;
     }
 
-    /** The bytes of the block on the disk with this id. */
-    public ByteBuffer encode(long diskId) {
+    /** The bytes of the block with its record area, on the disk with this id. */
+    public ByteBuffer encode(long diskId, RecordArea area) {
         var network = status.network();
         var out = ByteBuffer.allocate(DiskLayout.BLOCK_BYTES).putLong(SIGNATURE).putLong(diskId)
                 .putInt(status.node().number()).putInt(status.state().ordinal())
@@ -78,6 +79,7 @@ public record StoredBlock(StatusBlock status, Instant written, Duration lastCycl
                 .putInt(network.quorum()).putInt(status.granted().bits());
         NODES.forEach(node -> out.putLong(status.evictions().getOrDefault(node, 0L)));
         out.putLong(written.getEpochSecond()).putLong(lastCycle.toNanos()).putLong(averageCycle.toNanos());
+        StoredArea.encode(area, out, diskId, status.node());
         return DiskLayout.seal(out);
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,7 +14,7 @@ import org.quorate.time.Moment;
 
 /** Two cores on one disk. After every second, at most one of them has the votes. */
 class QuorumDiskTest {
-    private final SortedMap<NodeId, StatusBlock> disk = ScriptedNode.emptyDisk();
+    private final ScriptedDisk disk = new ScriptedDisk();
     private ScriptedNode one;
     private ScriptedNode two;
     private Moment now = Moment.START;
@@ -167,17 +166,17 @@ class QuorumDiskTest {
         for (int i = 0; i < 30 && !two.history().contains("Node 1 evicted"); i++) {
             pass(1);
         }
-        var beforeEviction = disk.get(second);
+        var beforeEviction = disk.blocks().get(second);
         pass(1);
         // The write of the eviction is held up on its way to the disk.
-        var eviction = disk.put(second, beforeEviction);
+        var eviction = disk.blocks().put(second, beforeEviction);
         assertThat(eviction.evictions()).isNotEmpty();
         two.faults().add(ScriptedNode.Fault.DISK_HANGS);
         one.faults().clear();
         pass(20);
         assertThat(one.hasVotes()).isTrue();
 
-        disk.put(second, eviction);
+        disk.blocks().put(second, eviction);
         pass(20);
         assertThat(one.hasVotes()).isTrue();
         assertThat(one.history()).containsOnlyOnce("ignoring a late eviction by node 2").doesNotContain("Reboot");
@@ -211,7 +210,7 @@ class QuorumDiskTest {
     @Test
     void membersOnDifferentDisksGetNoVotes() {
         one = new ScriptedNode(1, "", disk);
-        two = new ScriptedNode(2, "", ScriptedNode.emptyDisk());
+        two = new ScriptedNode(2, "", new ScriptedDisk());
         pass(30);
         assertThat(one.history()).contains("Node 2 uses another quorum disk").doesNotContain("master role");
     }

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
@@ -25,7 +24,7 @@ final class ScriptedNode {
     private static final List<NodeId> BOTH = List.of(new NodeId(1), new NodeId(2));
 
     private final QuorumDisk core;
-    private final SortedMap<NodeId, StatusBlock> disk;
+    private final ScriptedDisk disk;
     private final List<QdiskEffect.WakeAt> timers = new ArrayList<>();
     private final Set<Fault> faults = EnumSet.noneOf(Fault.class);
     /** Log lines and actions, each with its second. */
@@ -33,15 +32,17 @@ final class ScriptedNode {
     private final List<QdiskEffect.RunCycle> stalled = new ArrayList<>();
     private Moment now = Moment.START;
     private Moment votesEnd = Moment.START;
+    private CmanReply.Partition partition;
+    private CmanRequest.LeaseDevice lastLease;
 
     /** DISK_HANGS loses the cycle for good; DISK_STALLS completes it when the fault ends. */
-    enum Fault { DISK_FAILS, DISK_HANGS, DISK_STALLS, WRITES_LOST, NO_SCORE, CMAND_HANGS, PAUSED }
+    enum Fault { DISK_FAILS, DISK_HANGS, DISK_STALLS, WRITES_LOST, ONE_COPY_LOST, NO_SCORE, CMAND_HANGS, PAUSED }
 
-    ScriptedNode(int id, String attributes, SortedMap<NodeId, StatusBlock> disk) {
+    ScriptedNode(int id, String attributes, ScriptedDisk disk) {
         this(id, attributes, disk, Moment.START);
     }
 
-    ScriptedNode(int id, String attributes, SortedMap<NodeId, StatusBlock> disk, Moment start) {
+    ScriptedNode(int id, String attributes, ScriptedDisk disk, Moment start) {
         this.disk = disk;
         now = start;
         var random = new Random(id + Moment.START.until(start).toMillis());
@@ -54,8 +55,19 @@ final class ScriptedNode {
     void hears(List<NodeId> reachable) {
         var members = BOTH.stream().map(node -> new Member(node, new NodeName("n" + node), 1, 1, 1,
                 new TreeMap<>(Map.of(CmanRequest.LeaseDevice.GROUP, 1L)), List.of(), 0)).toList();
-        on(new QdiskEvent.PartitionChanged(new CmanReply.Partition(
-                new Epoch(1, members, true, 2, 2, List.of(), List.of(), List.of()), reachable)));
+        partition = new CmanReply.Partition(new Epoch(1, members, true, 2, 2, List.of(), List.of(), List.of()),
+                reachable);
+        on(new QdiskEvent.PartitionChanged(partition));
+    }
+
+    /** Tells it which voting records its cmand wants stored. */
+    void stores(String records) {
+        on(new QdiskEvent.PartitionChanged(new CmanReply.Partition(partition.epoch(), partition.reachable(), records)));
+    }
+
+    /** Completes the cycle that has stalled. */
+    void finishCycle() {
+        cycle(stalled.removeFirst()).ifPresent(this::on);
     }
 
     static ClusterConfig cluster(String attributes) {
@@ -66,16 +78,10 @@ final class ScriptedNode {
                 </cluster>""".formatted(attributes).getBytes(UTF_8)).config().orElseThrow();
     }
 
-    static SortedMap<NodeId, StatusBlock> emptyDisk() {
-        var disk = new TreeMap<NodeId, StatusBlock>();
-        NodeSet.ALL.ids().forEach(node -> disk.put(node, StatusBlock.unused(node)));
-        return disk;
-    }
-
     void advanceTo(Moment moment) {
         now = moment;
         if (!stalled.isEmpty() && !faults.contains(Fault.DISK_STALLS)) {
-            cycle(stalled.removeFirst().write()).ifPresent(this::on);
+            finishCycle();
         }
         var due = timers.stream().filter(timer -> !faults.contains(Fault.PAUSED) && !now.isBefore(timer.when()))
                 .toList();
@@ -89,11 +95,12 @@ final class ScriptedNode {
             switch (effect) {
                 case QdiskEffect.WakeAt timer -> timers.add(timer);
                 case QdiskEffect.RunCycle cycle when faults.contains(Fault.DISK_STALLS) -> stalled.add(cycle);
-                case QdiskEffect.RunCycle(var write) -> cycle(write).ifPresent(answers::add);
+                case QdiskEffect.RunCycle cycle -> cycle(cycle).ifPresent(answers::add);
                 case QdiskEffect.RunHeuristic(var index, _) ->
                     answers.add(new QdiskEvent.HeuristicEnded(index, !faults.contains(Fault.NO_SCORE), "failed"));
                 case QdiskEffect.Lease _ when faults.contains(Fault.CMAND_HANGS) -> { }
                 case QdiskEffect.Lease(var number, var lease) -> {
+                    lastLease = lease;
                     votesEnd = lease.granted().isEmpty() ? now : new Moment(lease.untilNanos());
                     answers.add(new QdiskEvent.LeaseAccepted(number));
                 }
@@ -105,15 +112,25 @@ final class ScriptedNode {
         answers.forEach(this::on);
     }
 
-    private Optional<QdiskEvent> cycle(Optional<StatusBlock> write) {
+    private Optional<QdiskEvent> cycle(QdiskEffect.RunCycle cycle) {
         if (faults.contains(Fault.DISK_HANGS)) {
             return Optional.empty();
         }
         if (faults.contains(Fault.DISK_FAILS)) {
             return Optional.of(new QdiskEvent.DiskFailed("I/O error"));
         }
-        write.filter(_ -> !faults.contains(Fault.WRITES_LOST)).ifPresent(block -> disk.put(block.node(), block));
-        return Optional.of(new QdiskEvent.DiskRead(new TreeMap<>(disk)));
+        cycle.write().filter(_ -> !faults.contains(Fault.WRITES_LOST)).ifPresent(block -> {
+            var before = disk.areas().get(block.node());
+            disk.write(block, cycle.area());
+            if (faults.contains(Fault.ONE_COPY_LOST)) {
+                disk.areas().put(block.node(), List.of(cycle.area(), before.getLast()));
+            }
+        });
+        return Optional.of(disk.read());
+    }
+
+    CmanRequest.LeaseDevice lease() {
+        return lastLease;
     }
 
     Set<Fault> faults() {

@@ -20,6 +20,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.qdisk.core.DiskState;
 import org.quorate.qdisk.core.NetworkView;
 import org.quorate.qdisk.core.NodeSet;
+import org.quorate.qdisk.core.RecordArea;
 import org.quorate.qdisk.core.StatusBlock;
 import org.quorate.system.Paths;
 import org.quorate.time.Moment;
@@ -129,8 +130,8 @@ class DiskReopeningTest {
             var block = new StatusBlock(new NodeId(1), 7, ++counter, Duration.ofSeconds(4), DiskState.RUNNING, false, 1,
                     1, NetworkView.NONE, NodeSet.EMPTY, new TreeMap<>());
             try {
-                works = reopening.cycle(Optional.of(block), Moment.START.plus(Duration.ofSeconds(counter)))
-                        .containsValue(block);
+                works = reopening.cycle(Optional.of(block), RecordArea.EMPTY,
+                        Moment.START.plus(Duration.ofSeconds(counter))).blocks().containsValue(block);
             } catch (IOException failed) {
                 works = false;
             }

@@ -12,9 +12,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +29,8 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.qdisk.core.DiskState;
 import org.quorate.qdisk.core.NetworkView;
 import org.quorate.qdisk.core.NodeSet;
+import org.quorate.qdisk.core.PackedText;
+import org.quorate.qdisk.core.RecordArea;
 import org.quorate.qdisk.core.StatusBlock;
 
 class SharedDiskTest {
@@ -32,6 +38,7 @@ class SharedDiskTest {
     private static final StatusBlock BLOCK = new StatusBlock(NODE, -7, 9, Duration.ofSeconds(4), DiskState.MASTER, true,
             2, 3, new NetworkView(11, new NodeSet(5), new NodeSet(7), 6), new NodeSet(13),
             new TreeMap<>(Map.of(new NodeId(2), 21L)));
+    private static final RecordArea AREA = new RecordArea(-3, 5, List.of(8L, -9L), PackedText.of("a").orElseThrow());
 
     private Path file;
 
@@ -45,11 +52,13 @@ class SharedDiskTest {
     @CsvSource({"0, 0", "1, 0", "0, 16", "1, 16"})
     void eachCopyStandsInForTheOtherAndIsRepaired(int copy, int block) throws IOException {
         try (var disk = SharedDisk.open(file, "c")) {
-            disk.cycle(Optional.of(BLOCK));
+            disk.cycle(Optional.of(BLOCK), AREA);
             overwrite(DiskLayout.offset(copy, block), new byte[DiskLayout.BLOCK_BYTES]);
-            assertThat(disk.cycle(Optional.empty())).hasSize(16).containsEntry(NODE, BLOCK);
+            var read = disk.cycle(Optional.empty(), RecordArea.EMPTY);
+            assertThat(read.blocks()).hasSize(16).containsEntry(NODE, BLOCK);
+            assertThat(read.areas().get(NODE)).containsOnly(AREA).hasSize(block == 0 ? 2 : 1);
 
-            disk.cycle(Optional.of(BLOCK));
+            disk.cycle(Optional.of(BLOCK), AREA);
             var bytes = ByteBuffer.wrap(Files.readAllBytes(file));
             assertThat(bytes.slice(0, DiskLayout.COPY_BYTES))
                     .isEqualTo(bytes.slice(DiskLayout.COPY_DISTANCE, DiskLayout.COPY_BYTES));
@@ -58,7 +67,7 @@ class SharedDiskTest {
 
     @Test
     void aBlockIsInvalidWithAnyByteChangedOrInAnotherPlace() {
-        var bytes = StoredBlock.of(BLOCK).encode(1);
+        var bytes = StoredBlock.of(BLOCK).encode(1, AREA);
         for (int at = 0; at < DiskLayout.BLOCK_BYTES; at++) {
             bytes.array()[at]++;
             assertThat(StoredBlock.decode(bytes, 1, NODE)).isEmpty();
@@ -67,6 +76,61 @@ class SharedDiskTest {
         assertThat(StoredBlock.decode(bytes, 1, NODE)).contains(StoredBlock.of(BLOCK));
         assertThat(StoredBlock.decode(bytes, 2, NODE)).isEmpty();
         assertThat(StoredBlock.decode(bytes, 1, new NodeId(1))).isEmpty();
+    }
+
+    @Test
+    void aRecordAreaHasAChecksumOfItsOwnAndRoomForTheLongestText() {
+        var full = new RecordArea(1, 2, Collections.nCopies(16, 3L),
+                PackedText.read(ByteBuffer.allocate(PackedText.MAX_BYTES), PackedText.MAX_BYTES));
+        var bytes = StoredBlock.of(BLOCK).encode(1, full);
+        for (int at = 0; at < DiskLayout.BLOCK_BYTES; at++) {
+            bytes.array()[at]--;
+            assertThat(StoredArea.decode(bytes, 1, NODE)).isEqualTo(at < 512 ? Optional.of(full) : Optional.empty());
+            bytes.array()[at]++;
+        }
+        assertThat(StoredArea.decode(bytes, 2, NODE)).isEmpty();
+        assertThat(StoredArea.decode(bytes, 1, new NodeId(1))).isEmpty();
+        assertThat(StoredArea.decode(ByteBuffer.allocate(DiskLayout.BLOCK_BYTES), 1, NODE)).isEmpty();
+    }
+
+    @Test
+    void opensADiskOfRelease020AndWritesBlocksThatItCanRead() throws IOException {
+        var header = ByteBuffer.allocate(4096).put("QUORATEH".getBytes(UTF_8)).putInt(0xEB7A62C2).putInt(1).putLong(1)
+                .putLong(0).putInt(512).put(36, (byte) 'q').put(292, (byte) 'c');
+        for (int copy : List.of(0, 512 * 1024)) {
+            overwrite(copy, sealedBy020(header));
+            for (int node = 1; node <= 16; node++) {
+                overwrite(copy + node * 4096L, sealedBy020(node == 16 ? blockOf020() : unusedBlockOf020(node)));
+            }
+        }
+        try (var disk = SharedDisk.open(file, "c")) {
+            var read = disk.cycle(Optional.empty(), RecordArea.EMPTY);
+            assertThat(read.blocks()).hasSize(16).containsEntry(NODE, BLOCK);
+            assertThat(read.areas().remove(NODE)).containsExactly(RecordArea.lost(-7), RecordArea.lost(-7));
+            assertThat(read.areas().values()).hasSize(15).containsOnly(List.of(RecordArea.EMPTY, RecordArea.EMPTY));
+            disk.cycle(Optional.of(BLOCK), AREA);
+        }
+        var image = Files.readAllBytes(file);
+        var written = Arrays.copyOfRange(image, 16 * 4096, 17 * 4096);
+        assertThat(image).startsWith(header.array());
+        assertThat(written).startsWith(Arrays.copyOf(blockOf020().array(), 208))
+                .isEqualTo(sealedBy020(ByteBuffer.wrap(written.clone())));
+    }
+
+    private static ByteBuffer unusedBlockOf020(int node) {
+        return ByteBuffer.allocate(4096).put("QUORATES".getBytes(UTF_8)).putLong(1).putInt(node);
+    }
+
+    private static ByteBuffer blockOf020() {
+        return unusedBlockOf020(16).putInt(4).putLong(-7).putLong(9).putInt(4).putInt(1).putInt(2).putInt(3).putLong(11)
+                .putInt(5).putInt(7).putInt(6).putInt(13).putLong(0).putLong(21);
+    }
+
+    private static byte[] sealedBy020(ByteBuffer block) {
+        var crc = new CRC32C();
+        crc.update(block.array(), 0, 508);
+        crc.update(block.array(), 512, 4096 - 512);
+        return block.putInt(508, (int) crc.getValue()).array();
     }
 
     @ParameterizedTest
@@ -79,7 +143,7 @@ class SharedDiskTest {
                 default -> overwrite(0, new byte[DiskLayout.COPY_BYTES]);
             }
             var before = Files.readAllBytes(file);
-            assertThatThrownBy(() -> disk.cycle(Optional.of(BLOCK))).hasMessageContaining("has been overwritten");
+            assertThatThrownBy(() -> disk.cycle(Optional.of(BLOCK), AREA)).hasMessageContaining("has been overwritten");
             assertThat(file).hasBinaryContent(before);
         }
     }

@@ -58,9 +58,9 @@ final class Qdiskd {
 
     private void carryOut(QdiskEffect effect) {
         switch (effect) {
-            case QdiskEffect.RunCycle(var write) -> {
+            case QdiskEffect.RunCycle(var write, var area) -> {
                 write.ifPresent(block -> incarnation = block.incarnation());
-                node.site().disk().orElseThrow().cycle(process, write, this::on);
+                node.site().disk().orElseThrow().cycle(process, write, area, this::on);
             }
             case QdiskEffect.RunHeuristic(var index, _) -> process.at(node.now().plus(HEURISTIC_TIME), () ->
                     on(new QdiskEvent.HeuristicEnded(index, !node.failingHeuristics().contains(index), "fault")));

@@ -12,8 +12,10 @@ import java.util.function.Consumer;
 import org.quorate.api.cman.NodeId;
 import org.quorate.qdisk.core.NodeSet;
 import org.quorate.qdisk.core.QdiskEvent;
+import org.quorate.qdisk.core.RecordArea;
 import org.quorate.qdisk.core.StatusBlock;
 import org.quorate.qdisk.disk.DiskLayout;
+import org.quorate.qdisk.disk.StoredArea;
 import org.quorate.qdisk.disk.StoredBlock;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.World;
@@ -28,8 +30,9 @@ public final class SimulatedDisk {
     private static final long DISK_ID = 1;
     /** A stale read goes back by up to so many writes of a block; qdiskd tolerates fewer than master_wait. */
     private static final int STALE_WRITES = 2;
-    /** A torn write stops within the part of a block that holds data. */
+    /** A torn write stops within the data of the status part, or within a record area that it changes. */
     private static final int TORN_WITHIN_BYTES = 256;
+    private static final int IN_AREA_PERMILLE = 500;
     private static final int AFFECTED_PERMILLE = 400;
     private static final Duration FAST = Duration.ofMillis(3);
     private static final Duration SLOW = Duration.ofMillis(1500);
@@ -50,13 +53,14 @@ public final class SimulatedDisk {
     private record PathDefect(NodeId node, Defect defect) {}
 
     /** The bytes of a block, and what the real decoder makes of them. */
-    private record Content(ByteBuffer bytes, Optional<StatusBlock> block) {
+    private record Content(ByteBuffer bytes, Optional<StatusBlock> block, Optional<RecordArea> area) {
         static Content of(NodeId node, ByteBuffer bytes) {
-            return new Content(bytes, StoredBlock.newest(List.of(bytes), DISK_ID, node).map(StoredBlock::status));
+            return new Content(bytes, StoredBlock.newest(List.of(bytes), DISK_ID, node).map(StoredBlock::status),
+                    StoredArea.decode(bytes, DISK_ID, node));
         }
 
-        static Content of(StatusBlock block) {
-            return of(block.node(), StoredBlock.of(block).encode(DISK_ID));
+        static Content of(StatusBlock block, RecordArea area) {
+            return of(block.node(), StoredBlock.of(block).encode(DISK_ID, area));
         }
     }
 
@@ -67,8 +71,8 @@ public final class SimulatedDisk {
         for (int copy = 0; copy < DiskLayout.COPIES; copy++) {
             copies.add(new TreeMap<>());
             for (var node : NodeSet.ALL.ids()) {
-                copies.getLast().put(node,
-                        new ArrayList<>(Collections.nCopies(1 + STALE_WRITES, Content.of(StatusBlock.unused(node)))));
+                var unused = Content.of(StatusBlock.unused(node), RecordArea.EMPTY);
+                copies.getLast().put(node, new ArrayList<>(Collections.nCopies(1 + STALE_WRITES, unused)));
             }
         }
     }
@@ -81,24 +85,34 @@ public final class SimulatedDisk {
     }
 
     /** Carries out a cycle. A write that is under way still arrives after its process has ended. */
-    public void cycle(SimulatedProcess process, Optional<StatusBlock> write, Consumer<QdiskEvent> ended) {
-        var cycle = new Cycle(process, ended);
-        write.ifPresentOrElse(block -> cycle.write(0, Content.of(block)), () -> cycle.read(0));
+    public void cycle(SimulatedProcess process, Optional<StatusBlock> write, RecordArea area,
+            Consumer<QdiskEvent> ended) {
+        var cycle = new Cycle(process, write.isEmpty(), ended);
+        write.ifPresentOrElse(block -> cycle.write(0, Content.of(block, area)), () -> cycle.read(0));
     }
 
     private Content torn(NodeId node, Content newer, Content older) {
         var bytes = ByteBuffer.wrap(older.bytes().array().clone());
-        return Content.of(node, bytes.put(0, newer.bytes(), 0, chance.between(1, TORN_WITHIN_BYTES)));
+        int end = DiskLayout.BLOCK_BYTES;
+        boolean inArea = !newer.area().equals(older.area()) && chance.permille(IN_AREA_PERMILLE);
+        while (inArea && end > StoredArea.OFFSET + 1 && newer.bytes().get(end - 1) == bytes.get(end - 1)) {
+            end--;
+        }
+        int length = inArea ? chance.between(StoredArea.OFFSET, end) : chance.between(1, TORN_WITHIN_BYTES);
+        return Content.of(node, bytes.put(0, newer.bytes(), 0, length));
     }
 
     private final class Cycle {
         private final SimulatedProcess process;
         private final NodeId node;
+        private final boolean first;
         private final Consumer<QdiskEvent> ended;
         private final SortedMap<NodeId, StatusBlock> blocks = new TreeMap<>();
+        private final SortedMap<NodeId, List<RecordArea>> areas = new TreeMap<>();
 
-        Cycle(SimulatedProcess process, Consumer<QdiskEvent> ended) {
+        Cycle(SimulatedProcess process, boolean first, Consumer<QdiskEvent> ended) {
             this.process = process;
+            this.first = first;
             this.ended = ended;
             node = process.machine().id();
         }
@@ -124,15 +138,24 @@ public final class SimulatedDisk {
         void read(int copy) {
             whenServed(Defect.HANGING_READS, () -> {
                 if (!has(Defect.FAILING_READS)) {
-                    copies.get(copy).forEach((owner, history) -> asRead(owner, history).block().ifPresent(block ->
-                            blocks.merge(owner, block, (one, other) -> one.counter() < other.counter() ? other : one)));
+                    copies.get(copy).forEach((owner, history) -> collect(owner, asRead(owner, history)));
                 }
-                then(copy + 1 < DiskLayout.COPIES ? () -> read(copy + 1) : () -> ended.accept(
-                        blocks.isEmpty() ? new QdiskEvent.DiskFailed("read error") : new QdiskEvent.DiskRead(blocks)));
+                then(copy + 1 < DiskLayout.COPIES ? () -> read(copy + 1) : () -> ended.accept(blocks.isEmpty()
+                        ? new QdiskEvent.DiskFailed("read error") : new QdiskEvent.DiskRead(blocks, areas)));
             });
         }
 
+        private void collect(NodeId owner, Content content) {
+            content.block().ifPresent(block ->
+                    blocks.merge(owner, block, (one, other) -> one.counter() < other.counter() ? other : one));
+            content.area().ifPresent(area -> areas.computeIfAbsent(owner, _ -> new ArrayList<>()).add(area));
+        }
+
         private Content asRead(NodeId owner, List<Content> history) {
+            // The storage must show a restarted qdiskd the text that its node has written and read back.
+            if (first && owner.equals(node) && !history.getFirst().area().equals(history.getLast().area())) {
+                return history.getFirst();
+            }
             if (sometimes(Defect.TORN_READS)) {
                 return torn(owner, history.get(0), history.get(1));
             }
