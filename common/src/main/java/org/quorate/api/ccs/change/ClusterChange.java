@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
 
 /**
@@ -20,7 +21,7 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next) 
 
     /** What it does to the quorum. */
     public QuorumOutlook quorum() {
-        return QuorumOutlook.of(epoch, next);
+        return QuorumOutlook.of(epoch, now, next);
     }
 
     /** Why it must not come into force unless somebody insists, a line each. */
@@ -38,15 +39,27 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next) 
                         + "fencing");
             }
         });
+        absentPeers().forEach(name -> dangers.add(name + " is absent and could take over by its old two_node file, "
+                + "which this update outdates; start it first, or force the update if it will never start with that "
+                + "file again"));
         var quorum = quorum();
         if (quorum.dissolves()) {
-            dangers.add("the cluster would lose its quorum and stop all services: " + quorum.presentThen()
-                    + " votes present, " + quorum.neededThen() + " needed, absent: "
-                    + String.join(", ", quorum.absent()) + "; start an absent node first. To undo a forced update, run"
-                    + " 'cman_tool expected -e " + quorum.presentThen() + "' and then 'ccs_tool rollback "
-                    + now.version() + "'");
+            dangers.add("the members would have no majority of the new votes: " + quorum.presentThen()
+                    + " votes present, " + quorum.neededThen() + " needed; " + (quorum.absent().isEmpty()
+                            ? "check expected_votes and the quorum disk"
+                            : "start " + String.join(" or ", quorum.absent()) + " first")
+                    + ". After a forced update, the old votes stay until the members have that majority");
         }
         return List.copyOf(dangers);
+    }
+
+    /** The nodes that would miss an update that adds a node to a two-node cluster, or ends two-node mode. */
+    private List<String> absentPeers() {
+        if (!now.cman().twoNode() || next.cman().twoNode() && now.nodeNames().containsAll(next.nodeNames())) {
+            return List.of();
+        }
+        var members = epoch.names().stream().map(NodeName::name).toList();
+        return now.nodeNames().stream().filter(name -> !members.contains(name)).toList();
     }
 
     private Optional<String> identity(NodeId id, String name, String state, String remedy) {

@@ -9,7 +9,7 @@ import org.quorate.config.NodeConfig;
 import org.quorate.config.QuorumDiskConfig;
 
 /**
- * The quorum now and with another cluster.conf, as cmand counts it.
+ * The quorum now and with another cluster.conf, estimated by cmand's rules for the next votes.
  *
  * @param present     votes now
  * @param needed      votes now
@@ -22,37 +22,52 @@ public record QuorumOutlook(int present, int needed, int presentThen, int needed
         absent = List.copyOf(absent);
     }
 
-    static QuorumOutlook of(Epoch epoch, ClusterConfig next) {
-        int ofMembers = epoch.members().stream().mapToInt(Member::votes).sum();
-        int device = epoch.votes() > ofMembers ? QuorumDiskConfig.of(next).map(QuorumDiskConfig::votes).orElse(0) : 0;
-        int then = device + epoch.members().stream().mapToInt(member -> next.node(member.name().name())
-                .map(NodeConfig::votes).orElse(member.votes())).sum();
+    static QuorumOutlook of(Epoch epoch, ClusterConfig now, ClusterConfig next) {
         var names = epoch.members().stream().map(member -> member.name().name()).toList();
-        return new QuorumOutlook(epoch.votes(), epoch.quorum(), then, needed(next.cman().expectedVotes(), then,
-                epoch.quorum(), next.cman().twoNode(), epoch.members().size()),
+        boolean diskPresent = epoch.votes() > epoch.members().stream().mapToInt(Member::votes).sum();
+        int then = (diskPresent ? diskVotes(next) : 0) + epoch.members().stream().mapToInt(member ->
+                next.node(member.name().name()).map(NodeConfig::votes).orElse(member.votes())).sum();
+        int missing = missingThen(epoch, now, next, names, diskPresent);
+        if (next.cman().lastNodeStanding() && names.size() > 2 && (then + missing) % 2 == 0) {
+            // The lowest id gets one more vote.
+            then++;
+        }
+        int needed = next.cman().twoNode() && names.size() <= 2 ? 1 : (then + missing) / 2 + 1;
+        return new QuorumOutlook(epoch.votes(), epoch.quorum(), then, needed,
                 next.nodes().stream().map(NodeConfig::name).filter(name -> !names.contains(name)).toList());
     }
 
     /**
-     * More than half of what is expected or present. Members that are quorate and lose nobody go on with half of it
-     * when
-     * more is expected than before, but with no less than they needed.
-     *
-     * @param expected votes by the other cluster.conf
-     * @param present  votes then
-     * @param before   the quorum now
+     * The votes that will count and not be present. Added nodes have none until they join, and votes that were taken
+     * away stay away. An epoch does not say whose those are, so this takes the most that its quorum allows.
      */
-    static int needed(int expected, int present, int before, boolean twoNode, int members) {
-        if (twoNode && members <= 2) {
-            return 1;
+    private static int missingThen(Epoch epoch, ClusterConfig now, ClusterConfig next, List<String> members,
+            boolean diskPresent) {
+        int missingNow = Math.max(0, 2 * epoch.quorum() - 1 - epoch.votes());
+        int diskThen = diskPresent ? 0 : diskVotes(next);
+        int configured = diskThen + spareVotes(next);
+        int raised = Math.max(0, diskThen - diskVotes(now)) + Math.max(0, spareVotes(next) - spareVotes(now));
+        for (var node : now.nodes()) {
+            if (!members.contains(node.name()) && missingNow > 0) {
+                int votes = next.node(node.name()).map(NodeConfig::votes).orElse(0);
+                configured += votes;
+                raised += Math.max(0, votes - node.votes());
+            }
         }
-        int half = (present + 2) / 2;
-        int most = Math.max((expected + 2) / 2, half);
-        int enough = Math.max(before, Math.max((expected + 1) / 2, half));
-        return present < most && present >= enough ? enough : most;
+        return Math.min(configured, missingNow + raised);
     }
 
-    /** Whether the members would lose their quorum by the change alone. */
+    private static int diskVotes(ClusterConfig config) {
+        return QuorumDiskConfig.of(config).map(QuorumDiskConfig::votes).orElse(0);
+    }
+
+    /** The expected votes that nobody has. */
+    private static int spareVotes(ClusterConfig config) {
+        return Math.max(0, config.cman().expectedVotes() - diskVotes(config)
+                - config.nodes().stream().mapToInt(NodeConfig::votes).sum());
+    }
+
+    /** Whether the new votes would dissolve the quorum. cmand then keeps the old ones until they no longer would. */
     public boolean dissolves() {
         return present >= needed && presentThen < neededThen;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,22 +19,82 @@ import org.quorate.config.ClusterConfig;
 
 /** The effect of a new cluster.conf on a running cluster. */
 class ClusterChangeTest {
-    @ParameterizedTest(name = "{6}")
+    /** A file is the votes of n1, n2 and so on, followed by its options; the members are the first nodes. */
+    @ParameterizedTest(name = "{7}")
     @CsvSource(delimiter = '|', textBlock = """
-        # expected | present | needed before | two_node | members | needed | because
-          3        | 3       | 2             | false    | 3       | 2      | two of three are more than half
-          4        | 2       | 2             | false    | 2       | 2      | a fourth while the third is off: half go on
-          5        | 2       | 2             | false    | 2       | 3      | two more while one is off: less than half
-          4        | 4       | 2             | false    | 4       | 3      | all are there
-          2        | 2       | 2             | false    | 2       | 2      | both of two
-          1        | 2       | 2             | true     | 2       | 1      | each of two
-          1        | 3       | 2             | true     | 3       | 2      | two_node says nothing of three
-          5        | 3       | 3             | false    | 3       | 3      | three of five
-          7        | 3       | 3             | false    | 3       | 4      | three of seven
+        # now       | members | votes | quorum | next            | then | needed | because
+        111         | 3       | 3     | 2      | 111             | 3    | 2      | nothing changes
+        111         | 2       | 2     | 2      | 11111           | 2    | 2      | added nodes have no votes yet
+        111         | 2       | 2     | 2      | 11111 expect=5  | 2    | 2      | nor if expected_votes counts them
+        1111        | 3       | 3     | 3      | 111             | 3    | 2      | a removed node's vote goes
+        111         | 2       | 2     | 2      | 113             | 2    | 3      | an absent node gets more votes
+        111         | 2       | 2     | 2      | 311             | 4    | 3      | a member gets more votes
+        11111       | 2       | 2     | 2      | 11111           | 2    | 2      | votes that were taken stay away
+        111         | 1       | 1     | 1      | 115             | 1    | 1      | even if the file raises them
+        111         | 3       | 3     | 2      | 111 expect=5    | 3    | 3      | votes that nobody has
+        11 expect=3 | 1       | 1     | 1      | 11 expect=3     | 1    | 1      | unless they were taken away
+        111         | 2       | 2     | 2      | 111 disk=2      | 2    | 3      | a new disk is not present yet
+        111 disk=2  | 1       | 3     | 3      | 111 disk=3      | 4    | 4      | a present disk gets more votes
+        111 disk=2  | 2       | 2     | 2      | 111 disk=2      | 2    | 2      | a lost disk whose votes were taken
+        111         | 2       | 2     | 2      | 11 two_node     | 2    | 1      | each of two
+        11 two_node | 2       | 2     | 1      | 111             | 2    | 2      | the end of two_node
+        1111        | 4       | 4     | 3      | 1111 last       | 5    | 3      | the lowest id breaks a tie
         """)
-    void quorumIsAsCmandCountsIt(int expected, int present, int before, boolean twoNode, int members, int needed,
+    void estimatesTheNextVotes(String now, int members, int votes, int quorum, String next, int then, int needed,
             String because) {
-        assertThat(QuorumOutlook.needed(expected, present, before, twoNode, members)).as(because).isEqualTo(needed);
+        var outlook = new ClusterChange(first(members, votes, quorum), votes(now), votes(next)).quorum();
+        assertThat(List.of(outlook.presentThen(), outlook.neededThen())).as(because).containsExactly(then, needed);
+    }
+
+    @ParameterizedTest(name = "{3}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # members | next        | refused | because
+          1       | 111         | true    | the absent node would not know the new one
+          1       | 11          | true    | the absent node would still take over alone
+          1       | 11 two_node | false   | two_node stays
+          2       | 111         | false   | both nodes get the file
+        """)
+    void twoNodeEndsOnlyWithBothNodes(int members, String next, boolean refused, String because) {
+        var dangers = new ClusterChange(first(members, members, 1), votes("11 two_node"), votes(next)).dangers();
+        assertThat(dangers).as(because).hasSize(refused ? 1 : 0)
+                .allMatch(line -> line.startsWith("n2 is absent and could take over by its old two_node file"));
+    }
+
+    @Test
+    void aNewNodeReplacesOneOfTwoOnlyByForce() {
+        var two = votes("11 two_node");
+        var replaced = read(text("11 two_node").replace("n2", "n3"));
+        assertThat(new ClusterChange(first(1, 1, 1), two, replaced).dangers()).singleElement().asString()
+                .startsWith("n2 is absent");
+    }
+
+    private static ClusterConfig votes(String file) {
+        return read(text(file));
+    }
+
+    private static String text(String file) {
+        var words = file.split(" ");
+        var text = new StringBuilder("<cluster name='a' config_version='1'><clusternodes>");
+        for (int id = 1; id <= words[0].length(); id++) {
+            text.append("<clusternode name='n%d' nodeid='%d' votes='%c'/>".formatted(id, id, words[0].charAt(id - 1)));
+        }
+        var option = (words.length > 1 ? words[1] : "").split("=");
+        return text + "</clusternodes>" + switch (option[0]) {
+            case "expect" -> "<cman expected_votes='" + option[1] + "'/>";
+            case "disk" -> "<quorumd label='q' votes='" + option[1] + "'/>";
+            case "two_node" -> "<cman two_node='1' expected_votes='1'/>";
+            case "last" -> "<cman last_node_standing='1'/>";
+            default -> "";
+        } + "</cluster>";
+    }
+
+    private static ClusterConfig read(String text) {
+        return ClusterConfig.read(text.getBytes(StandardCharsets.UTF_8)).config().orElseThrow();
+    }
+
+    private static Epoch first(int members, int votes, int quorum) {
+        return new Epoch(5, epoch(List.of(), IntStream.rangeClosed(1, members).toArray()).members(), true, quorum,
+                votes, List.of(), List.of(), List.of());
     }
 
     private static ClusterConfig file(int version, String... nodes) {
@@ -45,7 +106,7 @@ class ClusterChangeTest {
                     .append("'><fence><method name='1'><device name='d'/></method></fence></clusternode>");
         }
         text.append("</clusternodes><fencedevices><fencedevice name='d' agent='fence_x'/></fencedevices></cluster>");
-        return ClusterConfig.read(text.toString().getBytes(StandardCharsets.UTF_8)).config().orElseThrow();
+        return read(text.toString());
     }
 
     private static Epoch epoch(List<Victim> victims, int... members) {
@@ -64,6 +125,7 @@ class ClusterChangeTest {
         assertThat(dangers(epoch(List.of(), 1, 2), "n1=1", "n2=2")).isEmpty();
         assertThat(dangers(epoch(List.of(), 1, 2, 3), "n1=1", "n2=2", "n3=3", "n4=4")).isEmpty();
         assertThat(dangers(epoch(List.of(), 1, 2), "n1=1", "n2=2", "n4=3")).isEmpty();
+        assertThat(dangers(epoch(List.of(), 1, 2), "n1=1", "n2=2", "n3=3", "n4=4", "n5=5")).isEmpty();
     }
 
     @Test
@@ -84,10 +146,10 @@ class ClusterChangeTest {
     }
 
     @Test
-    void explainsHowToUndoALossOfQuorum() {
-        assertThat(dangers(epoch(List.of(), 1, 2), "n1=1", "n2=2", "n3=3", "n4=4", "n5=5")).singleElement().asString()
-                .contains("2 votes present, 3 needed, absent: n3, n4, n5", "'cman_tool expected -e 2'",
-                        "'ccs_tool rollback 1'");
+    void refusesVotesOfWhichTheMembersLackAMajority() {
+        assertThat(new ClusterChange(first(2, 2, 2), votes("111"), votes("113")).dangers()).containsExactly(
+                "the members would have no majority of the new votes: 2 votes present, 3 needed; start n3 first. After"
+                        + " a forced update, the old votes stay until the members have that majority");
     }
 
     @Test
