@@ -57,7 +57,7 @@ public final class CmanTool {
               -w, -t           wait until it has left
             kill               -n <name> [-n <name>...]
             expected           -e <votes>
-                               set the expected votes; to regain quorum this way, the absent nodes must be off
+                               set the expected votes; regaining quorum this way switches off all absent nodes
             votes              -v <votes> [-n <name>]
             wait               [-q] [-t <seconds>]
             status             print the state of the cluster

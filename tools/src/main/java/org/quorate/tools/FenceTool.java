@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.NodeId;
 import org.quorate.api.fence.FenceClient;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.cli.CommandLine;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Program;
+import org.quorate.tools.cman.TakeoverWait;
 import org.quorate.tools.fence.Cman;
 import org.quorate.tools.fence.Polling;
 import org.quorate.wire.RefusedException;
@@ -84,12 +87,14 @@ public final class FenceTool {
             return fail("can't connect to cman");
         }
         try (var cman = Cman.connect(paths, "fence_tool")) {
-            if (line.has('Q') && !cman.status().present().quorate()) {
+            if (line.has('Q') && !needsNoQuorumWait(cman.status())) {
                 return fail("cluster is not quorate");
             }
-            if (!patience.until(line.number('q', 0), () -> !line.has('q') || cman.status().present().quorate(),
+            if (!patience.until(line.number('q', 0), () -> !line.has('q') || needsNoQuorumWait(cman.status()),
                     () -> fail("delaying for quorum"))) {
                 fail("continuing without quorum");
+            } else if (line.has('Q') || line.has('q')) {
+                skipsQuorum(cman.status()).ifPresent(this::fail);
             }
             if (!patience.until(line.number('m', 0), () -> !line.has('m') || allAreMembers(cman),
                     () -> fail("delaying for members"))) {
@@ -108,6 +113,14 @@ public final class FenceTool {
         } catch (IOException missing) {
             return fail("fenced not running, no lockfile");
         }
+    }
+
+    private static boolean needsNoQuorumWait(CmanReply.Status status) {
+        return status.present().quorate() || skipsQuorum(status).isPresent();
+    }
+
+    private static Optional<String> skipsQuorum(CmanReply.Status status) {
+        return TakeoverWait.skipsQuorum(status.present(), new NodeId(status.nodeId()));
     }
 
     private boolean isCmanThere() {
@@ -132,8 +145,19 @@ public final class FenceTool {
         return limit == 0 ? -1 : limit;
     }
 
-    private static boolean isJoined(FenceClient fenced) throws IOException {
-        return domain(fenced).filter(d -> !List.of("quorum", "messages").contains(d.waitState())).isPresent();
+    /** A domain that waits to take over is complete without quorum: a boot must not stall until the fencing. */
+    private boolean isJoined(FenceClient fenced) throws IOException {
+        return domain(fenced).map(FenceReply.Domain::waitState)
+                .filter(state -> state.equals("quorum") ? waitsToTakeOver() : !state.equals("messages")).isPresent();
+    }
+
+    private boolean waitsToTakeOver() {
+        try (var cman = Cman.connect(paths, "fence_tool")) {
+            return TakeoverWait.isOn(cman.status().present());
+        } catch (IOException gone) {
+            // The line about the wait reports that.
+            return false;
+        }
     }
 
     private static Optional<FenceReply.Domain> domain(FenceClient fenced) throws IOException {
@@ -174,12 +198,18 @@ public final class FenceTool {
     /** What fencing waits for, beside the lines that scripts read. */
     private void explain(FenceReply.Domain domain) {
         try (var cman = Cman.connect(paths, "fence_tool")) {
-            if (domain.waitState().equals("quorum")) {
+            var epoch = cman.status().present();
+            if (!epoch.quorate()) {
                 err.println("fence_tool:" + lacking());
-            } else if (domain.victims() > 0) {
-                var names = cman.status().present().victims().stream().map(victim -> victim.name().name()).toList();
+            }
+            var names = TakeoverWait.unfenced(epoch);
+            if (epoch.mayFence() && !names.isEmpty()) {
                 err.println("fence_tool: to be fenced: " + String.join(", ", names) + "; fenced.log on node "
                         + domain.master() + " shows the progress");
+            }
+            if (TakeoverWait.isOn(epoch)) {
+                err.println("fence_tool: to end the wait, run fence_ack_manual for each that you are sure is off, or "
+                        + TakeoverWait.override(epoch));
             }
         } catch (IOException gone) {
             // The domain was shown; whoever asks cmand is told why it does not answer.

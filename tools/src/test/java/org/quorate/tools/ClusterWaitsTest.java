@@ -13,6 +13,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Takeover;
 import org.quorate.api.cman.Victim;
 import org.quorate.tools.cman.ClusterWaits;
 
@@ -39,5 +40,28 @@ class ClusterWaitsTest {
                 List.of(), List.of(), epoch, quorate ? "" : "1 more vote");
         assertThat(ClusterWaits.of(status, manager).stream().map(wait -> wait.split("[,;]")[0])
                 .collect(Collectors.joining("+"))).as(because).isEqualTo(reasons);
+    }
+
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # kind  | group | reasons                        | override | because
+        WAITING | fence | fencing of n3                  | true     | n2 is off already
+        WAITING | dlm   | the fence domain+fencing of n3 | true     | nobody would fence n3
+        STARTUP | fence | fencing of n3                  | false    | the members are quorate already
+        """)
+    void namesTheVictimsOfATakeoverThatAreNotOff(Takeover.Kind kind, String group, String reasons, boolean override,
+            String because) {
+        var self = new Member(new NodeId(1), new NodeName("n1"), 1, 1, 1, new TreeMap<>(Map.of(group, 1L)), List.of(),
+                0);
+        var victims = List.of(new Victim(new NodeId(2), new NodeName("n2"), 12),
+                new Victim(new NodeId(3), new NodeName("n3"), 12));
+        var epoch = new Epoch(12, List.of(self), kind != Takeover.Kind.WAITING, 2, 0, List.of(), List.of(), victims,
+                List.of(), new Takeover(kind, false, List.of(new NodeId(2))));
+        var waits = ClusterWaits.of(new CmanReply.Status("Cluster-Member", 6, "c", 1, 12, 1, -1, 1, List.of(), 1,
+                List.of(), "n1", 1, List.of(), List.of(), epoch), false);
+        assertThat(waits.stream().map(wait -> wait.split("[,;]")[0]).collect(Collectors.joining("+"))).as(because)
+                .isEqualTo(reasons);
+        assertThat(waits.getLast()).contains("fence_ack_manual n3");
+        assertThat(waits.getLast().contains("cman_tool expected -e 1")).isEqualTo(override);
     }
 }

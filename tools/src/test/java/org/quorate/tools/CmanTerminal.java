@@ -24,6 +24,8 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Takeover;
+import org.quorate.api.cman.Victim;
 import org.quorate.system.Paths;
 import org.quorate.wire.Hello;
 import org.quorate.wire.Refused;
@@ -34,11 +36,16 @@ import org.quorate.wire.server.Session;
 
 /** A terminal at a node, for cman_tool; cmand and ccsd answer there as told. */
 final class CmanTerminal implements Closeable {
+    static final Takeover WAITING = new Takeover(Takeover.Kind.WAITING, false, List.of());
+
     final List<CmanRequest> asked = Collections.synchronizedList(new ArrayList<>());
     volatile Epoch epoch = epoch(true, 2);
     /** What is told next to who waits, and in force after a change. */
     volatile Epoch next;
     volatile String waitsFor = "";
+    volatile List<String> overrideFences = List.of();
+    /** Standard error as it was when the last change was asked for. */
+    volatile String errWhenAsked = "";
     volatile int deviceVotes = -1;
     volatile List<String> flags = List.of("2node");
     volatile List<CmanReply.Node> nodes = List.of(
@@ -86,7 +93,7 @@ final class CmanTerminal implements Closeable {
         switch (request) {
             case CmanRequest.StatusQuery() -> session.reply(id, new CmanReply.Status("Cluster-Member", 6, "AMHA", 1037,
                     12, 1, deviceVotes, 1, flags, 8, List.of(0, 177), "amcluster1", 1, List.of("239.192.4.17"),
-                    List.of("192.168.56.11"), epoch, waitsFor));
+                    List.of("192.168.56.11"), epoch, waitsFor, "", false, overrideFences));
             case CmanRequest.NodesQuery() -> session.reply(id, new CmanReply.Nodes(nodes));
             case CmanRequest.Subscribe _ -> {
                 session.reply(id, new CmanReply.Done());
@@ -96,6 +103,7 @@ final class CmanTerminal implements Closeable {
                 }
             }
             default -> {
+                errWhenAsked = err.text();
                 asked.add(request);
                 if (refusal != null) {
                     session.refuse(id, refusal);
@@ -146,6 +154,16 @@ final class CmanTerminal implements Closeable {
                 new Member(new NodeId(2), new NodeName("amcluster2"), 1, 1, 6, new TreeMap<>(Map.of("fence", 1L)),
                         List.of(), 0));
         return new Epoch(12, all.subList(0, members), quorate, 1, members, List.of(), List.of(), List.of());
+    }
+
+    /** An epoch of node1 alone, in these groups; node2 is the victim of a takeover that is under way. */
+    static Epoch alone(Takeover takeover, String... groups) {
+        var joined = new TreeMap<String, Long>();
+        List.of(groups).forEach(group -> joined.put(group, 1L));
+        var self = new Member(new NodeId(1), new NodeName("node1"), 1, 1, 6, joined, List.of(), 0);
+        var victims = takeover.underWay() ? List.of(new Victim(new NodeId(2), new NodeName("node2"), 12))
+                : List.<Victim>of();
+        return new Epoch(12, List.of(self), false, 2, 1, List.of(), List.of(), victims, List.of(), takeover);
     }
 
     static CmanReply.Node node(int id, String name, String state, long incarnation, long joined) {

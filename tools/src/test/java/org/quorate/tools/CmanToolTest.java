@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.cman.Takeover;
 import org.quorate.wire.Refused;
 
 /** Changes that are asked for and what refuses them; wrong lines. */
@@ -92,6 +93,50 @@ class CmanToolTest {
         assertThat(terminal.out()).isEmpty();
         assertThat(terminal.err()).isEqualTo("The cluster is quorate without amcluster2. Make sure that the absent "
                 + "nodes are off or inquorate; otherwise two clusters will run.\n");
+    }
+
+    @ParameterizedTest(name = "{0}, stay off: {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        expected -e 1 | false | Fencing may switch them on again afterwards.
+        expected -e 1 | true  | They stay off, and must not be switched on until they can reach this node.
+        votes -v 3    | false | Fencing may switch them on again afterwards.
+        votes -v 3    | true  | They stay off, and must not be switched on until they can reach this node.
+        """)
+    void anOverrideFirstNamesTheNodesThatItSwitchesOff(String line, boolean stayOff, String then) throws Exception {
+        terminal.epoch = CmanTerminal.alone(new Takeover(Takeover.Kind.NONE, stayOff, List.of()));
+        terminal.next = CmanTerminal.epoch(true, 1);
+        terminal.overrideFences = List.of("node2", "node3");
+        terminal.cmand();
+        assertThat(terminal.run(line.split(" "))).isZero();
+        assertThat(terminal.out()).isEmpty();
+        assertThat(terminal.errWhenAsked).isEqualTo(terminal.err()).isEqualTo("If this command makes the cluster "
+                + "quorate, these nodes will be switched off: node2, node3. " + then + "\n");
+    }
+
+    @Test
+    void aWaitForQuorumEndsIfFencedHasToJoinFirst() throws Exception {
+        terminal.epoch = CmanTerminal.alone(Takeover.NONE);
+        terminal.next = CmanTerminal.alone(CmanTerminal.WAITING, "dlm");
+        terminal.cmand();
+        assertThat(terminal.run("wait", "-q", "-t", "5")).isZero();
+        assertThat(terminal.out()).isEmpty();
+        assertThat(terminal.err()).isEqualTo("cman_tool: continuing without quorum: this node must be in the fence "
+                + "domain to fence node2\n");
+    }
+
+    @Test
+    void aWaitForQuorumGoesOnInTheFenceDomain() throws Exception {
+        terminal.epoch = CmanTerminal.alone(CmanTerminal.WAITING, "fence");
+        terminal.cmand();
+        assertThat(terminal.run("wait", "-q", "-t", "1")).isEqualTo(2);
+    }
+
+    @Test
+    void aWaitForMembershipIsSilentAboutFencing() throws Exception {
+        terminal.epoch = CmanTerminal.alone(CmanTerminal.WAITING);
+        terminal.cmand();
+        assertThat(terminal.run("wait")).isZero();
+        assertThat(terminal.err()).isEmpty();
     }
 
     @Test

@@ -9,6 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.api.fence.FenceRequest;
 import org.quorate.system.Paths;
@@ -130,6 +132,38 @@ class FenceToolTest {
             assertThat(out.text()).endsWith("wait state    quorum\nmembers       1 2 \n\n");
             assertThat(err.text()).startsWith("fence_tool: The cluster has no quorum");
             assertThat(fenced.asked()).isNotEmpty();
+            assertThat(cmand.asked()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"join -Q", "join -q 5", "join -Q -q 5"})
+    void joinsWithoutQuorumIfQuorumNeedsFencing(String line) throws IOException {
+        try (var cmand = new FakeCmand(paths, CmanTerminal.alone(CmanTerminal.WAITING));
+                var fenced = new FakeFenced(paths, new FenceReply.Done())) {
+            assertThat(run(line.split(" "))).isZero();
+            assertThat(err.text()).isEqualTo("fence_tool: continuing without quorum: this node must be in the fence "
+                    + "domain to fence node2\n");
+            assertThat(fenced.asked()).containsExactly(new FenceRequest.Join());
+            assertThat(cmand.asked()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"quorum", "fencing"})
+    void aJoinIsCompleteWhileTheNodeWaitsToTakeOver(String state) throws IOException {
+        try (var cmand = new FakeCmand(paths, CmanTerminal.alone(CmanTerminal.WAITING, "fence"));
+                var fenced = new FakeFenced(paths, new FenceReply.Done(), domain(state))) {
+            assertThat(run("join", "-w", "1")).as("a boot script must go on to rgmanager").isZero();
+            assertThat(run("join", "-Q")).isEqualTo(1);
+            assertThat(run("ls")).isZero();
+            assertThat(err.text()).isEqualTo("""
+                    fence_tool: The cluster has no quorum: votes 1, needed 2.
+                    fence_tool: to be fenced: node2; fenced.log on node 1 shows the progress
+                    fence_tool: to end the wait, run fence_ack_manual for each that you are sure is off, or switch \
+                    off all absent nodes with cman_tool expected -e 1
+                    """);
+            assertThat(fenced.asked()).startsWith(new FenceRequest.Join());
             assertThat(cmand.asked()).isEmpty();
         }
     }

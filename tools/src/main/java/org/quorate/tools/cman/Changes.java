@@ -17,7 +17,7 @@ public final class Changes {
     /**
      * Asked of this daemon.
      *
-     * @param err where those nodes are told that cannot be killed
+     * @param err for warnings, and for the nodes that cannot be killed
      */
     public Changes(CmanDaemon daemon, PrintStream err) {
         this.daemon = daemon;
@@ -48,22 +48,36 @@ public final class Changes {
     }
 
     /**
-     * Lets the cluster expect so many votes; without a number it is asked for 0, which is refused. Where that makes it
-     * quorate, it says what that means: nobody but the administrator knows whether the absent nodes are off.
+     * Lets the cluster expect so many votes; without a number it is asked for 0, which is refused. With a 0.2.0
+     * member the absent nodes are not all fenced, so it warns that the administrator has to make sure of them.
      *
      * @throws Failure when it is refused
      */
     public void expected(CmanToolOptions options) throws Failure, IOException {
         try (var client = daemon.connect()) {
-            boolean before = client.status().present().quorate();
+            var before = client.status();
+            announceOverride(before);
             client.ask(new CmanRequest.SetExpectedVotes(options.expected().orElse(0)));
-            if (!before && client.status().present().quorate()) {
+            if (!before.present().quorate() && before.overrideFences().isEmpty()
+                    && client.status().present().quorate()) {
                 err.println("The cluster is quorate without " + absent(client.nodes())
                         + ". Make sure that the absent nodes are off or inquorate; otherwise two clusters will run.");
             }
         } catch (RefusedException refused) {
             throw Failure.refused("can't set expected votes", refused);
         }
+    }
+
+    /** Comes before the request, as fencing may cut off the terminal that this command runs in. */
+    private void announceOverride(CmanReply.Status status) {
+        if (status.overrideFences().isEmpty()) {
+            return;
+        }
+        err.println("If this command makes the cluster quorate, these nodes will be switched off: "
+                + String.join(", ", status.overrideFences()) + ". " + (status.present().takeover().stayOff()
+                        ? "They stay off, and must not be switched on until they can reach this node."
+                        : "Fencing may switch them on again afterwards."));
+        err.flush();
     }
 
     private static String absent(List<CmanReply.Node> nodes) {
@@ -88,6 +102,7 @@ public final class Changes {
             if (!node.isEmpty() && client.nodes().stream().noneMatch(n -> n.name().equals(node))) {
                 throw Failure.of("Can't set votes for node " + node + " : " + Errno.ENOENT.words() + "\n");
             }
+            announceOverride(client.status());
             client.ask(new CmanRequest.SetVotes(node, options.votes().getAsInt()));
         } catch (RefusedException refused) {
             throw Failure.refused("can't set votes", refused);

@@ -7,7 +7,7 @@ import org.quorate.api.cman.Member;
 
 /** The reasons why a node cannot start services yet, each with its remedy. All status commands print these. */
 public final class ClusterWaits {
-    private static final String FENCE_DOMAIN = "fence";
+    private static final String FENCE_DOMAIN = TakeoverWait.FENCE_DOMAIN;
     private static final String MANAGERS = "rgmanager";
 
     private ClusterWaits() {}
@@ -23,8 +23,8 @@ public final class ClusterWaits {
             waits.add(status.waitsFor());
         }
         var epoch = status.present();
-        if (!epoch.quorate()) {
-            // Nobody is fenced without quorum, so advice about fencing would mislead.
+        if (!epoch.mayFence()) {
+            // Advice about fencing would mislead.
             return waits;
         }
         boolean outside = epoch.members().stream().anyMatch(member -> member.id().number() == status.nodeId()
@@ -33,10 +33,11 @@ public final class ClusterWaits {
         if (managerRuns && outside || nobodyFences && !epoch.victims().isEmpty()) {
             waits.add("the fence domain, which this node has not joined; start fenced and run fence_tool join");
         }
-        for (var victim : epoch.victims()) {
-            String name = victim.name().name();
-            waits.add("fencing of " + name + "; see fence_tool ls, or if you are sure that it is off, run "
-                    + "fence_ack_manual " + name);
+        boolean waiting = TakeoverWait.isOn(epoch);
+        for (String name : TakeoverWait.unfenced(epoch)) {
+            waits.add("fencing of " + name + (waiting ? ", unless it joins" : "")
+                    + "; see fence_tool ls, or if you are sure that it is off, run fence_ack_manual " + name
+                    + (waiting ? "; or " + TakeoverWait.override(epoch) : ""));
         }
         return waits;
     }

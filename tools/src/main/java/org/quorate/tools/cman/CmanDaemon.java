@@ -67,7 +67,7 @@ public final class CmanDaemon {
     }
 
     /**
-     * Waits until this node is a member, or until it is quorate.
+     * Waits until this node is a member, or until it is quorate; see {@link TakeoverWait#skipsQuorum}.
      *
      * @throws Failure when the time is up, or the daemon ends meanwhile
      */
@@ -92,6 +92,11 @@ public final class CmanDaemon {
             var epoch = status.present();
             client.subscribe(false);
             while (!epoch.has(self) || quorate && !epoch.quorate()) {
+                var note = TakeoverWait.skipsQuorum(epoch, self);
+                if (note.isPresent()) {
+                    err.println(PROGRAM + ": " + note.get());
+                    return;
+                }
                 var next = told.poll(deadline.remaining().toMillis(), TimeUnit.MILLISECONDS);
                 if (next == null) {
                     throw Failure.timedOut();
@@ -111,7 +116,7 @@ public final class CmanDaemon {
 
     private String waitsFor() {
         try (var client = CmanClient.connect(paths, PROGRAM)) {
-            return client.status().waitsFor();
+            return String.join("; ", ClusterWaits.of(client.status(), false));
         } catch (IOException | RefusedException silent) {
             return "cmand does not answer";
         }
