@@ -11,7 +11,7 @@ final class MembershipSections {
     static ElementRule cman() {
         return ElementRule.of("cman", AT_MOST_ONCE, "cmand", "membership and votes", """
                 expected_votes | int 1.. | sum of all votes | now | total votes of all nodes and the quorum disk
-                two_node | flag | 0 | cluster | each node is quorate alone; needs exactly two nodes with one vote each
+                two_node | flag | 0 | cluster | either node may go on alone; needs exactly two nodes with one vote each
                 wait_for_all | flag | 0 | daemon | after start-up, become quorate only once all nodes have been present
                 last_node_standing | flag | 0 | now | nodes that left or are fenced lose their votes until they return
                 transport | word udp udpb udpu rdma | udp | cluster | multicast, broadcast, unicast, Infiniband
