@@ -86,7 +86,7 @@ final class DeadlockSearch {
         // Queues that wait for quorum or fencing are not in their final order.
         if (!wanted.isEmpty() && awaited.isEmpty() && recovery.isSettled()) {
             found = new LinkedHashSet<>();
-            recovery.roster().nodes().stream().filter(recovery::isExtended).forEach(awaited::add);
+            awaited.addAll(recovery.roster().nodes());
             awaited.forEach(node -> outbox.send(node, new PeerMessage.Survey(wanted.getFirst())));
         }
         if (!timerSet && !transactions.isEmpty() && tuning.deadlockAfter().isPresent()) {

@@ -303,7 +303,7 @@ public final class LockDaemon {
         var other = recovery.roster().nodes().stream().filter(node -> node.number() == purge.node()).findAny();
         if (purge.node() == 0 || purge.node() == outbox.self().number()) {
             abandoned.purge(purge.lockspace(), purge.pid());
-        } else if (other.filter(recovery::isExtended).isPresent() && lockspaces.exists(purge.lockspace())) {
+        } else if (other.filter(recovery::hasHeard).isPresent() && lockspaces.exists(purge.lockspace())) {
             outbox.send(other.get(), new PeerMessage.Purge(purge.lockspace(), purge.pid()));
         } else {
             outbox.add(new LockEffect.Refuse(asked.client(), asked.request(), new Refused("EINVAL",

@@ -53,8 +53,6 @@ final class Masters {
     private final SequencedMap<LockResource, Integer> unused = new LinkedHashMap<>();
     /** The number of sweeps so far. */
     private int sweeps;
-    /** Whether masters step down for their only user; false while a member runs release 0.1.0. */
-    private boolean moving;
     /** The entries of all queues; counted anew by {@link #resume} and {@link #free}. */
     private int entries;
     /** A resource, and whom it waits for if its last master is lost. A subclass, to save an object for each. */
@@ -155,7 +153,7 @@ final class Masters {
     private void noteUnused(LockResource resource, Mastered mastered) {
         // While there are victims the directory may refuse to name a new master.
         if (mastered.streak >= tuning.moveAfter() && mastered.lastUser != outbox.self().number()
-                && moving && granting && victims.isEmpty()) {
+                && granting && victims.isEmpty()) {
             unused.putFirst(resource, sweeps - 2);
             mastered.listed = true;
             mastered.reused = false;
@@ -214,11 +212,6 @@ final class Masters {
             unaffectedEntries -= mastered.size();
             affected.add(Map.entry(resource, mastered));
         }
-    }
-
-    /** Release 0.1.0 keeps one master for all its locks on a resource, which late answers about moves could corrupt. */
-    void allowMoves(boolean allowed) {
-        moving = allowed;
     }
 
     /** Opens or closes the queues of a resource, and adds them to {@link #entries}. */

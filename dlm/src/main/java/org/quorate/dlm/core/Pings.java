@@ -33,7 +33,7 @@ final class Pings {
             return;
         }
         for (var peer : recovery.roster().nodes()) {
-            if (!peer.equals(outbox.self()) && recovery.isExtended(peer) && sent.putIfAbsent(peer, now) == null) {
+            if (!peer.equals(outbox.self()) && sent.putIfAbsent(peer, now) == null) {
                 outbox.send(peer, new PeerMessage.Ping());
             }
         }

@@ -104,9 +104,9 @@ final class Recovery {
         return isOpen() && isQuorate() && victims.isEmpty();
     }
 
-    /** Whether a node is in this epoch and understands {@link PeerMessage.Extension}. */
-    boolean isExtended(NodeId node) {
-        return here.containsKey(node) && here.get(node).extended();
+    /** Whether a node has sent its first message of this epoch. */
+    boolean hasHeard(NodeId node) {
+        return here.containsKey(node);
     }
 
     boolean isQuorate() {
@@ -205,7 +205,7 @@ final class Recovery {
         roster.members().keySet().forEach(node -> {
             told.put(node, new Told());
             outbox.send(node, new PeerMessage.Here(opened.basis(),
-                    prepared.map(one -> one.roster().basis()).orElse(BaseEpoch.NONE), localLocks.holdsAny(), true));
+                    prepared.map(one -> one.roster().basis()).orElse(BaseEpoch.NONE), localLocks.holdsAny()));
         });
     }
 
@@ -247,7 +247,6 @@ final class Recovery {
             more = !epoch.quorate();
             wasInquorate = more;
             told = new TreeMap<>();
-            masters.allowMoves(here.values().stream().allMatch(PeerMessage.Here::extended));
             masters.resume(epoch.quorate());
             localLocks.open();
             outbox.add(new LockEffect.Opened(epoch.number(), List.copyOf(roster.members().keySet()),

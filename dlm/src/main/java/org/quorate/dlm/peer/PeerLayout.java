@@ -52,7 +52,8 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
                 putBasis(out, m.opened());
                 putBasis(out, m.prepared());
                 out.writeBoolean(m.holding());
-                out.writeBoolean(m.extended());
+                // Without this byte, release 0.2.0 sends no Extension messages and moves no masters.
+                out.writeBoolean(true);
             }
             case PeerMessage.Report m -> {
                 out.writeByte(2);
@@ -234,11 +235,17 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
         }
     }
 
+    private static PeerMessage here(FieldReader in) {
+        var here = new PeerMessage.Here(basis(in), basis(in), in.readBoolean());
+        // Refuses release 0.1.0, which lacks this byte and could not follow a master that moves.
+        in.readBoolean();
+        return here;
+    }
+
     private static PeerMessage message(FieldReader in) {
         int kind = in.readUnsignedByte();
         return switch (kind) {
-            case 1 -> new PeerMessage.Here(basis(in), basis(in), in.readBoolean(),
-                    in.available() > 0 && in.readBoolean());
+            case 1 -> here(in);
             case 2 -> new PeerMessage.Report(all(in, PeerLayout::resource), allLost(in),
                     all(in, PeerLayout::held), all(in, PeerLayout::region), all(in, PeerLayout::text),
                     in.readBoolean());

@@ -37,7 +37,7 @@ class PeerLayoutTest {
 
     static List<PeerMessage> messages() {
         return List.of(
-                new PeerMessage.Here(new BaseEpoch(3, 1), BaseEpoch.NONE, true, true),
+                new PeerMessage.Here(new BaseEpoch(3, 1), BaseEpoch.NONE, true),
                 new PeerMessage.Purge("space", 77),
                 new PeerMessage.Survey("space"),
                 new PeerMessage.Surveyed(List.of(new TransactionLock(new NodeId(2), 5, 3, -9, NAME, LockMode.PR,
@@ -68,11 +68,12 @@ class PeerLayoutTest {
     }
 
     @Test
-    void readsTheShorterGreetingOfThePreviousRelease() throws Exception {
+    void aGreetingEndsWithTheByteThatRelease020Expects() {
         var layout = new PeerLayout();
         var bytes = layout.write(new SequencedMessage(1, 1, messages().getFirst()));
-        assertThat(layout.read(Arrays.copyOf(bytes, bytes.length - 1)).message())
-                .isEqualTo(new PeerMessage.Here(new BaseEpoch(3, 1), BaseEpoch.NONE, true, false));
+        assertThat(bytes).endsWith(1, 1);
+        assertThatThrownBy(() -> layout.read(Arrays.copyOf(bytes, bytes.length - 1)))
+                .isInstanceOf(MalformedFrameException.class);
     }
 
     @Test

@@ -4,11 +4,9 @@ import static org.quorate.api.rgmanager.ServiceRequest.MIGRATE;
 import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
@@ -23,8 +21,7 @@ import org.quorate.rgmanager.core.worker.Workers;
 
 /**
  * Nodes that are to run no services for the time being. cluster.conf says which, but members take a new one into use at
- * different moments: so each manager tells the others of its own node, and all go by what was told. While a manager
- * takes part that knows nothing of this, none goes by it, or two would leave a service to each other.
+ * different moments: so each manager tells the others of its own node, and all go by what was told.
  */
 final class Maintenance {
     private final CoreContext context;
@@ -35,10 +32,6 @@ final class Maintenance {
     private final BooleanSupplier evacuating;
     /** How services that still run here were sent away last; of those alone. */
     private final SortedMap<ServiceName, ServiceRequest> sent = new TreeMap<>();
-    /** Managers of this epoch that know nothing of it: only where there are none do the others go by it. */
-    private List<Integer> old = List.of();
-    /** Members that are in maintenance by cluster.conf and get services all the same, as was said last. */
-    private List<Integer> inVain = List.of();
     /** What the others have heard of this node last, or will. */
     private boolean told;
 
@@ -53,25 +46,9 @@ final class Maintenance {
 
     /** All members have reported. */
     void agreed(ReportExchange complete) {
-        old = complete.withoutMaintenance();
         told = complete.maintained().contains(context.self());
         sent.clear();
-        context.members().maintain(old.isEmpty() ? complete.maintained() : List.of());
-    }
-
-    /** Whoever is too old does not say it himself, and nobody else can see why nothing happens. */
-    private void sayWhatHasNoEffect() {
-        var now = old.isEmpty() ? List.<Integer>of()
-                : context.configuration().maintained().stream().filter(context::isOnline).toList();
-        if (!now.isEmpty() && !now.equals(inVain)) {
-            context.say(Weight.WARNING, names(now) + " is in maintenance but still gets services: rgmanager on "
-                    + names(old) + " is too old to support maintenance; upgrade it");
-        }
-        inVain = now;
-    }
-
-    private String names(List<Integer> nodes) {
-        return nodes.stream().map(context::nameOf).collect(Collectors.joining(" and "));
+        context.members().maintain(complete.maintained());
     }
 
     /** A member, perhaps this one, says of itself whether it is in maintenance. */
@@ -97,11 +74,8 @@ final class Maintenance {
         boolean wanted = context.configuration().maintained().contains(context.self()) || evacuating.getAsBoolean();
         if (wanted != told) {
             told = wanted;
-            if (old.isEmpty()) {
-                context.tell(new GroupMessage.Maintained(wanted));
-            }
+            context.tell(new GroupMessage.Maintained(wanted));
         }
-        sayWhatHasNoEffect();
         if (context.isMaintained(context.self()) && wanted && !context.central() && !context.locked()) {
             sendAway();
         }

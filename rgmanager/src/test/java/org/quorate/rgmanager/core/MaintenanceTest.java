@@ -169,26 +169,6 @@ class MaintenanceTest {
         assertThat(owners().get("a")).isIn(1, 2);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {EACH, ONE})
-    void beforeTheLastManagerIsUpgradedNothingLeavesAndNothingIsLeftToNobody(String how) {
-        begin(10, how);
-        world.old.add(1);
-        world.crashManager(world.node(1));
-        world.startManager(world.node(1));
-        pass(20);
-        maintain(3);
-        assertThat(world.story).anyMatch(line -> line.contains(
-                "[3] n3 is in maintenance but still gets services: rgmanager on n1 is too old"));
-        assertThat(owners()).containsOnlyKeys("a", "b", "c", "bound").containsValue(3);
-        assertThat(owners().values()).containsOnly(3);
-        world.old.clear();
-        world.crashManager(world.node(1));
-        world.startManager(world.node(1));
-        pass(20);
-        assertThat(owners()).containsOnlyKeys("a", "b", "c").doesNotContainValue(3);
-    }
-
     @Test
     void whyAServiceIsStoppedNamesTheNodeAndTheWayOut() {
         begin(3, EACH);

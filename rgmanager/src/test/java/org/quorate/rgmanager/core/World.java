@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -47,8 +46,6 @@ public final class World {
     final Map<String, Duration> durations = new TreeMap<>();
     /** What people were told, by any node. */
     public final List<String> notices = new ArrayList<>();
-    /** Nodes whose managers are older. */
-    final SortedSet<Integer> old = new TreeSet<>();
     /** Hears what nodes log in the words of RHCS. */
     BiConsumer<Integer, String> known = (node, line) -> { };
     /** Whether the members hear of each fencing before its victim is back. */
@@ -219,19 +216,12 @@ public final class World {
         node.wantsReboot |= line.endsWith("reboot this node to release its lock");
     }
 
-    /** What a manager says that knows of no maintenance. */
-    private static GroupMessage asBefore(GroupMessage message) {
-        return message instanceof GroupMessage.Report r ? new GroupMessage.Report(r.fresh(), r.known(), r.records(),
-                r.running(), r.busy(), r.locked(), r.lockings(), r.wallSeconds(), r.unhandled(), r.decided(), 0, false)
-                : message;
-    }
-
     /** All members get the messages of an epoch in the order in which they were sent; who is not there yet, then. */
     private void send(Node from, long epoch, GroupMessage message) {
         if (from.epoch.number() != epoch || from.cutOff) {
             return;
         }
-        var told = new ServicesEvent.Told(epoch, from.id, old.contains(from.id) ? asBefore(message) : message);
+        var told = new ServicesEvent.Told(epoch, from.id, message);
         for (Node to : membership.members()) {
             to.lastMessage = time.afterTheLast(to.lastMessage);
             to.at(to.lastMessage, () -> {

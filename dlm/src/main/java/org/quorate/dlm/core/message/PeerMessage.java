@@ -26,9 +26,8 @@ public sealed interface PeerMessage {
      * @param opened   the last epoch in which the sender had heard that everybody was ready
      * @param prepared the epoch in which it last said that it was ready itself
      * @param holding  whether its clients have locks
-     * @param extended whether it understands {@link Extension} messages, which release 0.1.0 does not
      */
-    record Here(BaseEpoch opened, BaseEpoch prepared, boolean holding, boolean extended) implements PeerMessage {}
+    record Here(BaseEpoch opened, BaseEpoch prepared, boolean holding) implements PeerMessage {}
 
     /**
      * A part of what the sender knows that concerns the receiver: as directory, as master, or as anybody.
@@ -91,9 +90,9 @@ public sealed interface PeerMessage {
      */
     record Operate(Kind kind, long lock, int turn, LockResource resource, LockMode mode, LockFlags flags,
             ValueBlock value) implements PeerMessage {
-        /** A flag that release 0.1.0 neither sets nor reads: a master at its limit may refuse this request. */
+        /** A flag: a master at its limit may refuse this request. */
         public static final LockFlags REFUSABLE = new LockFlags(0x20000000);
-        /** Another such flag: the request was sent to the directory node, which is to master the resource if it can. */
+        /** A flag: the request was sent to the directory node, which is to master the resource if it can. */
         public static final LockFlags DIRECT = new LockFlags(0x10000000);
 
         public boolean isDirect() {
@@ -127,7 +126,7 @@ public sealed interface PeerMessage {
         }
     }
 
-    /** A message that may be sent only to a node that announced it in {@link Here#extended}. */
+    /** A message beside the lock protocol itself: for purges, deadlock detection or tests of a connection. */
     sealed interface Extension extends PeerMessage {}
 
     /** Release the orphans of a process (0: all) in a lockspace. */

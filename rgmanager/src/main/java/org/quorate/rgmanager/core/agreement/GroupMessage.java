@@ -25,7 +25,7 @@ public sealed interface GroupMessage {
      * @param wallSeconds its wall-clock time, for what is concluded from all reports
      * @param unhandled where one member decides for all: what happened and was not decided about yet
      * @param decided  how many decisions about each service it knows of, without the decisions
-     * @param rules    what it can agree on beside that: {@link #MAINTENANCE} or 0
+     * @param rules    always {@link #MAINTENANCE}; without it, release 0.2.0 ignores maintenance
      * @param maintained whether its node is in maintenance by its cluster.conf
      */
     record Report(boolean fresh, SortedMap<Integer, Long> known, List<VersionedRecord> records,
@@ -120,7 +120,7 @@ public sealed interface GroupMessage {
     /** The master of all events has decided about something that happened. */
     record Handled(Occurrence what) implements GroupMessage {}
 
-    /** The sender's node is in maintenance from now on, or no more. Told only where all managers know of that. */
+    /** The sender's node is in maintenance from now on, or no more. */
     record Maintained(boolean on) implements GroupMessage {}
 
     /** The sender's manager ends: nothing is to be started there any more. */

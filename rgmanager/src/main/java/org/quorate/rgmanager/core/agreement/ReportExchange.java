@@ -149,11 +149,6 @@ public final class ReportExchange {
                 .mapToLong(GroupMessage.Decided::number).findFirst().orElse(0);
     }
 
-    /** Managers that would give services to a node in maintenance. */
-    public List<Integer> withoutMaintenance() {
-        return reports.keySet().stream().filter(m -> reports.get(m).rules() < Report.MAINTENANCE).toList();
-    }
-
     /** Nodes that are in maintenance by their own cluster.conf. */
     public List<Integer> maintained() {
         return reports.keySet().stream().filter(m -> reports.get(m).maintained()).toList();
