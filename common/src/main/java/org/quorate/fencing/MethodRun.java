@@ -98,6 +98,49 @@ public final class MethodRun {
      *                    fails adds to them
      */
     public Outcome fence(Set<FenceDevice> switchedOff) throws InterruptedException {
+        return cutOff(switchedOff, false);
+    }
+
+    /**
+     * Fences the node, and leaves it off where the agents can.
+     *
+     * @param switchedOff the plugs that earlier runs have switched off and not on again. This run adds those that the
+     *                    method would have switched on, for {@link #switchOn}
+     */
+    public Outcome holdOff(Set<FenceDevice> switchedOff) throws InterruptedException {
+        return cutOff(switchedOff, true);
+    }
+
+    /**
+     * Why {@link #holdOff} would not keep the node off; empty if it would.
+     *
+     * @param unfence the node's devices of {@code <unfence>}: a running node undoes what these have cut
+     */
+    public Optional<String> whyNotHeldOff(List<FenceDevice> unfence) throws InterruptedException {
+        readMetadata();
+        for (var device : devices) {
+            if (actionOf(device).isEmpty()) {
+                return Optional.of("the default action of " + device.agent() + " is unknown");
+            }
+            if (actionOf(device).equals("reboot") && !switchesOn(device)) {
+                return Optional.of(device.agent() + " can only reboot");
+            }
+        }
+        var storage = unfence.stream().map(FenceDevice::name).toList();
+        return !devices.isEmpty() && devices.stream().map(FenceDevice::name).allMatch(storage::contains)
+                ? Optional.of("the method only cuts storage") : Optional.empty();
+    }
+
+    /** Switches all devices on, which are the plugs that {@link #holdOff} has noted. A failure is only logged. */
+    public void switchOn() throws InterruptedException {
+        readMetadata();
+        for (int index = 0; index < devices.size(); index++) {
+            var agent = metadataOf(devices.get(index));
+            callOn(new Step(index, Optional.of(agent.isKnown() && !agent.canSwitch() ? "reboot" : "on")));
+        }
+    }
+
+    private Outcome cutOff(Set<FenceDevice> switchedOff, boolean hold) throws InterruptedException {
         if (devices.isEmpty()) {
             var result = new DeviceResult(0, "", Optional.empty(), Result.NO_DEVICE, "the method has no device");
             each.accept(result);
@@ -110,11 +153,11 @@ public final class MethodRun {
             }
         }
         var later = new ArrayList<Step>();
-        for (var step : steps(later)) {
+        for (var step : steps(later, hold)) {
             var device = devices.get(step.device());
             var end = call(step);
             if (!end.success()) {
-                noteSwitchedOff(switchedOff);
+                noteSwitchedOff(switchedOff, hold ? unstopped() : this);
                 return Outcome.failed(device.agent() + ": " + end.why());
             }
             if (end.hintsAtOff()) {
@@ -122,17 +165,22 @@ public final class MethodRun {
             } else if (end.cutThePower()) {
                 before.replace(device.plug(), State.OFF, State.ON);
             }
+            if (hold && before.getOrDefault(device.plug(), State.OFF) != State.OFF) {
+                switchedOff.add(device.plug());
+            }
         }
-        switchOn(later);
+        if (!hold) {
+            switchOnAgain(later);
+        }
         return new Outcome(true, before.containsValue(State.OFF), "");
     }
 
     /** The steps that fence; those that switch on again are added to {@code later}, whatever their configured order. */
-    private List<Step> steps(List<Step> later) {
+    private List<Step> steps(List<Step> later, boolean hold) {
         var steps = new ArrayList<Step>();
         for (int index = 0; index < devices.size(); index++) {
             var device = devices.get(index);
-            if (!switchesOn(device) || switching(device) == Switching.REBOOT) {
+            if (!switchesOn(device) || !hold && switching(device) == Switching.REBOOT) {
                 steps.add(new Step(index, Optional.empty()));
             } else if (actionOf(device).equals("reboot")) {
                 steps.add(new Step(index, OFF));
@@ -150,22 +198,33 @@ public final class MethodRun {
         return Switching.of(before.get(device.plug()), whole && actionOf(device).equals("reboot"));
     }
 
-    private void switchOn(List<Step> steps) throws InterruptedException {
+    private void switchOnAgain(List<Step> steps) throws InterruptedException {
         for (var step : steps) {
-            var device = devices.get(step.device());
-            if (switching(device) != Switching.OFF_ONLY) {
-                var end = call(step);
-                if (!end.success()) {
-                    LOG.warn("{} is off, but {} failed to switch it on: {}", victim, device.agent(), end.why());
-                }
+            if (switching(devices.get(step.device())) != Switching.OFF_ONLY) {
+                callOn(step);
             }
         }
     }
 
+    private void callOn(Step step) throws InterruptedException {
+        var end = call(step);
+        if (!end.success()) {
+            LOG.warn("{} is off, but {} failed to switch it on: {}", victim, devices.get(step.device()).agent(),
+                    end.why());
+        }
+    }
+
+    /** A twin that still makes queries after {@link #stop}: a takeover may end just after the power has gone. */
+    private MethodRun unstopped() {
+        var twin = new MethodRun(catalogue, victim, devices, each);
+        twin.metadata.putAll(metadata);
+        return twin;
+    }
+
     /** After a failure: a plug that was on and is off now was switched by this run, so the next may switch it on. */
-    private void noteSwitchedOff(Set<FenceDevice> switchedOff) throws InterruptedException {
+    private void noteSwitchedOff(Set<FenceDevice> switchedOff, MethodRun asker) throws InterruptedException {
         for (var plug : before.entrySet()) {
-            if (plug.getValue() == State.ON && query(plug.getKey()) == State.OFF) {
+            if (plug.getValue() == State.ON && asker.query(plug.getKey()) == State.OFF) {
                 switchedOff.add(plug.getKey());
             }
         }

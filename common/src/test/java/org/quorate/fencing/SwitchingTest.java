@@ -1,16 +1,21 @@
 package org.quorate.fencing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,16 +44,22 @@ class SwitchingTest {
                 off:*dark*) echo "Success: Already OFF" ;;
                 reboot:slow) touch "$0.$plug"; exit 1 ;;
                 reboot:stuck) exit 1 ;;
+                off:held*) touch "$0.$plug" ;;
+                off:hangs) touch "$0.$plug"; exec sleep 300 ;;
             esac
             """;
 
     @TempDir
     private Path folder;
-    private final Set<FenceDevice> switchedOff = new HashSet<>();
+    private final Set<FenceDevice> switchedOff = new LinkedHashSet<>();
 
     @BeforeEach
     void install() throws IOException {
-        Files.setPosixFilePermissions(Files.writeString(folder.resolve("fence_x"), AGENT),
+        install("fence_x", AGENT);
+    }
+
+    private void install(String name, String script) throws IOException {
+        Files.setPosixFilePermissions(Files.writeString(folder.resolve(name), script),
                 PosixFilePermissions.fromString("rwx------"));
     }
 
@@ -86,6 +97,70 @@ class SwitchingTest {
     }
 
     @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # configured                 | done by each run     | switched on later  | left off
+          reboot held                | off held             | on held,           | false
+          off held, on held          | off held             | on held,           | false
+          reboot held1, reboot held2 | off held1, off held2 | on held1, on held2,| false
+          reboot held, reboot dark   | off held, off dark   | on held,           | true
+          reboot dark                | off dark             | ''                 | true
+          reboot mute                | off mute             | on mute,           | false
+          off held                   | off held             | ''                 | false
+        """)
+    void holdsOffAndLaterSwitchesOnWhatWasOn(String configured, String done, String later, boolean leftOff)
+            throws Exception {
+        var outcome = new MethodRun.Outcome(true, leftOff, "");
+        assertThat(method(configured).holdOff(switchedOff)).isEqualTo(outcome);
+        assertThat(method(configured).holdOff(switchedOff)).as("repeated").isEqualTo(outcome);
+        assertThat(calls()).isEqualTo(done + ", " + done + ",");
+
+        method(List.copyOf(switchedOff)).switchOn();
+
+        assertThat(calls()).isEqualTo((done + ", " + done + ", " + later).strip());
+    }
+
+    @Test
+    void remembersWhatAStoppedHoldOffSwitchedOff() throws Exception {
+        var method = method("reboot hangs");
+        var outcome = new FutureTask<>(() -> method.holdOff(switchedOff));
+        Thread.ofVirtual().start(outcome);
+        await().atMost(Duration.ofSeconds(20)).until(() -> Files.exists(folder.resolve("fence_x.hangs")));
+
+        method.stop();
+
+        assertThat(outcome.get().success()).isFalse();
+        assertThat(switchedOff).containsExactly(device("reboot hangs").plug());
+    }
+
+    @ParameterizedTest(name = "{0}, unfence {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # agents           | unfence | why the node is not kept off
+          fence_x          | none    |
+          fence_x          | fence_x | the method only cuts storage
+          fence_y fence_x  | fence_y |
+          fence_x fence_r  | none    | fence_r can only reboot
+          fence_mute       | none    | the default action of fence_mute is unknown
+        """)
+    void knowsWhichMethodsCannotHoldOff(String agents, String unfence, String why) throws Exception {
+        install("fence_y", AGENT);
+        install("fence_r", AGENT.replace("\"off\"", "\"reboot\""));
+        install("fence_mute", "#!/bin/sh\n");
+        var method = method(Stream.of(agents.split(" ")).map(SwitchingTest::plain).toList());
+
+        assertThat(method.whyNotHeldOff(List.of(plain(unfence)))).isEqualTo(Optional.ofNullable(why));
+    }
+
+    @Test
+    void anAgentWithoutOnIsSwitchedOnByReboot() throws Exception {
+        install("fence_x", AGENT.replace("\"on\"", "\"reboot\""));
+
+        method("reboot held").holdOff(switchedOff);
+        method(List.copyOf(switchedOff)).switchOn();
+
+        assertThat(calls()).isEqualTo("off held, reboot held,");
+    }
+
+    @ParameterizedTest(name = "{0}")
     @CsvSource({"lit, ON", "dark, OFF", "terse, UNKNOWN", "broken, UNKNOWN", "mute, UNKNOWN"})
     void offNeedsTheStatusLine(String plug, State state) throws Exception {
         var check = new StatusCheck(new AgentCatalogue(List.of(folder)), "n2");
@@ -93,9 +168,23 @@ class SwitchingTest {
     }
 
     private MethodRun.Outcome fence(String configured) throws InterruptedException {
-        var devices = new ArrayList<FenceDevice>();
-        List.of(configured.split(", ")).forEach(one -> devices.add(device(one)));
-        return new MethodRun(new AgentCatalogue(List.of(folder)), "n2", devices, _ -> { }).fence(switchedOff);
+        return method(configured).fence(switchedOff);
+    }
+
+    private MethodRun method(String configured) {
+        return method(Stream.of(configured.split(", ")).map(SwitchingTest::device).toList());
+    }
+
+    private MethodRun method(List<FenceDevice> devices) {
+        return new MethodRun(new AgentCatalogue(List.of(folder)), "n2", devices, _ -> { });
+    }
+
+    private String calls() throws IOException {
+        return Files.readString(folder.resolve("fence_x.calls")).strip();
+    }
+
+    private static FenceDevice plain(String agent) {
+        return new FenceDevice(agent, agent, List.of(), List.of());
     }
 
     private static FenceDevice device(String words) {

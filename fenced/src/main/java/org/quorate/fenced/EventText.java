@@ -3,6 +3,7 @@ package org.quorate.fenced;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.quorate.api.cman.Takeover;
 import org.quorate.api.cman.Victim;
 import org.quorate.fenced.core.state.FenceEvent;
 
@@ -13,7 +14,7 @@ final class EventText {
     static String of(FenceEvent event) {
         return switch (event) {
             case FenceEvent.EpochInstalled(var epoch) -> "epoch " + epoch.number()
-                    + (epoch.quorate() ? ", quorate" : ", inquorate")
+                    + (epoch.quorate() ? ", quorate" : ", inquorate") + takeover(epoch.takeover())
                     + "; victims: " + list(epoch.victims().stream().map(Victim::name).toList())
                     + "; members: " + list(epoch.names());
             case FenceEvent.PolicyRead(var policy) -> "configuration read: " + policy.nodes().size()
@@ -47,6 +48,11 @@ final class EventText {
             case FenceEvent.ServicesCounted(var count) -> "services on this node: " + count;
             case FenceEvent.ShutdownAsked _ -> "cmand asks whether this node may leave the cluster";
         };
+    }
+
+    private static String takeover(Takeover takeover) {
+        return !takeover.underWay() ? ""
+                : "; takeover: " + takeover.kind().name().toLowerCase(Locale.ROOT) + ", off: " + list(takeover.off());
     }
 
     private static String request(long number, String text) {

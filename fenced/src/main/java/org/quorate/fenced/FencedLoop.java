@@ -152,7 +152,7 @@ final class FencedLoop implements Closeable {
         if (event instanceof FenceEvent.EpochInstalled(var installed)) {
             epoch = installed.number();
             checks.install(installed);
-            agents.forgetAllBut(installed.victims());
+            agents.install(installed);
         }
         return domain.on(event, now);
     }
@@ -168,6 +168,11 @@ final class FencedLoop implements Closeable {
                 checks.giveWay();
                 agents.ask(ask, loop::tell);
             }
+            case FenceEffect.SwitchOn(var node) -> {
+                checks.giveWay();
+                agents.switchOn(node);
+            }
+            case FenceEffect.LeaveOff(var names) -> agents.leaveOff(names);
             case RememberDevices(var confirmed) -> memory.keep(confirmed);
             case Remember(var times) -> memory.keep(times);
             case StopMethod stop -> agents.stop(stop.attempt());

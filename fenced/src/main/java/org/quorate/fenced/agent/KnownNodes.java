@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.fencing.ReservationKey;
 
@@ -24,5 +25,11 @@ public final class KnownNodes {
     List<FenceMethod> methods(String node) {
         var known = nodes.get(node);
         return known == null ? List.of() : known.methods();
+    }
+
+    /** The devices by which a node lets itself back in. */
+    List<FenceDevice> unfence(String node) {
+        var known = nodes.get(node);
+        return known == null ? List.of() : known.unfence();
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.config.fence.FenceDevice;
@@ -19,6 +20,7 @@ import org.quorate.fenced.core.state.FenceEvent.PowerTold;
 import org.quorate.fenced.core.state.Power;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.DeviceResult;
+import org.quorate.fencing.HoldOff;
 import org.quorate.fencing.MethodRun;
 import org.quorate.fencing.StatusCheck;
 import org.slf4j.Logger;
@@ -34,6 +36,10 @@ public final class MethodRuns implements Closeable {
     private final Map<Long, StatusCheck> asking = new ConcurrentHashMap<>();
     /** For each victim, the plugs that a failed attempt has switched off. The next attempt may switch them on. */
     private final Map<NodeName, Set<FenceDevice>> switchedOff = new ConcurrentHashMap<>();
+    /** For each node, the plugs that are held off until a takeover ends. */
+    private final Map<NodeName, Set<FenceDevice>> held = new ConcurrentHashMap<>();
+    /** For each node, the last thread that held it off or switched it on. An "on" must not overtake a later "off". */
+    private final Map<NodeName, Thread> switching = new ConcurrentHashMap<>();
 
     /** Runs nothing yet; {@code nodes} says how at the moment of each attempt. */
     public MethodRuns(AgentCatalogue catalogue, KnownNodes nodes) {
@@ -49,14 +55,13 @@ public final class MethodRuns implements Closeable {
             return;
         }
         var run = new MethodRun(catalogue, what.victim().name(), method.get().devices(), result -> log(what, result));
-        var plugs = switchedOff.computeIfAbsent(what.victim(), _ -> ConcurrentHashMap.newKeySet());
+        var plugs = plugs(what);
+        var earlier = Optional.ofNullable(switching.get(what.victim()));
         running.put(what.attempt(), run);
-        Thread.ofVirtual().name("fence-" + what.victim() + "-" + what.level()).start(() -> {
+        var thread = Thread.ofVirtual().name("fence-" + what.victim() + "-" + what.level()).start(() -> {
             try {
-                var outcome = run.fence(plugs);
-                if (outcome.success()) {
-                    plugs.clear();
-                }
+                await(earlier);
+                var outcome = fence(run, what, plugs);
                 if (outcome.leftOff()) {
                     LOG.warn("{} {}", what.victim(), MethodRun.Outcome.LEFT_OFF);
                 }
@@ -68,11 +73,65 @@ public final class MethodRuns implements Closeable {
                 running.remove(what.attempt());
             }
         });
+        if (what.holdOff() != HoldOff.NO) {
+            switching.put(what.victim(), thread);
+        }
+    }
+
+    private Set<FenceDevice> plugs(RunMethod what) {
+        if (what.holdOff() == HoldOff.NO) {
+            return switchedOff.computeIfAbsent(what.victim(), _ -> ConcurrentHashMap.newKeySet());
+        }
+        return held.computeIfAbsent(what.victim(),
+                victim -> Optional.ofNullable(switchedOff.remove(victim)).orElseGet(ConcurrentHashMap::newKeySet));
+    }
+
+    private MethodRun.Outcome fence(MethodRun run, RunMethod what, Set<FenceDevice> plugs) throws InterruptedException {
+        if (what.holdOff() == HoldOff.NO) {
+            var outcome = run.fence(plugs);
+            if (outcome.success()) {
+                plugs.clear();
+            }
+            return outcome;
+        }
+        var unfit = what.holdOff() == HoldOff.REQUIRED ? run.whyNotHeldOff(nodes.unfence(what.victim().name()))
+                : Optional.<String>empty();
+        return unfit.isEmpty() ? run.holdOff(plugs) : new MethodRun.Outcome(false, false, unfit.get()
+                + ", but the node must stay off; switch it off, then run: fence_ack_manual " + what.victim());
+    }
+
+    /** Switches on the plugs of a node that are held off. */
+    public void switchOn(NodeName node) {
+        var plugs = held.remove(node);
+        if (plugs == null) {
+            return;
+        }
+        var earlier = Optional.ofNullable(switching.get(node));
+        switching.put(node, Thread.ofVirtual().name("switch-on-" + node).start(() -> {
+            try {
+                await(earlier);
+                new MethodRun(catalogue, node.name(), List.copyOf(plugs), _ -> { }).switchOn();
+            } catch (InterruptedException never) {
+                Thread.currentThread().interrupt();
+            }
+        }));
+    }
+
+    /** Forgets the plugs of these nodes that are held off, so that nothing switches them on. */
+    public void leaveOff(List<NodeName> names) {
+        names.forEach(held::remove);
+    }
+
+    private static void await(Optional<Thread> thread) throws InterruptedException {
+        if (thread.isPresent()) {
+            thread.get().join();
+        }
     }
 
     /** What was switched off for one failure says nothing about the next. */
-    public void forgetAllBut(List<Victim> victims) {
-        switchedOff.keySet().retainAll(victims.stream().map(Victim::name).toList());
+    public void install(Epoch epoch) {
+        switchedOff.keySet().retainAll(epoch.victims().stream().map(Victim::name).toList());
+        epoch.names().forEach(held::remove);
     }
 
     private Optional<FenceMethod> method(RunMethod what) {

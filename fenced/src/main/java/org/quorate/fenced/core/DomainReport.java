@@ -13,10 +13,9 @@ import org.quorate.fenced.core.state.FencePolicy;
 /** A snapshot of the fence domain for {@code fence_tool ls -n}. */
 record DomainReport(DomainView view, Claims claims, FenceHistory history) {
     FenceReply.Domain reply() {
-        var epoch = view.epoch();
         return new FenceReply.Domain(
                 members().stream().map(NodeId::number).toList(),
-                epoch.victims().size(),
+                view.unfenced().size(),
                 claims.first().map(NodeId::number).orElse(0),
                 view.master().map(NodeId::number).orElse(0),
                 waitState(),
@@ -47,7 +46,7 @@ record DomainReport(DomainView view, Claims claims, FenceHistory history) {
 
     private FenceReply.Node node(NodeId id) {
         var last = history.of(id);
-        return new FenceReply.Node(id.number(), members().contains(id), view.epoch().isVictim(id),
+        return new FenceReply.Node(id.number(), members().contains(id), view.epoch().isVictim(id) && !view.isOff(id),
                 last.map(Fenced::by).map(NodeId::number).orElse(0), last.map(Fenced::how).orElse("none"),
                 last.map(Fenced::atMillis).orElse(0L));
     }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.cman.Departure;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
@@ -71,6 +70,7 @@ public final class FenceDomain {
     private final ConfirmedDevices confirmed = new ConfirmedDevices();
     private final SilentMembers silentMembers = new SilentMembers(this::nextAttempt, confirmed);
     private final FencedMembers fencedMembers = new FencedMembers();
+    private final HeldNodes heldNodes = new HeldNodes();
     private final Victims victims;
     private final ManualFencing manual;
     private final Overrides overrides = new Overrides();
@@ -89,7 +89,7 @@ public final class FenceDomain {
     public FenceDomain(NodeId self, FencePolicy policy) {
         view = new DomainView(self, policy, Epoch.NONE);
         heardNodes = new HeardNodes(self);
-        victims = new Victims(() -> ++lastTurn, this::nextAttempt, heardNodes, silentMembers, confirmed);
+        victims = new Victims(() -> ++lastTurn, this::nextAttempt, heardNodes, silentMembers, confirmed, heldNodes);
         manual = new ManualFencing(() -> ++lastTurn, fencedMembers);
         race = new Race(self);
     }
@@ -147,16 +147,19 @@ public final class FenceDomain {
         assert epoch.number() > previous.number() : epoch.number() + " after " + previous.number();
         view = new DomainView(view.self(), view.policy(), epoch);
         heardNodes.install(epoch, todo);
+        heldNodes.install(epoch, todo);
+        race.install(epoch);
         silentMembers.install(epoch);
         claims.clear();
         manual.install();
         for (var fenced : fencedMembers.install(previous, view, now)) {
             todo.add(new ReportFenced(
                     fenced.id(), fenced.name(), fenced.failedAt(), "external", Reason.BY_HAND_AS_MEMBER, ""));
+            // The master must hear this before it can claim: cmand tells it only with the next epoch.
+            todo.add(new Say(new Release(fenced.id(), 0, fenced.failedAt(), true)));
             view = view.settled(fenced.id(), fenced.failedAt());
         }
-        var failed = epoch.left().stream().filter(d -> !d.clean()).map(Departure::id).toList();
-        victims.install(view, delayReason(previous, epoch), failed, race, now, todo);
+        victims.install(view, previous, delayReason(previous, epoch), race, now, todo);
         if (view.inDomain()) {
             view.unheard().addAll(epoch.groupMembers(DomainView.GROUP));
             installed = now;
@@ -177,13 +180,13 @@ public final class FenceDomain {
     private void measured(SortedMap<NodeName, Duration> cutsWithin, List<FenceEffect> todo) {
         var byId = new TreeMap<NodeId, Duration>();
         cutsWithin.forEach((name, needed) -> view.node(name).ifPresent(id -> byId.put(id, needed)));
-        if (race.measured(byId) && view.inDomain() && view.policy().twoNode()) {
+        if (race.measured(byId) && view.inDomain() && view.mayRace()) {
             sayPresent(todo);
         }
     }
 
     private static Reason delayReason(Epoch previous, Epoch epoch) {
-        if (!previous.quorate()) {
+        if (!previous.mayFence()) {
             return Reason.QUORUM_REACHED;
         }
         var before = joinings(previous);
@@ -264,7 +267,7 @@ public final class FenceDomain {
             return;
         }
         race.heard(from, services);
-        if (view.policy().twoNode()) {
+        if (view.mayRace()) {
             todo.add(new Say(new Confirmed(from, revision)));
         }
     }
@@ -300,7 +303,11 @@ public final class FenceDomain {
                 settled.node(), settled.through(), settled.how(), settled.by(), settled.atMillis()));
         victims.settled(view, settled.node(), settled.through(), todo);
         manual.settled(settled.node(), settled.how(), todo);
-        race.forget(settled.node());
+        // The news may come after the node has rejoined and told its new count.
+        if (!view.epoch().groupMembers(DomainView.GROUP).contains(settled.node())
+                || view.unheard().contains(settled.node())) {
+            race.forget(settled.node());
+        }
         view = view.settled(settled.node(), settled.through());
     }
 

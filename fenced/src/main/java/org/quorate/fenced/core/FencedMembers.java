@@ -11,6 +11,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.Victim;
 import org.quorate.fenced.core.state.DomainView;
+import org.quorate.fencing.HoldOff;
 import org.quorate.time.Moment;
 
 /**
@@ -53,7 +54,8 @@ final class FencedMembers {
                 .filter(fencing -> fencing.failedAt() == victim.failedAt()).flatMap(Fencing::succeeded)
                 .filter(succeeded -> now.isBefore(succeeded.plus(limit))).isPresent()).toList();
         fencings.values().removeIf(fencing -> fencing.succeeded().isPresent());
-        return covered;
+        // A node that fence_node has rebooted is not held off.
+        return HoldOff.of(epoch) == HoldOff.NO ? covered : List.of();
     }
 
     /** A member said something, so it has outlived a fencing that has ended. */

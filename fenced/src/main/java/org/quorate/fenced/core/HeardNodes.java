@@ -1,6 +1,7 @@
 package org.quorate.fenced.core;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.api.cman.Epoch;
@@ -9,10 +10,11 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEffect.Remember;
+import org.quorate.time.Moment;
 
 /**
  * The nodes that this node has heard since it started. Of two nodes that cannot hear each other, the one that was cut
- * off starts alone and quorate: without this it would cut off the one that runs the services, and so on for as long as
+ * off starts alone: without this it would cut off the one that runs the services, and so on for as long as
  * that lasts.
  */
 final class HeardNodes {
@@ -41,13 +43,15 @@ final class HeardNodes {
         }
     }
 
-    int cutUnheard() {
-        return cutUnheard;
-    }
-
-    /** Whether a victim may run the services while this node, alone and quorate, has never heard it. */
-    boolean isStranger(DomainView view, NodeId victim) {
-        return view.isRace() && !met.contains(victim);
+    /** The wait for a victim that may be running the services without this node; empty for any other. */
+    Optional<StrangerWait> waitFor(DomainView view, NodeId victim, Moment now) {
+        boolean twoNode = view.policy().twoNode();
+        if (view.waitsForOff()) {
+            return Optional.of(twoNode && view.epoch().victims().size() == 1
+                    ? StrangerWait.limited(cutUnheard, now) : StrangerWait.endless(now));
+        }
+        return twoNode && view.isRace() && !met.contains(victim)
+                ? Optional.of(StrangerWait.limited(cutUnheard, now)) : Optional.empty();
     }
 
     /** One that was never heard is being cut off; said before it happens, as this node may be next. */

@@ -17,6 +17,7 @@ import org.quorate.fenced.core.state.FenceMessage.Claim;
 import org.quorate.fenced.core.state.FenceMessage.Operation;
 import org.quorate.fenced.core.state.FenceMessage.Release;
 import org.quorate.fenced.core.state.Reason;
+import org.quorate.fencing.HoldOff;
 import org.quorate.time.Moment;
 
 /**
@@ -59,6 +60,7 @@ final class ManualFencing {
     }
 
     void advance(DomainView view, Claims claims, List<FenceEffect> todo) {
+        view.epoch().takeover().off().forEach(node -> settled(node, "agent", todo));
         for (var request : List.copyOf(requests.values())) {
             if (request.stage() != Stage.QUEUED || claims.holder(request.node()).isPresent()) {
                 continue;
@@ -107,12 +109,14 @@ final class ManualFencing {
             return false;
         }
         long through = Math.max(request.through(), members.end(request.node(), success, now));
-        if (success) {
+        // fence_node reboots the node, which is not enough where it must stay off.
+        boolean counts = success && HoldOff.of(view.epoch()) != HoldOff.REQUIRED;
+        if (counts) {
             todo.add(new ReportFenced(request.node(), view.nameOf(request.node()), through, "external",
                     Reason.BY_HAND, ""));
         }
         if (view.inDomain()) {
-            todo.add(new Say(new Release(request.node(), request.turn(), through, success)));
+            todo.add(new Say(new Release(request.node(), request.turn(), through, counts)));
         }
         return true;
     }

@@ -34,12 +34,12 @@ final class Overrides {
     void said(DomainView view, Victims victims, Acknowledged word, Moment now, List<FenceEffect> todo) {
         var name = word.node();
         var victim = view.victim(name);
-        if (victim.isEmpty() && word.failure() > 0) {
+        if (victim.map(one -> view.isOff(one.id())).orElse(word.failure() > 0)) {
             // What it was given for is settled; a later failure would be another matter.
             todo.add(new Answer(word.ask(), new FenceReply.Done()));
         } else if (victim.isEmpty() && view.node(name).isEmpty() && view.policy().node(name).isEmpty()) {
             todo.add(unknown(word.ask(), name));
-        } else if (!view.epoch().quorate()) {
+        } else if (!view.epoch().mayFence()) {
             todo.add(new Refuse(word.ask(), "not-quorate", "this node is not quorate and is not fencing " + name,
                     "run the command on a quorate node",
                     victim.map(Victim::failedAt).orElse(Acknowledged.NO_FAILURE)));
@@ -83,14 +83,14 @@ final class Overrides {
     private static FenceEffect answer(DomainView view, Victims victims, Acknowledgement word, Moment now,
             List<FenceEffect> todo) {
         var name = word.victim().name();
-        var victim = view.epoch().victims().stream().filter(v -> v.id().equals(word.victim().id())).findFirst();
+        var victim = view.unfenced().stream().filter(v -> v.id().equals(word.victim().id())).findFirst();
         if (victim.isEmpty()) {
             return new Answer(word.ask(), new FenceReply.Done());
         }
         if (victim.get().failedAt() != word.victim().failedAt()) {
             return later(word.ask(), name);
         }
-        if (view.epoch().quorate() && victims.hasFailed(view, victim.get().id(), now)) {
+        if (view.epoch().mayFence() && victims.hasFailed(view, victim.get().id(), now)) {
             todo.add(new ReportFenced(victim.get().id(), name, view.epoch().number(), "override",
                     Reason.BY_OVERRIDE, word.by().isEmpty() ? "" : "(" + word.by() + ")"));
             return new Answer(word.ask(), new FenceReply.Done());

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Reason;
@@ -29,6 +31,8 @@ final class Race {
     private final SortedMap<NodeId, Duration> cutUsWithin = new TreeMap<>();
     /** How long this node needs to cut others off, as measured; none for those whose device cannot be asked. */
     private SortedMap<NodeId, Duration> weCutWithin = new TreeMap<>();
+    /** The other member of the last epoch that had others; empty if it had several. */
+    private Optional<NodeId> rival = Optional.empty();
     /** The number of services running here, as rgmanager last reported it. */
     private int count;
     /** Grows by one with each change of {@link #count}. */
@@ -51,6 +55,21 @@ final class Race {
 
     Race(NodeId self) {
         this.self = self;
+    }
+
+    void install(Epoch epoch) {
+        var peers = epoch.members().stream().map(Member::id).filter(id -> !id.equals(self)).toList();
+        if (!peers.isEmpty()) {
+            rival = peers.size() == 1 ? Optional.of(peers.getFirst()) : Optional.empty();
+        }
+    }
+
+    /**
+     * The node whose turn decides when a victim is fenced. Nodes that failed earlier wait for it too: the loser of the
+     * race would switch them off and never on again.
+     */
+    NodeId rivalFor(NodeId victim, Epoch epoch) {
+        return rival.filter(epoch::isVictim).orElse(victim);
     }
 
     int count() {
@@ -129,7 +148,8 @@ final class Race {
     /** Long enough for the other to notice the loss and to have cut this node off, if it is alive. */
     private Duration apart(NodeId other, Duration noticing) {
         var theirs = cutUsWithin.getOrDefault(other, Duration.ZERO);
-        var ours = weCutWithin.getOrDefault(other, Duration.ZERO);
+        // The same two numbers as the other has, so that the turns are equally long on both nodes.
+        var ours = slowest();
         var needed = theirs.compareTo(ours) > 0 ? theirs : ours;
         var apart = noticing.plus(needed).plus(MARGIN);
         return theirs.isZero() && apart.compareTo(USUAL) < 0 ? USUAL : apart;

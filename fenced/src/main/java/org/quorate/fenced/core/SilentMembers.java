@@ -54,7 +54,7 @@ final class SilentMembers {
     /** One fell silent; all are asked about whose turn it is with that. */
     void fell(DomainView view, NodeId node, Moment now, List<FenceEffect> todo) {
         since.put(node, now);
-        if (!view.inDomain() || !view.epoch().quorate() || !isNext(view, now)) {
+        if (!view.inDomain() || !view.epoch().mayFence() || !isNext(view, now)) {
             return;
         }
         for (var silent : since.keySet()) {

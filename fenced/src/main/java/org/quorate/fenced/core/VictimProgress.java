@@ -51,7 +51,7 @@ final class VictimProgress {
     Optional<Moment> workedOnSince = Optional.empty();
     /** The node that the log last named as fencing it instead, so that this is logged once. */
     Optional<NodeId> deferredTo = Optional.empty();
-    /** The long wait for a peer that this node has not heard since it started; empty for any other victim. */
+    /** The long wait for a peer that may run the services without this node; empty for any other victim. */
     final Optional<StrangerWait> stranger;
     /**
      * Whether its first method says "off", and may therefore run before the wait is over. The other methods may not: if
@@ -103,6 +103,9 @@ final class VictimProgress {
     }
 
     private Duration baseDelay(FencePolicy policy) {
+        if (delayed == Reason.EXPIRED) {
+            return Duration.ZERO;
+        }
         return delayed == Reason.POST_FAIL ? policy.postFailDelay() : policy.postJoinDelay();
     }
 
@@ -165,6 +168,8 @@ final class VictimProgress {
         }
         delayed = reason;
         from = now;
+        // A stranger may be switched on during the new delay.
+        calledOff &= stranger.isEmpty();
         return true;
     }
 

@@ -1,13 +1,14 @@
 package org.quorate.fenced.core;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.Takeover.Kind;
 import org.quorate.api.cman.Victim;
 import org.quorate.fenced.core.VictimProgress.Stage;
 import org.quorate.fenced.core.state.DomainView;
@@ -28,6 +29,7 @@ import org.quorate.fenced.core.state.FenceMessage.Operation;
 import org.quorate.fenced.core.state.FenceMessage.Release;
 import org.quorate.fenced.core.state.Power;
 import org.quorate.fenced.core.state.Reason;
+import org.quorate.fencing.HoldOff;
 import org.quorate.time.Moment;
 
 /**
@@ -35,16 +37,18 @@ import org.quorate.time.Moment;
  * victim is never given up, since what it held stays locked until it is known to be off.
  */
 final class Victims {
-    /** Only victims of the current epoch; empty unless this node is quorate and in the fence domain. */
+    /** Only unfenced victims of the current epoch; empty unless this node may fence and is in the fence domain. */
     private final SortedMap<NodeId, VictimProgress> progressByVictim = new TreeMap<>();
     private final LongSupplier turns;
     private final LongSupplier attempts;
     private final HeardNodes heardNodes;
     private final SilentMembers silentMembers;
     private final ConfirmedDevices confirmed;
+    private final HeldNodes heldNodes;
 
     Victims(LongSupplier turns, LongSupplier attempts, HeardNodes heardNodes, SilentMembers silentMembers,
-            ConfirmedDevices confirmed) {
+            ConfirmedDevices confirmed, HeldNodes heldNodes) {
+        this.heldNodes = heldNodes;
         this.confirmed = confirmed;
         this.turns = turns;
         this.attempts = attempts;
@@ -56,45 +60,65 @@ final class Victims {
      * A new epoch.
      *
      * @param delayed why victims are left alone for some time now: POST_FAIL, JOIN or QUORUM_REACHED
-     * @param failed  nodes that failed with this epoch
      */
-    void install(DomainView view, Reason delayed, Collection<NodeId> failed, Race race, Moment now,
-            List<FenceEffect> todo) {
-        if (!view.inDomain() || !view.epoch().quorate()) {
+    void install(DomainView view, Epoch previous, Reason delayed, Race race, Moment now, List<FenceEffect> todo) {
+        if (!view.inDomain() || !view.epoch().mayFence()) {
             var why = view.inDomain() ? Reason.QUORUM_LOST : Reason.LEFT_DOMAIN;
             progressByVictim.values().forEach(progress -> stop(progress, why, todo));
             progressByVictim.clear();
             return;
         }
+        boolean otherRules = hasOtherRules(previous, view.epoch());
         for (var progress : List.copyOf(progressByVictim.values())) {
             // After a renumbering, the next victim with this id may be another machine.
-            if (view.epoch().victims().stream().noneMatch(one -> one.id().equals(progress.node())
+            if (view.unfenced().stream().noneMatch(one -> one.id().equals(progress.node())
                     && one.name().equals(progress.victim.name()))) {
-                settle(view, progress, todo);
+                drop(view, progress, Reason.SETTLED, todo);
+            } else if (otherRules) {
+                drop(view, progress, Reason.TAKEOVER_CHANGED, todo);
             } else if (progress.stage == Stage.CLAIMED) {
                 progress.stage = Stage.WAITING;
             }
         }
-        for (var victim : view.epoch().victims()) {
+        for (var victim : view.unfenced()) {
             var known = Optional.ofNullable(progressByVictim.get(victim.id()));
             known.ifPresent(progress -> progress.victim = victim);
             if (known.isEmpty() || known.get().stage == Stage.CUT && !known.get().isCovered()) {
-                var why = failed.contains(victim.id()) ? Reason.FAILED : Reason.UNSEEN;
-                take(view, victim, why, delayed, race, now, todo);
+                if (!otherRules && delayed != Reason.JOIN && previous.takeover().off().contains(victim.id())) {
+                    take(view, victim, Reason.EXPIRED, Reason.EXPIRED, race, now, todo);
+                } else {
+                    boolean failed = view.epoch().left().stream()
+                            .anyMatch(gone -> !gone.clean() && gone.id().equals(victim.id()));
+                    take(view, victim, failed ? Reason.FAILED : Reason.UNSEEN, firstDelay(view, delayed), race, now,
+                            todo);
+                }
             } else {
                 goOn(view, known.get(), delayed, now, todo);
             }
         }
     }
 
+    /** Whether waits and methods that began in one epoch are void in the next. */
+    private static boolean hasOtherRules(Epoch previous, Epoch epoch) {
+        return previous.takeover().kind() != epoch.takeover().kind()
+                || HoldOff.of(epoch).compareTo(HoldOff.of(previous)) > 0;
+    }
+
+    /** Members that start a cluster always give the others post_join_delay. */
+    private static Reason firstDelay(DomainView view, Reason delayed) {
+        boolean starts = view.waitsForOff() || view.epoch().takeover().kind() == Kind.STARTUP;
+        return starts && delayed == Reason.POST_FAIL ? Reason.QUORUM_REACHED : delayed;
+    }
+
     private void take(DomainView view, Victim victim, Reason why, Reason delayed, Race race, Moment now,
             List<FenceEffect> todo) {
         var policy = view.policy();
-        boolean stranger = heardNodes.isStranger(view, victim.id());
-        var turn = view.isRace() && !stranger ? race.against(victim.id(), policy) : Race.Turn.FIRST;
-        var progress = new VictimProgress(victim, why, delayed, turn,
-                stranger ? Optional.of(new StrangerWait(heardNodes.cutUnheard(), now)) : Optional.empty(), now);
-        if (silentMembers.wasOff(victim.id(), now)) {
+        var wait = heardNodes.waitFor(view, victim.id(), now);
+        boolean stranger = wait.isPresent();
+        var turn = view.isRace() && !stranger && why != Reason.EXPIRED
+                ? race.against(race.rivalFor(victim.id(), view.epoch()), policy) : Race.Turn.FIRST;
+        var progress = new VictimProgress(victim, why, delayed, turn, wait, now);
+        if (silentMembers.wasOff(victim.id(), now) && !stranger) {
             progress.removedEarly();
         }
         progressByVictim.put(victim.id(), progress);
@@ -133,7 +157,7 @@ final class Victims {
     /** Claims every victim whose moment has come. */
     void advance(DomainView view, Claims claims, Moment now, List<FenceEffect> todo) {
         for (var progress : progressByVictim.values()) {
-            assert view.inDomain() && view.epoch().quorate() : "fencing without quorum or outside the fence domain";
+            assert view.inDomain() && view.epoch().mayFence() : "fencing without quorum or outside the fence domain";
             assert view.epoch().isVictim(progress.node()) : "fencing node " + progress.node() + ", which is no victim";
             if (progress.stage != Stage.WAITING) {
                 continue;
@@ -203,7 +227,8 @@ final class Victims {
             run(progress, progress.level + 1, Reason.METHOD_FAILED, todo);
             return true;
         }
-        if (progress.stranger.isPresent() && progress.round == 1 && !progress.calledOff) {
+        if (progress.stranger.filter(StrangerWait::isLimited).isPresent() && progress.round == 1
+                && !progress.calledOff) {
             heardNodes.cutting(todo);
         }
         run(progress, 1, progress.round == 1 ? progress.why : Reason.AGAIN, todo);
@@ -215,7 +240,8 @@ final class Victims {
         progress.deferredTo = Optional.empty();
         progress.level = level;
         progress.attempt = attempts.getAsLong();
-        todo.add(new RunMethod(progress.attempt, progress.node(), progress.victim.name(), level, progress.round, why));
+        todo.add(new RunMethod(progress.attempt, progress.node(), progress.victim.name(), level, progress.round, why,
+                heldNodes.begin(progress.victim.name())));
     }
 
     /** Agents have ended, well or not. */
@@ -227,7 +253,7 @@ final class Victims {
             return;
         }
         var progress = running.get();
-        assert view.epoch().quorate() : "an agent runs without quorum";
+        assert view.epoch().mayFence() : "an agent runs without quorum";
         if (success) {
             todo.add(new ReportFenced(progress.node(), progress.victim.name(), progress.through, "agent",
                     Reason.BY_AGENT, Integer.toString(progress.level)));
@@ -287,11 +313,7 @@ final class Victims {
             return;
         }
         progress.calledOff = off && endOfDelay.filter(end -> !now.isBefore(end)).isPresent();
-        var why = switch (power) {
-            case ON -> Reason.STRANGER_ON;
-            case OFF -> Reason.STRANGER_UNCONFIRMED;
-            case UNKNOWN -> Reason.STRANGER_UNKNOWN;
-        };
+        var why = wait.reason(power);
         if (!off && wait.isNews(why)) {
             sayWaiting(view, progress, why, now, todo);
         }
@@ -325,6 +347,10 @@ final class Victims {
         if (progress != null && progress.stage == Stage.WAITING) {
             progress.workedOnSince = Optional.empty();
             progress.tried |= !release.success() && release.through() > 0;
+            if (release.success()) {
+                // cmand lists the victim until its next epoch.
+                progress.cutOff(release.through());
+            }
         }
     }
 
@@ -338,6 +364,10 @@ final class Victims {
         if (release.success()) {
             // Also when our own claim is on its way: it will find nobody who wants the node.
             progress.cutOff(release.through());
+        } else if (progress.stranger.isPresent()) {
+            // Another's failure starts no rounds here: they would run all methods against a node that may be alive.
+            progress.workedOnSince = Optional.empty();
+            progress.tried |= release.through() > 0;
         } else if (progress.stage == Stage.WAITING) {
             progress.failed(now.plus(view.policy().retryDelay()), release.through() > 0);
             if (release.through() > 0 && view.master().equals(Optional.of(by))) {
@@ -351,15 +381,15 @@ final class Victims {
     void settled(DomainView view, NodeId node, long through, List<FenceEffect> todo) {
         var progress = progressByVictim.get(node);
         if (progress != null && progress.victim.failedAt() <= through) {
-            settle(view, progress, todo);
+            drop(view, progress, Reason.SETTLED, todo);
         }
     }
 
-    private void settle(DomainView view, VictimProgress progress, List<FenceEffect> todo) {
+    private void drop(DomainView view, VictimProgress progress, Reason why, List<FenceEffect> todo) {
         if (progress.stage == Stage.RUNNING && view.inDomain()) {
             todo.add(new Say(new Release(progress.node(), progress.turn, progress.through, false)));
         }
-        stop(progress, Reason.SETTLED, todo);
+        stop(progress, why, todo);
         progressByVictim.remove(progress.node());
     }
 

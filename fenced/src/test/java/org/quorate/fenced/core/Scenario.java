@@ -20,6 +20,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Takeover;
 import org.quorate.api.cman.Victim;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEffect;
@@ -153,7 +154,7 @@ final class Scenario {
                 millis(words, "retry", "5000"),
                 written.equals("none") ? Optional.empty() : Optional.of(millis(words, "race_delay", "5000")),
                 millis(words, "noticing", "0"), millis(words, "token", "10000"),
-                words.containsKey("two_node"), nodes, List.of());
+                words.containsKey("two_node"), words.containsKey("last_node_standing"), nodes, List.of());
     }
 
     private static Duration millis(Map<String, String> words, String key, String otherwise) {
@@ -256,8 +257,11 @@ final class Scenario {
                 victims.add(new Victim(id(parts[0]), name(parts[parts.length > 2 ? 2 : 0]), Long.parseLong(parts[1])));
             }
         }
+        var takeover = new Takeover(
+                Takeover.Kind.valueOf(words.getOrDefault("takeover", "none").toUpperCase(Locale.ROOT)),
+                words.containsKey("stay_off"), ids(words, "off"));
         epoch = new Epoch(number, members, quorate.equals("quorate"), 2, members.size(), ids(words, "joined"), left,
-                victims);
+                victims, List.of(), takeover);
         return epoch;
     }
 

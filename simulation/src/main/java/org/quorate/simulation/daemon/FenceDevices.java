@@ -3,12 +3,14 @@ package org.quorate.simulation.daemon;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.quorate.api.cman.NodeId;
 import org.quorate.fenced.core.state.Power;
 import org.quorate.fencing.StatusCheck.State;
@@ -129,9 +131,10 @@ public final class FenceDevices {
      * @param by      the process whose child they are; they end with its machine, not with it
      * @param level   of the method; 1 is the first
      * @param devices how many feed the machine by this method
+     * @param hold    if present, the machine is left off; it is told the boot that the agents have ended
      * @param result  whether it worked, and how it went
      */
-    SimulatedProcess run(SimulatedProcess by, NodeId victim, int level, int devices,
+    SimulatedProcess run(SimulatedProcess by, NodeId victim, int level, int devices, Optional<IntConsumer> hold,
             BiConsumer<Boolean, String> result) {
         var agent = by.machine().start("fence-agent");
         var target = world.machine(victim);
@@ -160,13 +163,25 @@ public final class FenceDevices {
                 }
                 if (returns && switching != Switching.OFF_ONLY) {
                     int boot = target.boots();
-                    world.time().after(off, () -> switchOn(by.machine(), target, boot));
+                    hold.ifPresentOrElse(held -> held.accept(boot),
+                            () -> world.time().after(off, () -> switchOn(by.machine(), target, boot)));
                 }
             });
         }
         end(agent, by, cutAfter.plus(login),
                 () -> result.accept(!fails, fails ? "agent failed" : "agent succeeded"));
         return agent;
+    }
+
+    /** Runs the agent that switches on a machine which has been held off since this boot ended. */
+    void release(SimulatedProcess by, NodeId victim, int boot) {
+        var agent = by.machine().start("fence-agent");
+        agent.at(world.time().now().plus(login(victim)), () -> {
+            agent.end();
+            if (answers(by.machine().id(), victim)) {
+                switchOn(by.machine(), world.machine(victim), boot);
+            }
+        });
     }
 
     private void switchOn(Machine by, Machine target, int boot) {

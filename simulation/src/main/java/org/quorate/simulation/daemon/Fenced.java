@@ -2,8 +2,10 @@ package org.quorate.simulation.daemon;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
@@ -18,6 +20,7 @@ import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FenceMessage;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Power;
+import org.quorate.fencing.HoldOff;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
@@ -36,6 +39,8 @@ final class Fenced {
     private final SortedMap<NodeName, Duration> measured = new TreeMap<>();
     /** The node that each waiting fence_node is about, by the number of its request. */
     private final Map<Long, NodeId> manual = new TreeMap<>();
+    /** The machines that are held off, each with the boot that this node's agents ended. */
+    private final Map<NodeName, Integer> held = new TreeMap<>();
     private Epoch epoch = Epoch.NONE;
     private long asks;
     private boolean leaving;
@@ -115,7 +120,7 @@ final class Fenced {
     private void answered(long ask, FenceReply reply) {
         var target = manual.remove(ask);
         if (target != null && reply instanceof FenceReply.Granted) {
-            node.site().fences().run(process, target, 1, 1,
+            node.site().fences().run(process, target, 1, 1, Optional.empty(),
                     (success, _) -> on(new FenceEvent.OperationOver(ask, success)));
         }
     }
@@ -131,6 +136,7 @@ final class Fenced {
             case CmanEvent.EpochInstalled(var installed) -> {
                 var before = epoch.names();
                 epoch = installed;
+                installed.names().forEach(held::remove);
                 on(new FenceEvent.EpochInstalled(installed));
                 installed.names().stream().filter(name -> !before.contains(name) && !name.equals(node.machine().name()))
                         .forEach(this::check);
@@ -169,7 +175,7 @@ final class Fenced {
     private void carryOut(FenceEffect effect) {
         switch (effect) {
             case FenceEffect.RunMethod run -> {
-                if (!epoch.quorate()) {
+                if (!epoch.mayFence()) {
                     throw new AssertionError(node.machine() + " cuts off " + run.victim() + " without quorum");
                 }
                 var target = node.site().machineOf(run.victim());
@@ -179,12 +185,17 @@ final class Fenced {
                         node.site().world().fencing(node.machine().id(), target);
                     }
                 });
-                agents.put(run.attempt(), node.site().fences().run(process, target, run.level(), devices(run),
+                Optional<IntConsumer> hold = run.holdOff() == HoldOff.NO ? Optional.empty()
+                        : Optional.of(boot -> held.put(run.victim(), boot));
+                agents.put(run.attempt(), node.site().fences().run(process, target, run.level(), devices(run), hold,
                         (success, result) -> {
                             agents.remove(run.attempt());
                             on(new FenceEvent.MethodEnded(run.attempt(), success, result));
                         }));
             }
+            case FenceEffect.SwitchOn(var name) -> Optional.ofNullable(held.remove(name))
+                    .ifPresent(boot -> node.site().fences().release(process, node.site().machineOf(name), boot));
+            case FenceEffect.LeaveOff(var names) -> names.forEach(held::remove);
             case FenceEffect.AskPower ask -> node.site().fences().ask(process, node.site().machineOf(ask.victim()),
                     power -> on(new FenceEvent.PowerTold(ask.attempt(), power)));
             case FenceEffect.ReportOff(var silent) -> cman.tell(new CmanRequest.ReportOff(silent.name()));

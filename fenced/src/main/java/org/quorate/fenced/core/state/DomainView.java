@@ -10,6 +10,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Takeover.Kind;
 import org.quorate.api.cman.Victim;
 
 /**
@@ -51,9 +52,9 @@ public record DomainView(NodeId self, FencePolicy policy, Epoch epoch, SortedSet
         return inDomain() && unheard.isEmpty();
     }
 
-    /** Whether this node may begin to cut off a victim. A minority never may. */
+    /** Whether this node may begin to cut off a victim. A minority may only in a takeover. */
     public boolean mayFence() {
-        return mayClaim() && epoch.quorate() && isMaster();
+        return mayClaim() && epoch.mayFence() && isMaster();
     }
 
     /** Whether the others have quorum without the members of the domain that have said nothing yet. */
@@ -62,9 +63,30 @@ public record DomainView(NodeId self, FencePolicy policy, Epoch epoch, SortedSet
         return epoch.votes() - missing >= epoch.quorum();
     }
 
-    /** Whether the two nodes of a two-node cluster have lost each other, so that both may be quorate and alive. */
+    /** Whether the last two nodes have lost each other, so that both may be alive and about to fence. */
     public boolean isRace() {
-        return policy.twoNode() && epoch.members().size() == 1;
+        var kind = epoch.takeover().kind();
+        return kind == Kind.RACE || kind != Kind.ORDERED && policy.twoNode() && epoch.members().size() == 1;
+    }
+
+    /** Whether the next failure may start a race, so that the members must know each other's turn. */
+    public boolean mayRace() {
+        return policy.twoNode() || policy.lastTwoRace() && epoch.members().size() == 2;
+    }
+
+    /** Whether this is a takeover without quorum, which fences only nodes that are off. */
+    public boolean waitsForOff() {
+        return epoch.takeover().kind() == Kind.WAITING;
+    }
+
+    /** Whether a victim is fenced already, and is listed only until the takeover's other victims are. */
+    public boolean isOff(NodeId victim) {
+        return epoch.takeover().off().contains(victim);
+    }
+
+    /** The victims that have yet to be fenced. */
+    public List<Victim> unfenced() {
+        return epoch.victims().stream().filter(victim -> !isOff(victim.id())).toList();
     }
 
     /** The name that a node has in this epoch, else by the configuration, else its number. */
@@ -114,8 +136,7 @@ public record DomainView(NodeId self, FencePolicy policy, Epoch epoch, SortedSet
     public DomainView settled(NodeId node, long through) {
         List<Victim> left = epoch.victims().stream()
                 .filter(v -> !v.id().equals(node) || v.failedAt() > through).toList();
-        return new DomainView(self, policy, new Epoch(epoch.number(), epoch.members(), epoch.quorate(), epoch.quorum(),
-                epoch.votes(), epoch.joined(), epoch.left(), left, epoch.met()), unheard, silent);
+        return new DomainView(self, policy, epoch.withVictims(left), unheard, silent);
     }
 
     /** The same with another configuration. */

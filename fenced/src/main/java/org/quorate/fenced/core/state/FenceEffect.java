@@ -2,12 +2,15 @@ package org.quorate.fenced.core.state;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceReply;
+import org.quorate.fencing.HoldOff;
 import org.quorate.time.Moment;
 
 /** An action for the shell to carry out: each once, in the order given. */
@@ -43,12 +46,17 @@ public sealed interface FenceEffect {
      * @param attempt no two have the same
      * @param level   1 is the first method
      * @param round   1 is the first; grows each time that all methods failed
+     * @param holdOff whether the node is left off until {@link SwitchOn} or {@link LeaveOff}
      */
-    record RunMethod(long attempt, NodeId node, NodeName victim, int level, int round, Reason why)
+    record RunMethod(long attempt, NodeId node, NodeName victim, int level, int round, Reason why, HoldOff holdOff)
             implements FenceEffect {
         @Override
         public String line() {
-            return "fencing node " + victim + " by method " + level + ": " + why;
+            return "fencing node " + victim + " by method " + level + switch (holdOff) {
+                case NO -> "";
+                case IF_POSSIBLE -> ", leaving it off";
+                case REQUIRED -> ", which must leave it off";
+            } + ": " + why;
         }
 
         @Override
@@ -59,6 +67,38 @@ public sealed interface FenceEffect {
         @Override
         public Optional<Reason> reason() {
             return Optional.of(why);
+        }
+    }
+
+    /** Switch on the plugs of a node that this node has switched off with hold-off, and no others. */
+    record SwitchOn(NodeName node) implements FenceEffect {
+        @Override
+        public String line() {
+            return "the takeover has ended: switching " + node + " on, if this node has switched it off";
+        }
+
+        @Override
+        public Weight weight() {
+            return Weight.INFO;
+        }
+    }
+
+    /** Forget the plugs that were switched off with hold-off: these nodes are the administrator's to switch on. */
+    record LeaveOff(List<NodeName> nodes) implements FenceEffect {
+        public LeaveOff {
+            nodes = List.copyOf(nodes);
+        }
+
+        @Override
+        public String line() {
+            return "the takeover has ended: not switching on "
+                    + nodes.stream().map(NodeName::name).collect(Collectors.joining(", "))
+                    + ", which might form a cluster apart; switch them on once they can reach this node";
+        }
+
+        @Override
+        public Weight weight() {
+            return Weight.WARN;
         }
     }
 

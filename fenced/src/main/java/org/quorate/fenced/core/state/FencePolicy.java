@@ -23,6 +23,7 @@ import org.quorate.config.fence.FenceMethod;
  * @param noticing      how much later than the other one of two nodes may notice that they have lost each other
  * @param token         how long a member may be silent before it counts as failed
  * @param twoNode       whether both halves of a split cluster are quorate (cman(5) two_node)
+ * @param lastTwoRace   whether the last two members of a larger cluster race too (cman(5) last_node_standing)
  * @param nodes         all configured nodes
  * @param former        nodes that were configured before, with what was known of them then
  */
@@ -34,6 +35,7 @@ public record FencePolicy(
         Duration noticing,
         Duration token,
         boolean twoNode,
+        boolean lastTwoRace,
         List<Node> nodes,
         List<Node> former) {
     private static final Duration LEAST_RETRY_DELAY = Duration.ofSeconds(3);
@@ -80,7 +82,7 @@ public record FencePolicy(
                 overrideTime.compareTo(LEAST_RETRY_DELAY) < 0 ? LEAST_RETRY_DELAY : overrideTime,
                 written ? Optional.of(config.fence().raceDelay()) : Optional.empty(),
                 token.multipliedBy(NOTICING_PERCENT).dividedBy(100), token, config.cman().twoNode(),
-                config.nodes().stream().map(Node::of).toList(), List.of());
+                config.cman().lastNodeStanding(), config.nodes().stream().map(Node::of).toList(), List.of());
     }
 
     /** The same, which remembers the nodes that an earlier one had: one of them may be a victim. */
@@ -89,8 +91,8 @@ public record FencePolicy(
         earlier.nodes.stream().filter(node -> find(nodes, node.name()).isEmpty()).forEach(gone::add);
         earlier.former.stream().filter(node -> find(nodes, node.name()).isEmpty() && find(gone, node.name()).isEmpty())
                 .forEach(gone::add);
-        return new FencePolicy(
-                postJoinDelay, postFailDelay, retryDelay, raceDelay, noticing, token, twoNode, nodes, gone);
+        return new FencePolicy(postJoinDelay, postFailDelay, retryDelay, raceDelay, noticing, token, twoNode,
+                lastTwoRace, nodes, gone);
     }
 
     /** How many methods there are against a node; by its name, as its number may be another's by now. */

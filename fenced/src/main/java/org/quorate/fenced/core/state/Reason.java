@@ -6,6 +6,8 @@ public enum Reason {
     FAILED("it left the cluster uncleanly"),
     /** The cluster formed without it, or we came when it was a victim already. */
     UNSEEN("it is not known to be off"),
+    /** A takeover has waited too long for its other victims. Such a victim has no delay. */
+    EXPIRED("it must still be off when the other nodes are"),
     /** A level did not work. */
     METHOD_FAILED("the previous method failed"),
     /** No level worked. */
@@ -31,6 +33,9 @@ public enum Reason {
     /** The same where "off" comes from a device that may always say so. */
     STRANGER_UNCONFIRMED("not heard since this node started, and its fence device, which says off, has not said on"
             + " while it was a member, so it may run the services; if it is dead, run fence_node"),
+    /** A delay's reason: a takeover without quorum waits for its victims to be off, without a time limit. */
+    MAY_RUN_CLUSTER("no confirmed fence device says that it is off, so it may run the cluster; if it is off, run"
+            + " fence_ack_manual; to fence all absent nodes, run cman_tool expected"),
     /** A delay's reason: the wait that "off" had ended goes on. */
     OFF_IN_DOUBT("its fence device said off but could not fence it, so it may be alive"),
 
@@ -38,6 +43,8 @@ public enum Reason {
     QUORUM_LOST("quorum is lost"),
     /** An end's reason. */
     LEFT_DOMAIN("this node is not in the fence domain any more"),
+    /** An end's reason: the method began under other rules. */
+    TAKEOVER_CHANGED("a takeover has begun, changed or ended"),
     /** An end's reason. */
     SETTLED("it no longer needs fencing"),
 
