@@ -7,6 +7,8 @@
  * it, {@link org.quorate.fencing.AgentCatalogue} knows what agents say of themselves.
  * {@link org.quorate.fencing.FenceFindings} checks the methods in cluster.conf against each other and their agents.
  *
+ * <p>{@link org.quorate.fencing.HoldOff} says whether a method may switch the node on again.
+ *
  * <p><b>Must not know:</b> who is a victim, when, and who may cut it off.
  *
  * <p>Source: fenced(8), fence_node(8), the fence agents' API.

@@ -18,6 +18,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Takeover;
 import org.quorate.api.cman.Victim;
 import org.quorate.system.Paths;
 import org.quorate.wire.Hello;
@@ -32,6 +33,7 @@ final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, Cma
     private final BlockingQueue<CmanRequest> asked = new LinkedBlockingQueue<>();
     private final TreeMap<String, Long> groups = new TreeMap<>();
     private final List<Victim> victims = new ArrayList<>();
+    private Takeover takeover = Takeover.NONE;
     private boolean secondIsThere = true;
     private Runnable beforeSubscribing = () -> { };
     private Consumer<String> whenQuiet = node -> { };
@@ -81,9 +83,14 @@ final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, Cma
             }
             case CmanRequest.ReportFenced(var node, var through, var how) -> {
                 session.reply(id, new CmanReply.Done());
-                victims.removeIf(v -> v.id().equals(node) && v.failedAt() <= through);
                 asked.add(request);
-                tell(new CmanEvent.NodeFenced(node, new NodeName("node" + node), through, how, new NodeId(1)));
+                if (takeover.underWay()) {
+                    takeover = new Takeover(takeover.kind(), takeover.stayOff(), List.of(node));
+                    install(List.of());
+                } else {
+                    victims.removeIf(v -> v.id().equals(node) && v.failedAt() <= through);
+                    tell(new CmanEvent.NodeFenced(node, new NodeName("node" + node), through, how, new NodeId(1)));
+                }
             }
             case CmanRequest.AwaitQuiet _ -> whenQuiet = node -> session.reply(id, new CmanReply.Quiet(node));
             default -> asked.add(request);
@@ -107,6 +114,22 @@ final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, Cma
         install(List.of(new Departure(new NodeId(2), new NodeName("node2"), 1, false)));
     }
 
+    /** Node 2 is absent, and so is a node 3 that nothing can fence. Called again, it lets node 2's report expire. */
+    synchronized void takeOver(Takeover.Kind kind, boolean stayOff) {
+        secondIsThere = false;
+        takeover = new Takeover(kind, stayOff, List.of());
+        victims.clear();
+        victims.add(new Victim(new NodeId(2), new NodeName("node2"), epoch + 1));
+        victims.add(new Victim(new NodeId(3), new NodeName("node3"), epoch + 1));
+        install(List.of());
+    }
+
+    synchronized void endTakeover() {
+        takeover = Takeover.NONE;
+        victims.clear();
+        install(List.of());
+    }
+
     private void install(List<Departure> left) {
         epoch++;
         tell(new CmanEvent.EpochInstalled(epoch(left)));
@@ -119,7 +142,7 @@ final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, Cma
             members.add(new Member(
                     new NodeId(2), new NodeName("node2"), 1, 1, 1, new TreeMap<>(), List.of(), 0));
         }
-        return new Epoch(epoch, members, true, 1, members.size(), List.of(), left, victims);
+        return new Epoch(epoch, members, true, 1, members.size(), List.of(), left, victims, List.of(), takeover);
     }
 
     /** What happens just before fenced is told of events. */

@@ -22,6 +22,7 @@ import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Takeover.Kind;
 import org.quorate.api.fence.FenceClient;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.daemon.Context;
@@ -178,6 +179,55 @@ class FencedTest {
         assertThat(Files.readAllLines(trace("fence_first.told"))).endsWith("off").doesNotContain("on", "reboot");
         await().atMost(Duration.ofSeconds(10)).until(() -> !new FenceMemory(paths).recall().confirmed().isEmpty());
         assertThat(new FenceMemory(paths).recall().confirmed()).containsOnlyKeys(new NodeName("node2"));
+    }
+
+    @Test
+    void holdsANodeOffUntilTheTakeoverEnds() throws Exception {
+        twoMethods("on", "on");
+        cmand.takeOver(Kind.ORDERED, false);
+        assertThat(asked()).isInstanceOf(CmanRequest.ReportFenced.class);
+        Files.writeString(trace("fence_first.power"), "off");
+        cmand.takeOver(Kind.ORDERED, false);
+        assertThat(asked()).isInstanceOf(CmanRequest.ReportFenced.class);
+        assertThat(switched()).containsExactly("off", "off");
+
+        cmand.endTakeover();
+
+        await().atMost(Duration.ofSeconds(10)).until(() -> switched().equals(List.of("off", "off", "on")));
+    }
+
+    @Test
+    void aNodeThatHadToStayOffIsNotSwitchedOnByTheNextFencing() throws Exception {
+        twoMethods("on", "on");
+        cmand.takeOver(Kind.ORDERED, true);
+        assertThat(asked()).isInstanceOf(CmanRequest.ReportFenced.class);
+        Files.writeString(trace("fence_first.power"), "off");
+        cmand.endTakeover();
+        cmand.takeOver(Kind.ORDERED, false);
+        assertThat(asked()).isInstanceOf(CmanRequest.ReportFenced.class);
+        cmand.endTakeover();
+
+        // This fencing waits for any "on" before it.
+        cmand.fail();
+
+        assertThat(asked()).isInstanceOf(CmanRequest.ReportFenced.class);
+        assertThat(switched()).containsExactly("off", "off", "off");
+    }
+
+    @Test
+    void anOrderedTakeoverDoesNotRunAnAgentThatCanOnlyReboot() throws Exception {
+        start();
+        join();
+        cmand.takeOver(Kind.ORDERED, false);
+
+        awaitDecision("fence_ok can only reboot, but the node must stay off; switch it off, then run:"
+                + " fence_ack_manual node2");
+        assertThat(cmand.asked()).isEmpty();
+        assertThat(trace("fence_ok.told")).doesNotExist();
+    }
+
+    private List<String> switched() throws IOException {
+        return Files.readAllLines(trace("fence_first.told")).stream().filter(one -> !one.equals("status")).toList();
     }
 
     @Test

@@ -6,11 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.cli.CommandLine;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.fencing.DeviceResult;
+import org.quorate.fencing.HoldOff;
 import org.quorate.fencing.ReservationKey;
 import org.quorate.system.Paths;
 import org.quorate.system.SystemLog;
@@ -174,8 +176,12 @@ public final class FenceNode {
             return;
         }
         try {
-            var id = numberOf(cman.get(), node);
-            if (id.isPresent()) {
+            var present = cman.get().status().present();
+            var id = numberOf(present, node);
+            if (HoldOff.of(present) == HoldOff.REQUIRED) {
+                fail("not reported to the cluster: " + node.name() + " must stay off during this takeover;"
+                        + " start fenced and run: fence_tool join");
+            } else if (id.isPresent()) {
                 cman.get().reportFenced(id.get(), began);
             }
         } catch (IOException gone) {
@@ -184,8 +190,7 @@ public final class FenceNode {
     }
 
     /** By which the cluster knows it: cluster.conf may have given its number to another node by now. */
-    private static Optional<NodeId> numberOf(Cman cman, NodeConfig node) throws IOException {
-        var present = cman.status().present();
+    private static Optional<NodeId> numberOf(Epoch present, NodeConfig node) {
         var victim = present.victims().stream().filter(v -> v.name().name().equals(node.name())).findFirst();
         if (victim.isPresent()) {
             return Optional.of(victim.get().id());

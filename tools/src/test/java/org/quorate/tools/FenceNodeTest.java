@@ -14,7 +14,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Takeover;
+import org.quorate.api.cman.Victim;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.api.fence.FenceRequest;
 import org.quorate.fencing.AgentCatalogue;
@@ -138,6 +142,18 @@ class FenceNodeTest {
                     fence node2.example.com success
                     """);
             assertThat(cmand.asked()).containsExactly(new CmanRequest.ReportFenced(new NodeId(2), 5, "external"));
+        }
+    }
+
+    @Test
+    void doesNotReportARebootWhereTheNodeMustStayOff() throws IOException {
+        var epoch = new Epoch(5, List.of(), true, 1, 1, List.of(), List.of(),
+                List.of(new Victim(new NodeId(2), new NodeName("node2.example.com"), 5)), List.of(),
+                new Takeover(Takeover.Kind.ORDERED, true, List.of()));
+        try (var cmand = new FakeCmand(paths, epoch)) {
+            assertThat(run("node2")).isZero();
+            assertThat(err.text()).contains("not reported to the cluster: node2.example.com must stay off");
+            assertThat(cmand.asked()).isEmpty();
         }
     }
 

@@ -8,9 +8,12 @@
  * of the fence domain with the lowest node id works the victims off, all at the same time. Whoever operates on a node
  * has claimed it before in the domain's common order, so that nobody is cut off by two at once.
  *
+ * <p>In a takeover the victims stay listed until all are off together. {@code HeldNodes} keeps them off that long.
+ *
  * <p><b>Knows:</b> {@code org.quorate.api.cman} (epochs, node names), {@code org.quorate.api.fence} (what is answered),
- * {@code org.quorate.time} (moments), {@code org.quorate.config} (the policy's source). <b>Must not know:</b> threads,
- * clocks, files, sockets, processes, loggers; how agents are run; who else listens to {@code ReportFenced}.
+ * {@code org.quorate.time} (moments), {@code org.quorate.config} (the policy's source), {@code HoldOff}. <b>Must not
+ * know:</b> threads, clocks, files, sockets, processes, loggers; how agents are run; who else listens to
+ * {@code ReportFenced}.
  *
  * <p>Source: fenced(8), fence_node(8), fence_ack_manual(8).
  */

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.cman.NodeId;
+import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceMessage;
 import org.quorate.fenced.core.state.FenceMessage.Confirmed;
 import org.quorate.fenced.core.state.FenceMessage.Services;
@@ -48,6 +52,21 @@ class RaceTest {
         Duration turn() {
             return race.against(other, DELAY).later();
         }
+    }
+
+    @ParameterizedTest(name = "{0}, members {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # cluster.conf         | members | confirms
+          last_node_standing=1 | 1,2     | true
+          last_node_standing=1 | 1,2,3   | false
+          ''                   | 1,2     | false
+        """)
+    void confirmsServiceCountsOnlyBetweenTwoThatMayRace(String given, String members, boolean confirms) {
+        var effects = new ArrayList<FenceEffect>();
+        new Scenario(List.of("given " + given, "0ms  epoch 1 quorate members=" + members + " fence=" + members,
+                "0ms  2 says present services=1 revision=7"), effects::add).playUnchecked();
+
+        assertThat(effects.contains(new FenceEffect.Say(new Confirmed(new NodeId(2), 7)))).isEqualTo(confirms);
     }
 
     @RepeatedTest(2000)
