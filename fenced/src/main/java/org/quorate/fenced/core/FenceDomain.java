@@ -174,7 +174,7 @@ public final class FenceDomain {
         var operations = new ArrayList<Operation>(victims.operations());
         operations.addAll(manual.operations());
         todo.add(new Say(new Present(race.count(), race.revision(), operations, history.all(),
-                race.slowest().toMillis(), true)));
+                race.slowest().toMillis())));
     }
 
     private void measured(SortedMap<NodeName, Duration> cutsWithin, List<FenceEffect> todo) {
@@ -210,9 +210,8 @@ public final class FenceDomain {
         if (epoch != view.epoch().number() || !view.inDomain()) {
             return;
         }
-        boolean repeats = word instanceof Present present && present.repeated();
-        hangDetector.heard(from, repeats);
-        fencedMembers.heard(from, repeats);
+        hangDetector.heard(from);
+        fencedMembers.heard(from);
         switch (word) {
             case Present present -> meet(from, present, now, todo);
             case Services(var services, var revision) -> hearServices(from, services, revision, todo);
@@ -304,8 +303,7 @@ public final class FenceDomain {
         victims.settled(view, settled.node(), settled.through(), todo);
         manual.settled(settled.node(), settled.how(), todo);
         // The news may come after the node has rejoined and told its new count.
-        if (!view.epoch().groupMembers(DomainView.GROUP).contains(settled.node())
-                || view.unheard().contains(settled.node())) {
+        if (!view.hasSpoken(settled.node())) {
             race.forget(settled.node());
         }
         view = view.settled(settled.node(), settled.through());

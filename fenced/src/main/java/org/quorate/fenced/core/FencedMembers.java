@@ -3,9 +3,7 @@ package org.quorate.fenced.core;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.quorate.api.cman.Departure;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
@@ -28,8 +26,6 @@ final class FencedMembers {
 
     /** Fencings of nodes that were members when they began; kept only while no epoch is missed and nobody joins. */
     private final SortedMap<NodeId, Fencing> fencings = new TreeMap<>();
-    /** Members whose fenced has spoken in this epoch and is new enough to answer; that of 0.1.0 is not. */
-    private final SortedSet<NodeId> answering = new TreeSet<>();
 
     /**
      * One run of fence_node; it is forgotten once it has both succeeded and seen the failure.
@@ -42,7 +38,6 @@ final class FencedMembers {
     /** Follows the members into the view's new epoch, and returns the victims that are fenced already. */
     List<Victim> install(Epoch previous, DomainView view, Moment now) {
         var epoch = view.epoch();
-        answering.clear();
         // Otherwise a victim's record may tell of a later start, which others saw fail.
         if (!view.inDomain() || epoch.number() != previous.number() + 1 || !epoch.joined().isEmpty()) {
             fencings.clear();
@@ -59,16 +54,13 @@ final class FencedMembers {
     }
 
     /** A member said something, so it has outlived a fencing that has ended. */
-    void heard(NodeId from, boolean answers) {
-        if (answers) {
-            answering.add(from);
-        }
+    void heard(NodeId from) {
         fencings.computeIfPresent(from, (_, fencing) -> fencing.succeeded().isPresent() ? null : fencing);
     }
 
-    /** The agents start after this, and so after the present start of a member. */
-    void begin(NodeId node) {
-        if (answering.contains(node)) {
+    /** The agents start after this, and so after the present start of a member, which must be able to answer. */
+    void begin(DomainView view, NodeId node) {
+        if (view.hasSpoken(node)) {
             fencings.put(node, new Fencing(Optional.empty(), 0));
         }
     }

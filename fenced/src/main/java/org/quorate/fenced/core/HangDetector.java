@@ -24,7 +24,7 @@ final class HangDetector {
     /** How long that is at least. */
     static final Duration SILENCE = EVERY.multipliedBy(MOST_MISSED - 1);
 
-    /** How many words of this node came back since the last one of each member that repeats itself. */
+    /** How many words of this node came back since the last one of each member that has spoken. */
     private final SortedMap<NodeId, Integer> missed = new TreeMap<>();
     /** The earliest moment for this node's next Present message; never moves back. */
     private Moment next = Moment.START;
@@ -50,11 +50,9 @@ final class HangDetector {
         return next;
     }
 
-    /** A member said something; {@code repeats} when it promises to go on. */
-    void heard(NodeId from, boolean repeats) {
-        if (repeats || missed.containsKey(from)) {
-            missed.put(from, 0);
-        }
+    /** A member said something. */
+    void heard(NodeId from) {
+        missed.put(from, 0);
     }
 
     /** This node's own word came back; gives the members that are silent from now on. */

@@ -88,7 +88,7 @@ final class ManualFencing {
         var claimed = withTurn(turn);
         claimed.ifPresent(request -> {
             if (won) {
-                members.begin(request.node());
+                members.begin(view, request.node());
                 requests.put(request.ask(), request.at(Stage.GRANTED, turn, view.epoch().number()));
                 todo.add(new Answer(request.ask(), new FenceReply.Granted()));
             } else {

@@ -15,8 +15,8 @@ class FencedMembersTest {
     private static final String BEGINNING = """
             given methods=1:1,2:1,3:1,4:1 token=1000 post_join_delay=0
             0ms  epoch 1 quorate members=1,2,3 fence=1,2,3 joined=1,2,3
-            0ms  2 says present repeated=yes
-            0ms  3 says present repeated=yes
+            0ms  2 says present
+            0ms  3 says present
             100ms  begin 1 node3
             """;
     private static final String ENDS_FIRST = BEGINNING + """
@@ -35,8 +35,8 @@ class FencedMembersTest {
     static Stream<Arguments> doubts() {
         var inEitherOrder = Stream.of(ENDS_FIRST, FAILS_FIRST).flatMap(events -> Stream.of(
                 Arguments.of("the agents failed", events, "over 1 ok", "over 1 failed"),
-                Arguments.of("its fenced is too old to answer", events, "3 says present repeated=yes",
-                        "3 says present"),
+                Arguments.of("it is outside the fence domain, and cannot answer", events, "fence=1,2,3 joined=1,2,3",
+                        "fence=1,2 joined=1,2,3"),
                 Arguments.of("an epoch was missed", events, FAILURE, FAILURE.replace("epoch 2", "epoch 3")
                         .replace("@2", "@3")),
                 Arguments.of("a joiner may know of a later start", events, "members=1,2 fence=1,2 failed",

@@ -168,7 +168,7 @@ final class Scenario {
             case "epoch" -> List.of(new FenceEvent.EpochInstalled(epoch(second, w[2], words(text))));
             case "policy" -> List.of(new FenceEvent.PolicyRead(policy(words(text))));
             case "all" -> epoch.groupMembers(DomainView.GROUP).stream().filter(id -> id.number() != self)
-                    .map(id -> said(id, new Present(0, 0, List.of(), List.of()))).toList();
+                    .map(id -> said(id, new Present(0, 0, List.of(), List.of(), 0))).toList();
             case "own" -> {
                 if (w[2].equals("vanish")) {
                     ownWords.clear();
@@ -223,8 +223,7 @@ final class Scenario {
                     words.containsKey("operating") ? List.of(new Operation(id(words.get("operating")), 77)) : List.of(),
                     words.containsKey("fenced")
                             ? List.of(new FenceMessage.Fenced(id(words.get("fenced")), 1, "agent", id(w[0]), 500))
-                            : List.of(), Long.parseLong(words.getOrDefault("cuts", "0")),
-                    words.containsKey("repeated"));
+                            : List.of(), Long.parseLong(words.getOrDefault("cuts", "0")));
             case "services" -> new FenceMessage.Services(Integer.parseInt(w[3]), Long.parseLong(w[4]));
             case "confirmed" -> new Confirmed(id(w[3]), Long.parseLong(w[4]));
             case "claim" -> new FenceMessage.Claim(id(w[3]), 77);

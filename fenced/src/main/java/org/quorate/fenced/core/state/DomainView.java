@@ -47,6 +47,12 @@ public record DomainView(NodeId self, FencePolicy policy, Epoch epoch, SortedSet
         return master().filter(self::equals).isPresent();
     }
 
+    /** Whether a node is in the domain, has spoken in this epoch, and has not fallen silent since. */
+    public boolean hasSpoken(NodeId node) {
+        return inDomain() && epoch.groupMembers(GROUP).contains(node) && !unheard.contains(node)
+                && !silent.contains(node);
+    }
+
     /** Whether claims can be made: all members have said what they are doing. */
     public boolean mayClaim() {
         return inDomain() && unheard.isEmpty();

@@ -17,13 +17,13 @@ public sealed interface FenceMessage {
      * @param history    the last fencing of each node, as far as the sender knows
      * @param cutsMillis how long the sender needs to cut off another node, in milliseconds; 0 where it does not know.
      *                   Said again in the same epoch when it has changed
-     * @param repeated   whether the sender says this again and again while somebody has to be fenced
+     * @param repeated   always true, and not read: release 0.2.0 expects repetitions only of a sender that says so
      */
     record Present(int services, long revision, List<Operation> operations, List<Fenced> history, long cutsMillis,
             boolean repeated) implements FenceMessage {
-        /** Of one that does not know how fast its fence devices are. */
-        public Present(int services, long revision, List<Operation> operations, List<Fenced> history) {
-            this(services, revision, operations, history, 0, false);
+        /** As this release says it. */
+        public Present(int services, long revision, List<Operation> operations, List<Fenced> history, long cutsMillis) {
+            this(services, revision, operations, history, cutsMillis, true);
         }
 
         public Present {
