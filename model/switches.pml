@@ -1,0 +1,30 @@
+/* The switches of voting.pml: -DNODES=3 -DSTEPS=4 -DFEATURES=WITNESS+LOCKS [-DSHORT_CUT=MERGE_ANY_STATE] */
+
+/* What can happen, besides restarts and exchanges. */
+#define WITNESS       1     /* a quorum disk with NODES - 1 votes */
+#define COMMANDS      2     /* a new record gives each participant its vote or none */
+#define DOUBLE_VOTES  4     /* with COMMANDS: and any nodes two */
+#define LOST_FILES    8     /* a node or the witness loses its history */
+#define CONF_STARTS  16     /* a majority of cluster.conf may take over, whatever the records say */
+#define OVERRIDES    32     /* any partition may take over */
+#define CLEAN_START  64     /* clean_start="1" */
+#define LOCKS       128     /* one lock, and fencing that leaves the victim running */
+#define WATCHDOG    256     /* a victim counts as fenced after a wait */
+
+#ifndef FEATURES
+#define FEATURES 0
+#endif
+#define WITH(feature) (((FEATURES) & (feature)) != 0)
+
+/* Wrong rules. Each must lead to a counterexample; docs/voting-model.md describes them. */
+mtype = {
+    WITNESS_STORES_NOTHING, OVERRIDE_FENCES_KNOWN_FAILURES, RESTART_COUNTS_BY_CLUSTER_CONF, OFF_ONE_BY_ONE,
+    INSTALL_WITHOUT_STORED, ONLY_FORMED_COUNTS, ONLY_LAST_COUNTS, RELEASE_WHEN_AGENT_RETURNS, BLANK_NODE_VOTES,
+    MERGE_ANY_STATE, NEWS_NAMES_PENDING_ENTRIES,
+    WATCHDOG_SERVES_TAKEOVER, CONFIRM_UNTIL_INSTALLED
+}
+
+#ifndef SHORT_CUT
+#define SHORT_CUT 0
+#endif
+#define WRONG(rule) (SHORT_CUT == rule)

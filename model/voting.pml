@@ -1,0 +1,342 @@
+/*
+ * The voting rules, for Spin. docs/voting-model.md explains them, and ./check runs them.
+ *
+ * One process takes any step of the cluster that is possible. Any set of nodes may meet at any time, so there is no
+ * network. A node never notices by itself that it is cut off. WRONG(...) is false unless a short cut is switched on:
+ * skip those terms on first reading. ./check prints each <%d> as a set of names.
+ */
+#include "switches.pml"
+
+/*
+ * A record names only the incarnations that are running. An entry of one that has ended can be removed by fencing
+ * news or by its goodbye. The model removes it at once, which is the worst case.
+ */
+typedef Record {
+    byte number;
+    byte voters, doubled;   /* who has a vote, and who has two */
+    byte members;
+    byte since[NODES]       /* the holder entries; 0: not a holder */
+}
+
+typedef Participant {
+    short history, formed;  /* in its file: a set of records, and those of them that are marked as formed */
+    byte epoch;             /* in memory: the record that it has installed, or 0 */
+    short news[NODES]       /* in memory: for each victim, the set of `since` of the entries that it has fenced */
+}
+
+Record record[STEPS + 2];
+Participant node[NODES + 1];    /* the last one is the witness */
+byte owners;                    /* the nodes that believe that they hold the lock */
+byte takers, still_on;          /* the members of a takeover in progress, and whom they have yet to switch off */
+
+/* For the properties only. */
+byte serving;                   /* the nodes that have installed a record, and have not been fenced since */
+short heirs;                    /* the record that formed last, and the pending ones that were made from it */
+
+/* The variables of one step. */
+byte met, highest, named, exiting, holders, carried[NODES];
+byte voters, doubled, storing, stored, installed, slot, chosen, victim, lost_marks, confirmed;
+short merged, marked;
+bool quorate, quorate_alone, warm, takeover;
+
+#include "search.pml"
+
+#define FRESH 255   /* in carried[]: the node has several entries */
+#define EPOCH_OF(i) record[node[i].epoch]
+#define MEMBERS (met & ALL_NODES)
+#define VOTES(set, ones, twos) (COUNT((set) & (ones) & ALL_NODES) + COUNT((set) & (twos)) \
+    + IN((set) & (ones), NODES) * (NODES - 1))
+#define MAJORITY(set, ones, twos) (VOTES(set, ones, twos) > VOTES(~(set), ones, twos))
+#define MAJORITY_OF(i, set) MAJORITY(set, record[i].voters, record[i].doubled)
+#define MAJORITY_OF_CONF MAJORITY(met, EVERYBODY, 0)
+
+/* The properties. */
+#define all_are_holders(set) ((serving & ~(set)) == 0)
+#define knows_newest_record ((merged & heirs) != 0)
+#define one_owner_among(set) (COUNT(owners & (set)) <= 1)
+
+/* Rule 1. The union of the reported records, without those numbered below the newest formed one. */
+inline merge() {
+    EACH_PARTICIPANT(n) {
+        WHEN(IN(met, n), merged = merged | node[n].history;
+            marked = marked | node[n].formed | (BIT(node[n].epoch) & node[n].history))
+    }
+    top = 0;
+    EACH_RECORD(r) { WHEN(IN(marked, r) && record[r].number > top, top = record[r].number) }
+    EACH_RECORD(r) {
+        WHEN(record[r].number < top, merged = merged & ~BIT(r));
+        WHEN(IN(merged, r) && record[r].number > highest, highest = record[r].number)
+    }
+}
+
+/* Rule 1, compaction. Of pending records with equal votes, a member stores only the highest. */
+inline compact() {
+    these = merged & ~marked;
+    EACH_RECORD(r) {
+        WHEN(IN(these, r), EACH_RECORD(q) {
+            WHEN(IN(these, q) && record[q].number > record[r].number && record[q].voters == record[r].voters
+                && record[q].doubled == record[r].doubled, merged = merged & ~BIT(r))
+        })
+    }
+}
+
+/* Rule 2. A majority of every merged record. A participant without a record has no vote. */
+inline count_votes(set, result) {
+    those = 0;
+    EACH_PARTICIPANT(n) { WHEN(IN(set, n) && (node[n].history || WRONG(BLANK_NODE_VOTES)), those = those | BIT(n)) }
+    result = merged != 0;
+    EACH_RECORD(r) {
+        WHEN(IN(merged, r) && !MAJORITY_OF(r, those)
+            && !(WRONG(ONLY_FORMED_COUNTS) && !IN(marked, r))
+            && !(WRONG(ONLY_LAST_COUNTS) && record[r].number < highest), result = false)
+    }
+}
+
+/* Rule 3. A member is in the newest formed record with its present incarnation. clean_start skips this. */
+inline find_warm() {
+    EACH_RECORD(r) { WHEN(IN(merged & marked, r) && (record[r].members & met), warm = true) }
+    warm = warm || WITH(CLEAN_START)
+}
+
+/* Rule 6. Reported news filters out the entries that it names. Several entries of one node become a fresh one. */
+inline carry_holders() {
+    holders = MEMBERS;
+    EACH_NODE(v) {
+        those = 0;
+        EACH_NODE(n) { WHEN(IN(met, n), those = those | node[n].news[v]) }
+        EACH_RECORD(r) {
+            entry = IN(merged, r) * record[r].since[v];
+            WHEN(entry && IN(those, entry), named = named | BIT(v));
+            WHEN(entry && !IN(those, entry), holders = holders | BIT(v);
+                carried[v] = (carried[v] == 0 || carried[v] == entry -> entry : FRESH))
+        }
+    }
+}
+
+/* Rule 7. A node with state exits if it is reported fenced, or is not in the newest formed record that is warm. */
+inline find_exiting() {
+    top = 0; those = 0;
+    EACH_RECORD(r) {
+        WHEN(IN(marked, r) && (record[r].members & met) && record[r].number > top,
+            top = record[r].number; those = record[r].members)
+    }
+    WHEN(!WRONG(MERGE_ANY_STATE), exiting = owners & met & (~those | named))
+}
+
+/* Who installs a record without victims may take the lock, unless a member holds it. A fenced owner stays cut off. */
+inline install() {
+    d_step {
+        EACH_NODE(n) { WHEN(IN(installed, n), node[n].epoch = slot) }
+        serving = serving | (installed & ~owners)
+    }
+    WHEN(WITH(LOCKS) && holders == MEMBERS && (owners & met) == 0,
+        choose(chosen, installed, COUNT(chosen) <= 1); owners = owners | chosen);
+    printf("    installed by <%d>; the lock is held by <%d>\n", installed, owners);
+    assert(one_owner_among(serving))
+}
+
+/* Rule 4. Any votes of which the participants have a majority. The witness stores only if it is needed, or blank. */
+inline propose() {
+    if
+    :: WITH(COMMANDS) ->
+        choose(voters, EVERYBODY, true);
+        choose(doubled, WITH(DOUBLE_VOTES) * (voters & ALL_NODES), MAJORITY(met, voters, doubled))
+    :: else -> voters = (MAJORITY_OF_CONF -> EVERYBODY : met)
+    fi;
+    storing = met;
+    WHEN(quorate == quorate_alone && MAJORITY(MEMBERS, voters, doubled) && node[NODES].history
+        || WRONG(WITNESS_STORES_NOTHING), storing = MEMBERS)
+}
+
+/* Rule 4. The participants store the merged records and the new one. Who hears Stored from all installs it. */
+inline form() {
+    count_step_unless(takeover);
+    propose();
+    choose(stored, storing, stored != 0);
+    WHEN(stored == storing || WRONG(INSTALL_WITHOUT_STORED), choose(installed, stored & ALL_NODES, true));
+    /* The number of a takeover comes from a clock, which may be wrong. */
+    do :: takeover && highest < greatest -> highest++ :: break od;
+    highest++;
+    d_step {
+        do :: slot == 0 || record[slot].number != 0 -> slot++ :: else -> break od;
+        record[slot].number = highest;
+        record[slot].voters = voters; record[slot].doubled = doubled; record[slot].members = MEMBERS;
+        EACH_NODE(v) {
+            record[slot].since[v] = IN(holders, v) * (IN(met, v) || carried[v] == FRESH -> highest : carried[v])
+        }
+        WHEN(knows_newest_record, heirs = (installed -> 0 : heirs) | BIT(slot));
+        merged = merged | BIT(slot);
+        compact();
+        EACH_PARTICIPANT(n) { WHEN(IN(stored, n), node[n].history = merged; node[n].formed = marked & merged) }
+        WHEN(takeover || (takers & stored), takers = 0; still_on = 0);
+        printf("<%d> propose record %d with holders <%d>, votes for <%d>, two for <%d>\n    stored by <%d>\n",
+            met, highest, holders, voters, doubled, stored)
+    }
+    install()
+}
+
+/* Rule 4. If nothing has changed since the formed record, nothing is written. */
+inline form_again() {
+    require(SINGLE(merged) && (merged & marked) && named == 0);
+    do :: !IN(merged, slot) -> slot++ :: else -> break od;
+    require(record[slot].members == MEMBERS);
+    choose(installed, MEMBERS, installed != 0);
+    count_step_unless(false);
+    printf("<%d> keep record %d\n", met, record[slot].number);
+    install()
+}
+
+/* A crash, a clean leave, or fencing by power. The mark of the installed record may not have reached the file. */
+inline restart(set) {
+    choose(lost_marks, (set) & unmarked, true);
+    d_step {
+        EACH_NODE(n) {
+            WHEN(IN(set, n),
+                WHEN(IN(unmarked & ~lost_marks, n), node[n].history = BIT(node[n].epoch);
+                    node[n].formed = node[n].history);
+                node[n].epoch = 0;
+                EACH_RECORD(r) { record[r].members = record[r].members & ~BIT(n); record[r].since[n] = 0 }
+                EACH_NODE(v) { node[n].news[v] = 0; node[v].news[n] = 0 })
+        }
+        serving = serving & ~(set); owners = owners & ~(set); still_on = still_on & ~(set);
+        WHEN(takers & (set), takers = 0; still_on = 0);
+        WHEN(set, printf("restart of <%d>; the formed mark is lost by <%d>\n", set, lost_marks))
+    }
+}
+
+/*
+ * The watchdog. A node feeds it while a majority of its installed record confirms that record. A participant does so
+ * until it has stored any later one.
+ */
+inline find_confirmed(among) {
+    EACH_NODE(v) {
+        those = 0;
+        EACH_PARTICIPANT(n) {
+            WHEN(IN(among, n) && node[n].history, those = those | BIT(n));
+            these = (WRONG(CONFIRM_UNTIL_INSTALLED) -> BIT(node[n].epoch) : node[n].history);
+            EACH_RECORD(r) { WHEN(IN(these, r) && record[r].number > EPOCH_OF(v).number, those = those & ~BIT(n)) }
+        }
+        WHEN(MAJORITY_OF(node[v].epoch, those), confirmed = confirmed | BIT(v))
+    }
+    skip
+}
+
+/*
+ * Rule 5. At one moment all other nodes are off; with one absent node, that is any reboot. They may run again before
+ * the members form their record, in a later step.
+ */
+inline begin_takeover() {
+    count_step_unless(false);
+    printf("<%d> begin a takeover\n", met);
+    takers = MEMBERS;
+    victim = ALL_NODES & ~met;
+    WHEN(WRONG(OFF_ONE_BY_ONE), still_on = victim; choose(victim, still_on, SINGLE(victim)));
+    WHEN(WRONG(WATCHDOG_SERVES_TAKEOVER), d_step { find_confirmed(~met) }; victim = victim & ~confirmed);
+    restart(victim)
+}
+
+#define MAY_GO_ON (warm && (quorate || WRONG(OVERRIDE_FENCES_KNOWN_FAILURES)))
+#define MAY_TAKE_OVER (quorate || WITH(OVERRIDES) \
+    || MAJORITY_OF_CONF && (WITH(CONF_STARTS) || WRONG(RESTART_COUNTS_BY_CLUSTER_CONF) && !warm))
+
+/* Any nodes meet, with or without the witness. If one must exit, it restarts or the others meet without it. */
+inline exchange() {
+    choose(met, EVERYBODY, MEMBERS != 0);
+    d_step {
+        merge(); count_votes(met, quorate); count_votes(MEMBERS, quorate_alone); find_warm(); carry_holders();
+        find_exiting()
+    }
+    require(exiting == 0);
+    WHEN(MAY_TAKE_OVER && !WITH(OVERRIDES + CONF_STARTS), check(knows_newest_record));
+    if
+    :: MAY_GO_ON -> skip
+    :: MAY_TAKE_OVER && takers == MEMBERS && still_on == 0 -> takeover = true; holders = MEMBERS
+    :: !MAY_GO_ON && MAY_TAKE_OVER -> begin_takeover(); goto next
+    :: else -> goto next
+    fi;
+    check(all_are_holders(holders));
+    check(one_owner_among(met));
+    if
+    :: form()
+    :: !takeover -> form_again()
+    fi
+}
+
+/* Rule 6. A node settles a holder that goes on running. The news names the entry in its installed record. */
+inline fence() {
+    choose(chosen, ALL_NODES, SINGLE(chosen));
+    choose(victim, ALL_NODES & ~chosen, SINGLE(victim) && EPOCH_OF(ONLY(chosen)).since[ONLY(victim)]);
+    if
+    :: WITH(LOCKS) ->
+        printf("<%d> cuts <%d> off the storage\n", chosen, victim);
+        serving = serving & ~victim
+    :: WITH(WATCHDOG) && (EPOCH_OF(ONLY(chosen)).members & victim) == 0 ->
+        /* The wait is so long that an unconfirmed victim has dropped its locks. Its reset is a restart. */
+        d_step { find_confirmed(EVERYBODY) }
+        printf("<%d> has waited for the watchdog of <%d>; <%d> are confirmed\n", chosen, victim, confirmed);
+        serving = serving & ~(victim & ~confirmed); owners = owners & ~(victim & ~confirmed)
+    :: else -> goto next
+    fi;
+    d_step {
+        n = ONLY(chosen); v = ONLY(victim);
+        these = BIT(node[n].epoch) | WRONG(NEWS_NAMES_PENDING_ENTRIES) * (node[n].history & ~node[n].formed);
+        EACH_RECORD(r) {
+            WHEN(IN(these, r) && record[r].since[v], node[n].news[v] = node[n].news[v] | BIT(record[r].since[v]))
+        }
+        skip
+    }
+}
+
+/* A short cut: a node that has fenced its victims releases their locks, without an exchange. */
+inline release_early() {
+    choose(chosen, ALL_NODES, SINGLE(chosen));
+    d_step {
+        n = ONLY(chosen); met = EPOCH_OF(n).members; holders = met;
+        EACH_NODE(v) {
+            WHEN(node[n].news[v] && !IN(met, v), named = named | BIT(v));
+            WHEN(EPOCH_OF(n).since[v] && !IN(named, v), holders = holders | BIT(v))
+        }
+        skip
+    }
+    WHEN(named && holders == met, check(all_are_holders(holders)))
+}
+
+/* At the start, all have formed record 1 with the votes of cluster.conf. */
+inline start() {
+    record[1].number = 1; record[1].voters = EVERYBODY; record[1].members = ALL_NODES;
+    EACH_NODE(n) { record[1].since[n] = 1; node[n].history = BIT(1); node[n].formed = BIT(1); node[n].epoch = 1 }
+    node[NODES].history = WITH(WITNESS) * BIT(1);
+    serving = ALL_NODES; heirs = !WITH(OVERRIDES + CONF_STARTS) * BIT(1)
+}
+
+init {
+    atomic {
+        d_step { start() }
+        if :: WITH(LOCKS) -> owners = BIT(0) :: skip fi;
+        d_step { tidy(); forget() }
+    }
+    do
+    :: atomic {
+        if
+        :: exchange()
+        :: WRONG(RELEASE_WHEN_AGENT_RETURNS) -> release_early()
+        :: steps < STEPS ->
+            if
+            :: choose(chosen, ALL_NODES, SINGLE(chosen)); restart(chosen)
+            :: WITH(LOST_FILES) ->
+                choose(chosen, EVERYBODY, SINGLE(chosen)); restart(chosen & ALL_NODES);
+                node[ONLY(chosen)].history = 0; node[ONLY(chosen)].formed = 0;
+                printf("<%d> has lost its file\n", chosen)
+            :: node[NODES].history ->
+                choose(chosen, ALL_NODES, SINGLE(chosen));
+                node[NODES].history = node[NODES].history | node[ONLY(chosen)].history;
+                printf("a late write adds the records of <%d> to the witness, as pending\n", chosen)
+            :: WITH(LOCKS + WATCHDOG) -> fence()
+            fi;
+            count_step_unless(false)
+        fi;
+next:   skip;
+        d_step { WHEN(changed, tidy()); forget() }
+    }
+    od
+}
