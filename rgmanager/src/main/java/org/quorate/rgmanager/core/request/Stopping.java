@@ -94,8 +94,10 @@ final class Stopping {
 
     private RequestStep operate(ServiceRequest asked, ServiceState before, Function<Answer, RequestStep> then) {
         ServiceState meanwhile = asked == STOP_RECOVER ? RECOVERABLE : STOPPING;
-        // What was just written as recovering may look stopped already; its tree is stopped again all the same.
-        return new RequestStep.Write(r -> when(before == RECOVERING || mayGo(r, asked), context.in(r, meanwhile)),
+        // What was just written as recovering may look stopped already; its tree is stopped again all the same,
+        // unless another member has started it since.
+        return new RequestStep.Write(
+                r -> when(before == RECOVERING && r.is(wanted(asked)) || mayGo(r, asked), context.in(r, meanwhile)),
                 false, () -> new RequestStep.Operate(Operation.STOP, stopped -> finish(asked, before, stopped, then)),
                 () -> stop(asked, then));
     }
