@@ -22,14 +22,19 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.Membership;
 import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.ConfiguredNode;
+import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.message.ViewId;
 import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.LocalIdentity;
+import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEffect.Multicast;
+import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.MembershipEvent.Received;
 import org.quorate.cman.core.state.MembershipEvent.ViewInstalled;
 import org.quorate.cman.core.state.StoredCounters;
+import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.time.Moment;
 import org.quorate.wire.Cbor;
 import org.quorate.wire.MalformedFrameException;
@@ -54,22 +59,23 @@ public class EpochBenchmark {
     private final ArrayDeque<Sent> underWay = new ArrayDeque<>();
     private long views;
 
-    private record Sent(Peer from, byte[] info) {}
+    private record Sent(Peer from, Class<? extends CmanMessage> type, byte[] message) {}
 
     /** Lets all be members of one epoch. */
     @Setup(Level.Invocation)
     public void form() throws MalformedFrameException {
         nodes.clear();
-        var configured = new ArrayList<Settings.ConfiguredNode>();
+        var configured = new ArrayList<ConfiguredNode>();
         for (int i = 1; i <= members; i++) {
-            configured.add(new Settings.ConfiguredNode(new NodeId(i), new NodeName("node" + i), 1));
+            configured.add(new ConfiguredNode(new NodeId(i), new NodeName("node" + i), 1));
         }
         var settings = new Settings(7, configured, 1, members, false, true, Duration.ofSeconds(5),
                 Duration.ofSeconds(10), Settings.EXCHANGE_RETRY);
         for (var node : configured) {
             var peer = new Peer("peer" + node.id());
             nodes.put(peer, new Membership(new LocalIdentity(peer, node.id(), node.name(), 1, "large", 7,
-                    List.of("192.0.2." + node.id()), List.of("239.192.0.7"), 0, StoredCounters.NOTHING), settings));
+                    List.of("192.0.2." + node.id()), List.of("239.192.0.7"), 0, StoredCounters.NOTHING,
+                    VotingHistory.BLANK, NodeReport.RULES), settings));
         }
         install();
     }
@@ -84,15 +90,11 @@ public class EpochBenchmark {
     private long install() throws MalformedFrameException {
         var peers = List.copyOf(nodes.keySet());
         var view = new ViewInstalled(new ViewId("peer", ++views), peers);
-        nodes.forEach((peer, node) -> node.on(view, Moment.START).forEach(effect -> {
-            if (effect instanceof Multicast(CmanMessage.Info info)) {
-                underWay.add(new Sent(peer, Cbor.write(info)));
-            }
-        }));
+        peers.forEach(peer -> tell(peer, view));
         while (!underWay.isEmpty()) {
             var sent = underWay.remove();
-            for (var node : nodes.values()) {
-                node.on(new Received(sent.from(), Cbor.read(sent.info(), CmanMessage.Info.class)), Moment.START);
+            for (var peer : peers) {
+                tell(peer, new Received(sent.from(), Cbor.read(sent.message(), sent.type())));
             }
         }
         for (var node : nodes.values()) {
@@ -101,5 +103,16 @@ public class EpochBenchmark {
             }
         }
         return nodes.firstEntry().getValue().epoch().number();
+    }
+
+    /** Writes take no time here. */
+    private void tell(Peer peer, MembershipEvent event) {
+        for (var effect : nodes.get(peer).on(event, Moment.START)) {
+            if (effect instanceof Multicast(var message)) {
+                underWay.add(new Sent(peer, message.getClass(), Cbor.write(message)));
+            } else if (effect instanceof MembershipEffect.StoreRecords(_, var ticket)) {
+                tell(peer, new MembershipEvent.RecordsStored(ticket));
+            }
+        }
     }
 }

@@ -14,11 +14,14 @@ import javax.crypto.spec.SecretKeySpec;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.Membership;
+import org.quorate.cman.core.message.ConfiguredNode;
+import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.LocalIdentity;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.StoredCounters;
+import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.group.GroupSettings;
 import org.quorate.cman.group.Hosts;
 import org.quorate.cman.group.JGroupsGroup;
@@ -54,11 +57,12 @@ public final class MemberProcess {
                 new Hosts(own, PORT, name -> List.of()), PORT, 0, token,
                 Optional.of(new SecretKeySpec(new byte[32], "AES"))));
         var settings = new Settings(1, IntStream.rangeClosed(1, all).mapToObj(n ->
-                new Settings.ConfiguredNode(new NodeId(n), new NodeName("node" + n), 1)).toList(), 1, all, false, true,
+                new ConfiguredNode(new NodeId(n), new NodeName("node" + n), 1)).toList(), 1, all, false, true,
                 Duration.ofSeconds(5), token, Settings.EXCHANGE_RETRY);
         core = new Membership(new LocalIdentity(group.self(), new NodeId(id), new NodeName("node" + id),
                 System.currentTimeMillis(), "many", 1, List.of(own.getHostAddress()),
-                List.of(GROUP.getHostAddress()), 0, StoredCounters.NOTHING), settings);
+                List.of(GROUP.getHostAddress()), 0, StoredCounters.NOTHING, VotingHistory.BLANK, NodeReport.RULES),
+                settings);
         loop = new CoreLoop<>("member" + id, (event, now) -> {
             var effects = core.on(event, now);
             tellEpoch();
@@ -113,6 +117,8 @@ public final class MemberProcess {
             case MembershipEffect.Multicast(var message) -> group.multicast(message);
             case MembershipEffect.SendTo(var peer, var message) -> group.sendTo(peer, message);
             case MembershipEffect.WakeAt(var when, var then) -> loop.wakeAt(when, then);
+            case MembershipEffect.StoreRecords(_, var ticket) ->
+                loop.wakeAt(Clock.MONOTONIC.now(), new MembershipEvent.RecordsStored(ticket));
             case MembershipEffect.Die(var why, _) -> {
                 // As cmand does; the members beside it go too, and the measurement is void.
                 System.err.println("member " + id + ": " + why);

@@ -11,11 +11,13 @@ import org.quorate.api.cman.CmanProtocol;
 import org.quorate.cman.config.ConfigurationLink;
 import org.quorate.cman.config.JoinOverrides;
 import org.quorate.cman.core.Membership;
+import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.state.LocalIdentity;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.disk.CounterFile;
 import org.quorate.cman.disk.RejoinMark;
 import org.quorate.cman.disk.StateMark;
+import org.quorate.cman.disk.VotingFile;
 import org.quorate.cman.group.GroupSettings;
 import org.quorate.cman.group.Hosts;
 import org.quorate.cman.group.JGroupsGroup;
@@ -73,6 +75,8 @@ public final class Cmand {
         }
         var memory = CounterFile.begin(context.paths(), System.currentTimeMillis(),
                 why -> context.halt(ExitStatus.FAILED, why));
+        var votes = new VotingFile(context.paths(), config.name(), node.name(),
+                why -> context.halt(ExitStatus.FAILED, why));
         var address = overrides.group().orElseGet(() -> config.cman().groupAddress(node.address()));
         var network = Network.of(node, address);
         int port = overrides.port().orElse(config.cman().multicast().port());
@@ -82,11 +86,12 @@ public final class Cmand {
                 config.cman().multicast().ttl(), config.totem().token(), key(context.paths(), config)));
         var self = new LocalIdentity(group.self(), node.id(), node.name(), memory.incarnation(), config.name(),
                 config.cman().clusterId().value(), List.of(node.address().getHostAddress()),
-                List.of(address.getHostAddress()), System.currentTimeMillis(), memory.remembered());
+                List.of(address.getHostAddress()), System.currentTimeMillis(), memory.remembered(), votes.read(),
+                NodeReport.RULES);
         var core = new Membership(self, overrides.settings(config, node.node()));
         var follower = new Follower();
         var rejoin = new RejoinMark(context.paths(), RejoinMark.STOPPED_AFTER);
-        var loop = new CmandLoop(context, core, group, memory, mark, rejoin, follower::reload).start();
+        var loop = new CmandLoop(context, core, group, memory, votes, mark, rejoin, follower::reload).start();
         var lookUps = AddressRefresher.begin(hosts, config);
         follower.begin(ConfigurationLink.follow(context.paths(), config, (newer, replaced) -> {
             Logs.use(newer.logging().of("cmand"));
@@ -108,6 +113,7 @@ public final class Cmand {
             server.close();
             loop.close();
             memory.close();
+            votes.close();
         };
     }
 

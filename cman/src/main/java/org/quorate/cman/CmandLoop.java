@@ -19,6 +19,7 @@ import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.cman.disk.CounterFile;
 import org.quorate.cman.disk.RejoinMark;
 import org.quorate.cman.disk.StateMark;
+import org.quorate.cman.disk.VotingFile;
 import org.quorate.cman.group.GroupTransport;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.CoreLoop;
@@ -42,6 +43,7 @@ final class CmandLoop implements Closeable {
     private final Membership core;
     private final GroupTransport group;
     private final CounterFile memory;
+    private final VotingFile votes;
     private final StateMark mark;
     private final RejoinMark rejoin;
     private final IntConsumer readConfiguration;
@@ -63,12 +65,13 @@ final class CmandLoop implements Closeable {
         record Remembered(long ticket) implements Input {}
     }
 
-    CmandLoop(Context context, Membership core, GroupTransport group, CounterFile memory, StateMark mark,
-            RejoinMark rejoin, IntConsumer readConfiguration) {
+    CmandLoop(Context context, Membership core, GroupTransport group, CounterFile memory, VotingFile votes,
+            StateMark mark, RejoinMark rejoin, IntConsumer readConfiguration) {
         this.context = context;
         this.core = core;
         this.group = group;
         this.memory = memory;
+        this.votes = votes;
         this.mark = mark;
         this.rejoin = rejoin;
         this.readConfiguration = readConfiguration;
@@ -143,6 +146,8 @@ final class CmandLoop implements Closeable {
             case MembershipEffect.WakeAt(var when, var then) -> loop.wakeAt(when, new Input.Happened(then));
             case MembershipEffect.MarkState(var held) -> markState(held);
             case MembershipEffect.RememberEpoch(var numbers) -> remember(numbers);
+            case MembershipEffect.StoreRecords(var history, var ticket) ->
+                votes.store(history, () -> tell(new MembershipEvent.RecordsStored(ticket)));
             case MembershipEffect.ReadConfiguration read -> {
                 log(read.line());
                 readConfiguration.accept(read.version());
@@ -150,7 +155,10 @@ final class CmandLoop implements Closeable {
         }
     }
 
-    /** Nobody acts on an epoch before this node remembers it; a disk that hangs holds that up for a moment only. */
+    /**
+     * Holds back the epoch until its number is stored. A disk that hangs delays it for a moment only: what safety
+     * rests on is in the voting record, for which the core has waited.
+     */
     private void remember(StoredCounters numbers) {
         var ticket = new Input.Remembered(told.hold());
         memory.remember(numbers, () -> loop.tell(ticket));

@@ -26,13 +26,13 @@ import org.quorate.simulation.invariant.NobodyResumed;
 import org.quorate.simulation.invariant.OneDiskMaster;
 import org.quorate.simulation.invariant.OneQuorum;
 import org.quorate.simulation.invariant.OneResourceOneNode;
-import org.quorate.simulation.invariant.QuorumKept;
 import org.quorate.simulation.lasting.Defect;
 import org.quorate.simulation.lasting.Minority;
 import org.quorate.simulation.lasting.TheOthersGoOn;
 import org.quorate.simulation.policy.AdministrativeHolds;
 import org.quorate.simulation.policy.EveryServiceWhereItsPolicySays;
 import org.quorate.simulation.policy.NothingElseRuns;
+import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Chance;
 import org.quorate.time.Moment;
 
@@ -121,6 +121,35 @@ public final class Scenario {
         return complete(seed, " --commanded", conf(seed)).faults(Commands.all());
     }
 
+    /** Nodes that left or are fenced lose their votes, and administrators use {@code cman_tool} too. */
+    public static Simulation standing(long seed) {
+        return complete(seed, " --standing", lastNodeStanding(Simulation.text(largerFixture(seed))))
+                .faults(Commands.all());
+    }
+
+    static String lastNodeStanding(String conf) {
+        return conf.replace("<cman/>", "<cman last_node_standing=\"1\"/>");
+    }
+
+    /**
+     * Nodes change between the rules of release 0.2.0 and today's whenever they restart. There is no quorum disk and no
+     * override, as the former rules are not safe with them.
+     */
+    public static Simulation upgrading(long seed) {
+        var chance = Chance.of(~seed);
+        return complete(seed, " --upgrading", Simulation.text(largerFixture(seed)))
+                .with(site -> site.nodes().forEach(node -> node.installs(chance.permille(700))))
+                .with(site -> site.world().watch(event -> {
+                    if (event instanceof WorldEvent.PoweredOn(var node, var boot) && boot > 1) {
+                        site.node(node).installs(chance.permille(150));
+                    }
+                })).faults(Faults.shutDowns().oftener(3));
+    }
+
+    private static String largerFixture(long seed) {
+        return List.of("three-nodes.conf", "four-nodes.conf", "five-nodes.conf").get(Math.floorMod(seed, 3));
+    }
+
     /** Administrators run {@code fence_node} in the middle of all other faults. */
     public static Simulation manual(long seed) {
         return complete(seed, " --manual", conf(seed)).faults(Commands.fenceNode());
@@ -185,12 +214,12 @@ public final class Scenario {
 
     static Simulation always(Simulation simulation, boolean twoNode) {
         var cuts = new CutOffByMore(twoNode, simulation.config().totem().token());
-        var quorum = new OneQuorum(twoNode);
+        var quorum = new OneQuorum();
         var one = new OneResourceOneNode();
         return simulation.with(site -> cuts.watch(site.world())).with(site -> one.sharing(site::isShared))
                 .with(site -> quorum.watch(site.world()))
                 .always(cuts, one, new NoTwoOwners(), new NoTwoHolders(),
                         new FencedBeforeRecovered(ServiceLocks::resourceOf), new FencedByRight(), new AgreedEpochs(),
-                        quorum, new QuorumKept(), new MemberOrVictim(), new OneDiskMaster(), new NobodyResumed());
+                        quorum, new MemberOrVictim(), new OneDiskMaster(), new NobodyResumed());
     }
 }

@@ -44,6 +44,16 @@ final class ScenarioOptions {
         select(given, Scenario::commanded);
     }
 
+    @Option(names = "--standing", description = "Last node standing, with cman_tool at bad moments.")
+    void standing(boolean given) {
+        select(given, Scenario::standing);
+    }
+
+    @Option(names = "--upgrading", description = "Nodes change between the former quorum rules and these.")
+    void upgrading(boolean given) {
+        select(given, Scenario::upgrading);
+    }
+
     @Option(names = "--manual", description = "Administrators run fence_node at bad moments.")
     void manual(boolean given) {
         select(given, Scenario::manual);

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.rgmanager.core.rule.ResourceRules;
@@ -51,7 +50,6 @@ public final class Simulation {
     private final List<Consumer<Site>> afterwards = new ArrayList<>();
     private Optional<Consumer<Site>> last = Optional.empty();
     private List<Eventually> alone = List.of();
-    private Predicate<Violation> goesOn = _ -> false;
     private boolean some;
     private boolean leftAlone;
 
@@ -76,19 +74,8 @@ public final class Simulation {
         return new Simulation(seed, replay, clusterConf);
     }
 
-    /** What {@link ClusterSim} has to be given to show this run. */
-    String replay() {
-        return replay;
-    }
-
     ClusterConfig config() {
         return config;
-    }
-
-    /** Lets the run go on after the violations that this accepts, so that it shows what else breaks. */
-    Simulation goingOnAfter(Predicate<Violation> accepted) {
-        goesOn = accepted;
-        return this;
     }
 
     /** What goes wrong; of these, each seed has some. */
@@ -236,9 +223,7 @@ public final class Simulation {
             var broken = rule.judge(happening);
             if (broken.isPresent()) {
                 world.trace().say("invariant", broken.get());
-                if (!goesOn.test(new Violation(rule, broken.get()))) {
-                    throw new Broken(broken.get());
-                }
+                throw new Broken(broken.get());
             }
         }
     }

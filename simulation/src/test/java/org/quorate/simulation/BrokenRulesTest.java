@@ -20,6 +20,7 @@ import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.Faults;
 import org.quorate.simulation.invariant.FencedBeforeRecovered;
 import org.quorate.simulation.invariant.Invariant;
+import org.quorate.simulation.invariant.MemberOrVictim;
 import org.quorate.simulation.invariant.NoTwoHolders;
 import org.quorate.simulation.invariant.NoTwoOwners;
 import org.quorate.simulation.invariant.OneQuorum;
@@ -66,9 +67,16 @@ class BrokenRulesTest {
     }
 
     @Test
-    void expectingTooFewVotesMakesTwoPartitionsQuorate() {
+    void fenceAgentsThatLieLetATakeoverOverlookANode() {
         var failure = failure(Simulation.of(1, "expects-too-few.conf").with(BrokenRulesTest::cutInHalves)
-                .always(new OneQuorum(false)));
+                .with(site -> site.fences().lie()).always(new MemberOrVictim()));
+        assertThat(failure).hasValueSatisfying(what -> assertThat(what).startsWith("overlooked node: "));
+    }
+
+    @Test
+    void fenceAgentsThatLieLeaveTwoPartitionsQuorate() {
+        var failure = failure(Simulation.of(1, "expects-too-few.conf").with(BrokenRulesTest::cutInHalves)
+                .with(site -> site.fences().lie()).always(new OneQuorum()));
         assertThat(failure).hasValueSatisfying(what -> assertThat(what).startsWith("two quorate partitions: "));
     }
 

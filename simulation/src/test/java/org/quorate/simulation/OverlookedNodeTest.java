@@ -1,91 +1,134 @@
 package org.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.cman.NodeId;
 import org.quorate.simulation.daemon.CmanTool;
-import org.quorate.simulation.invariant.CutOffByMore;
-import org.quorate.simulation.invariant.OneQuorum;
+import org.quorate.simulation.disk.SimulatedDisk;
 
-/**
- * The known defects of the quorum rules, step by step: a partition fences only the nodes that it saw fail, while a
- * third one runs a service. Once the rules are corrected, these scripts must end without a violation.
- */
+/** A partition that knows an outdated past gets quorum, while a node that it has not seen fail runs a service. */
 class OverlookedNodeTest {
     private static final String THREE_NODES = Simulation.text("three-nodes.conf");
-    private static final String WITH_DISK = QuorumDiskScenario.withDefaultDisk(THREE_NODES);
+    private static final String WEB = "service:web";
 
     @Test
-    void detectsANodeThatJoinedTheDisksFormerPartition() {
-        assertThat(failure(untilRelease(WITH_DISK), OverlookedNodeTest::diskMovesToAnOutdatedNode))
-                .startsWith("overlooked node: [node1] release the locks of [node2] while node3");
-    }
-
-    @Test
-    void detectsANodeThatAnOverrideDoesNotFence() {
-        assertThat(failure(untilRelease(THREE_NODES), OverlookedNodeTest::overrideBesideAQuorum))
-                .startsWith("overlooked node: [node3] release the locks of [node1] while node2");
-    }
-
-    @Test
-    void countingAKnownDefectDoesNotHideTwoOwners() {
-        var known = new KnownQuorumDefects();
-
-        assertThat(failure(known.recordedIn(Script.cluster(WITH_DISK)), script -> {
-            diskMovesToAnOutdatedNode(script);
-            script.site().resources().started(new NodeId(3), "service:mail", "script:other");
-        })).startsWith("two owners: ");
-        assertThat(known.report(1)).contains("in 1 of 1 runs", "./quorate replay 1: two quorate partitions");
+    void theDisksNewPartitionFencesANodeThatJoinedItsFormerOne() {
+        Script.play(QuorumDiskScenario.withDefaultDisk(THREE_NODES), script -> {
+            script.withoutLockUsers();
+            script.startAllWithMaster(2);
+            script.shutDown(3);
+            script.breakFenceDevice(1);
+            script.isolate(1);
+            script.await("node1 has lost quorum", () -> !script.epoch(1).quorate());
+            script.start(3);
+            script.runFor(10);
+            int boots = script.node(3).machine().boots();
+            script.node(2).machine().pause();
+            script.node(3).machine().pause();
+            script.await("node1 runs web", () -> script.isStarted(WEB, 1));
+            assertThat(hasLostPower(script, 3, boots)).isTrue();
+        });
     }
 
     @Test
-    void noDefectIsKnownWithoutADiskOrAnOverride() {
-        var cluster = new KnownQuorumDefects().recordedIn(Script.cluster(Simulation.text("expects-too-few.conf")));
-
-        assertThat(failure(cluster, script -> {
-            IntStream.rangeClosed(1, 2).forEach(one -> IntStream.rangeClosed(3, 4).forEach(other -> {
-                script.site().links().cut(new NodeId(one), new NodeId(other));
-                script.site().links().cut(new NodeId(other), new NodeId(one));
-            }));
-            script.start(1, 2, 3, 4);
-        })).startsWith("two quorate partitions: ");
+    void anOverrideFencesANodeThatItSawLeave() {
+        Script.play(THREE_NODES, script -> {
+            script.withoutLockUsers();
+            script.startAll();
+            script.shutDown(2);
+            script.breakFenceDevice(3);
+            script.isolate(3);
+            script.await("node3 has lost quorum", () -> !script.epoch(3).quorate());
+            script.start(2);
+            int boots = script.node(2).machine().boots();
+            CmanTool.expect(script.node(3), 1);
+            script.await("node3 runs web", () -> script.isStarted(WEB, 3));
+            assertThat(hasLostPower(script, 2, boots)).isTrue();
+        });
     }
 
-    private static void diskMovesToAnOutdatedNode(Script script) {
-        script.startAllWithMaster(2);
-        script.shutDown(3);
-        script.breakFenceDevice(1);
-        script.isolate(1);
-        script.await("node1 has lost quorum", () -> !script.epoch(1).quorate());
-        script.start(3);
-        script.runFor(10);
-        script.node(2).machine().pause();
-        script.node(3).machine().pause();
-        script.runFor(90);
+    @Test
+    void anOverrideKeepsANodeOffUntilTheOtherIsOffToo() {
+        Script.play(THREE_NODES, script -> {
+            script.startAll();
+            script.breakFenceDevice(3);
+            script.isolate(3);
+            script.await("node3 has lost quorum", () -> !script.epoch(3).quorate());
+            var repairs = IntStream.of(1, 2).mapToObj(level -> script.site().fences().deny(new NodeId(1), level))
+                    .toList();
+            CmanTool.expect(script.node(3), 1);
+            script.await("node2 is off", () -> !script.node(2).machine().isOn());
+            script.runFor(30);
+            assertThat(script.node(2).machine().isOn()).isFalse();
+
+            // Somebody switches it on, and it joins node1.
+            script.start(2);
+            int boots = script.node(2).machine().boots();
+            repairs.forEach(Runnable::run);
+            script.await("node3 runs web", () -> script.isStarted(WEB, 3));
+            assertThat(hasLostPower(script, 2, boots)).isTrue();
+        });
     }
 
-    private static void overrideBesideAQuorum(Script script) {
-        script.startAll();
-        script.shutDown(2);
-        script.breakFenceDevice(3);
-        script.isolate(3);
-        script.await("node3 has lost quorum", () -> !script.epoch(3).quorate());
-        script.start(2);
-        CmanTool.expect(script.node(3), 1);
-        script.runFor(30);
+    @Test
+    void nodesThatWereAbsentWhenFewerVotesWereExpectedFormNoSecondQuorum() {
+        Script.play(Simulation.text("five-nodes.conf"), script -> {
+            script.withoutLockUsers();
+            script.startAll();
+            script.shutDown(5);
+            script.shutDown(4);
+            CmanTool.expect(script.node(1), 3);
+            script.await("two votes are enough", () -> script.epoch(3).quorum() == 2);
+            script.shutDown(3);
+            assertStayInquorate(script, 3, 4, 5);
+        });
     }
 
-    /** Goes on after the invariants that see the second quorum, to show that the release is seen by itself. */
-    private static Simulation untilRelease(String conf) {
-        return Script.cluster(conf).goingOnAfter(violation -> violation.rule() instanceof OneQuorum
-                || violation.rule() instanceof CutOffByMore);
+    @Test
+    void nodesThatWereAbsentWhenAnotherGotMoreVotesFormNoSecondQuorum() {
+        Script.play(THREE_NODES, script -> {
+            script.withoutLockUsers();
+            script.startAll();
+            script.shutDown(3);
+            CmanTool.vote(script.node(1), script.node(1), 3);
+            script.await("node1 is enough", () -> script.epoch(2).quorum() == 3);
+            script.shutDown(2);
+            assertStayInquorate(script, 2, 3);
+        });
     }
 
-    private static String failure(Simulation cluster, Consumer<Script> steps) {
-        return assertThrows(SimulationFailure.class, () -> Script.play(cluster, steps)).what();
+    @Test
+    void nodesWithoutVotesComeBackWithTheirDisk() {
+        Script.play(QuorumDiskScenario.withDefaultDisk(THREE_NODES), script -> {
+            script.startAllWithMaster(1);
+            for (var node : script.site().nodes()) {
+                CmanTool.vote(script.node(1), node, 0);
+                script.runFor(2);
+            }
+            assertThat(script.epoch(1).members()).allMatch(member -> member.votes() == 0);
+            var repairs = script.site().nodes().stream().map(node -> script.site().disk().orElseThrow()
+                    .breakPath(node.machine().id(), SimulatedDisk.Defect.FAILING_WRITES)).toList();
+            script.runFor(40);
+            repairs.forEach(Runnable::run);
+            script.runFor(20);
+            script.awaitEveryService();
+        });
+    }
+
+    private static void assertStayInquorate(Script script, int... nodes) {
+        script.separate(nodes);
+        int boots = script.node(1).machine().boots();
+        IntStream.of(nodes).forEach(id -> script.node(id).machine().powerOn());
+        script.await("they have met", () -> script.epoch(nodes[0]).members().size() == nodes.length);
+        script.runFor(60);
+        assertThat(script.epoch(nodes[0]).quorate()).isFalse();
+        assertThat(hasLostPower(script, 1, boots)).isFalse();
+        assertThat(script.isStarted(WEB, 1)).isTrue();
+    }
+
+    private static boolean hasLostPower(Script script, int node, int boots) {
+        return !script.node(node).machine().isOn() || script.node(node).machine().boots() > boots;
     }
 }

@@ -120,6 +120,11 @@ final class Script {
                 epoch(id).quorate() && node(id).rgmanager().flatMap(Rgmanager::records).isPresent()));
     }
 
+    /** Lets nodes leave cleanly: a lock user may leave orphan locks behind, which make a shutdown a failure. */
+    void withoutLockUsers() {
+        site.nodes().forEach(SimulatedNode::runsNoLockUser);
+    }
+
     /** Stops a node's daemons in order, and waits until it is off. */
     void shutDown(int id) {
         node(id).shutDown(Duration.ofSeconds(20));
@@ -128,11 +133,17 @@ final class Script {
 
     /** Cuts all network links of a node; its fence agents still reach their devices. */
     void isolate(int id) {
-        var self = new NodeId(id);
-        site.nodes().stream().map(node -> node.machine().id()).filter(other -> !other.equals(self)).forEach(other -> {
-            site.links().cut(self, other);
-            site.links().cut(other, self);
-        });
+        separate(id);
+    }
+
+    /** Cuts all network links between these nodes and the others. */
+    void separate(int... nodes) {
+        var part = IntStream.of(nodes).mapToObj(NodeId::new).toList();
+        site.nodes().stream().map(node -> node.machine().id()).filter(other -> !part.contains(other))
+                .forEach(other -> part.forEach(one -> {
+                    site.links().cut(one, other);
+                    site.links().cut(other, one);
+                }));
     }
 
     /** From now on, no node reaches the fence device of this one. */

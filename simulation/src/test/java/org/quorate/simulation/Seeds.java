@@ -35,10 +35,8 @@ record Seeds(String name, int usualCount, LongFunction<Simulation> scenario) {
     /** Fails with the traces of all seeds that fail. */
     private void check(long from, long to) {
         long first = ONLY != null ? ONLY : Long.getLong("quorate.first", 0);
-        var known = new KnownQuorumDefects();
         var failures = LongStream.range(first + from, first + to).parallel()
-                .mapToObj(seed -> failure(known.recordedIn(scenario.apply(seed)))).flatMap(Optional::stream).toList();
-        System.out.print(known.report(to - from));
+                .mapToObj(seed -> failure(scenario.apply(seed))).flatMap(Optional::stream).toList();
         assertThat(failures).as("seeds that fail").isEmpty();
     }
 

@@ -17,6 +17,8 @@ class SeedsTest {
             new Seeds("lasting faults of a minority", 100, Scenario::lasting),
             new Seeds("slow machines and lost files", 60, Scenario::worn),
             new Seeds("vote commands", 60, Scenario::commanded),
+            new Seeds("last node standing", 60, Scenario::standing),
+            new Seeds("rolling upgrades", 60, Scenario::upgrading),
             new Seeds("manual fencing", 60, Scenario::manual),
             new Seeds("live updates", 60, Scenario::updated),
             new Seeds("shifting quorum", 100, Scenario::shifting),

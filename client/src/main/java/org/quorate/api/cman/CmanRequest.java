@@ -46,7 +46,7 @@ public sealed interface CmanRequest {
 
     /**
      * Sends to all of a group, but only after members with a quorum of votes have confirmed that they are still in
-     * {@code epoch}. Later messages may overtake it. Dropped when the epoch ends, or if it is not quorate.
+     * {@code epoch}. Later messages may overtake it. Dropped when the epoch ends, or if it may not fence.
      */
     record SendConfirmed(String group, long epoch, byte[] payload) implements CmanRequest {}
 

@@ -1,7 +1,6 @@
 package org.quorate.cman.core;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -16,11 +15,8 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Complaint;
+import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.FailureRecord;
-import org.quorate.cman.core.message.VoteChange;
-import org.quorate.cman.core.quorum.Agreement;
-import org.quorate.cman.core.quorum.Quorum;
-import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEffect.Multicast;
@@ -31,17 +27,13 @@ import org.quorate.cman.core.state.MembershipEvent.ClientAsked;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 
-/** The handler of local programs' requests, except those to leave. */
+/** The handler of local programs' requests, except those to leave and those about votes. */
 final class ClientRequests {
-    static final int MOST_VOTES = 255;
-
     private final LocalMember me;
     private final Ordering ordering;
     private final GatheredComplaints complaints;
     /** Connected clients that get events, and whether each may veto this node's leaving. */
     private final TreeMap<Long, Boolean> subscribers = new TreeMap<>();
-    /** Changes of votes that somebody waits for, with who waits. */
-    private final LinkedHashMap<VoteChange, ClientAsked> awaited = new LinkedHashMap<>();
 
     ClientRequests(LocalMember me, Ordering ordering, GatheredComplaints complaints) {
         this.me = me;
@@ -60,29 +52,6 @@ final class ClientRequests {
 
     void gone(long client) {
         subscribers.remove(client);
-        awaited.values().removeIf(asked -> asked.client() == client);
-    }
-
-    /** Answers those whose changes are in force now; others came too late for this epoch and are asked for anew. */
-    List<MembershipEffect> epochInstalled(Agreement agreement) {
-        var inForce = agreement.votes().changes();
-        var waiting = new LinkedHashMap<>(awaited);
-        awaited.clear();
-        var effects = new ArrayList<MembershipEffect>();
-        waiting.forEach((change, asked) -> {
-            if (inForce.contains(change)) {
-                effects.add(done(asked));
-            } else if (agreement.votes().lost() && !agreement.quorate()) {
-                // What was said before that loss was known must not make up for it.
-                effects.addAll(refuse(asked, "LOST", "more members failed during the command, and the rest are not"
-                        + " quorate; check 'cman_tool nodes' and repeat the command if it still applies"));
-            } else if (asked.what() instanceof CmanRequest.SetVotes(var node, var votes)) {
-                effects.addAll(setVotes(asked, node, votes));
-            } else if (asked.what() instanceof CmanRequest.SetExpectedVotes(var expected)) {
-                effects.addAll(setExpected(asked, expected));
-            }
-        });
-        return effects;
     }
 
     List<MembershipEffect> subscribe(ClientAsked asked, boolean hasSay) {
@@ -96,7 +65,8 @@ final class ClientRequests {
 
     private static Epoch asFirst(Epoch epoch) {
         return new Epoch(epoch.number(), epoch.members(), epoch.quorate(), epoch.quorum(), epoch.votes(),
-                epoch.members().stream().map(Member::id).toList(), List.<Departure>of(), epoch.victims(), epoch.met());
+                epoch.members().stream().map(Member::id).toList(), List.<Departure>of(), epoch.victims(), epoch.met(),
+                epoch.takeover());
     }
 
     List<MembershipEffect> joinGroup(ClientAsked asked, String group, boolean stateful) {
@@ -144,10 +114,17 @@ final class ClientRequests {
                 : List.of(done(asked));
     }
 
-    List<MembershipEffect> reportFenced(ClientAsked asked, CmanRequest.ReportFenced report) {
+    List<MembershipEffect> reportFenced(ClientAsked asked, CmanRequest.ReportFenced report, Moment now) {
         var name = nameOf(report.node());
         if (name.isEmpty()) {
             return refuse(asked, "ENOENT", "node " + report.node() + " is unknown");
+        }
+        if (!me.followsFormerRules()) {
+            // Rule 6: this is news for the next record, and settles nothing before that has formed.
+            if (me.voting().fenced(report, me.self().id(), asked.wallMillis(), now)) {
+                me.hasNews();
+            }
+            return List.of(done(asked));
         }
         // Only what is known here to have happened: another partition may have counted fewer epochs, and lost the
         // node again in one of a number that has come and gone here.
@@ -157,9 +134,7 @@ final class ClientRequests {
                 .settle(through, report.how(), me.self().id().number(), asked.wallMillis());
         // Known here at once: should the epoch end before the others hear it, the next exchange tells them.
         var effects = new ArrayList<>(me.learn(standing));
-        if (me.epoch().number() > 0) {
-            effects.add(new Multicast(new CmanMessage.Settled(ordering.epoch(), standing)));
-        }
+        effects.add(new Multicast(new CmanMessage.Settled(ordering.epoch(), standing)));
         effects.add(done(asked));
         return effects;
     }
@@ -173,9 +148,9 @@ final class ClientRequests {
         if (!me.epoch().has(id.get())) {
             return refuse(asked, "EINVAL", "node " + node + " is not a member");
         }
-        if (why.isEmpty() || !me.allKnowTheRules()) {
+        if (why.isEmpty()) {
             // Only an administrator's order goes without a reason: the node does not rejoin by itself after that.
-            var reason = me.groups().of(asked.client()).stream().filter(_ -> why.isEmpty()).findFirst()
+            var reason = me.groups().of(asked.client()).stream().findFirst()
                     .map(group -> "its " + group + " daemon asked for it").orElse(why);
             return List.of(done(asked), new Multicast(new CmanMessage.Kill(id.get(), me.self().id(), reason)));
         }
@@ -183,41 +158,6 @@ final class ClientRequests {
         effects.addAll(complaints.add(
                 new Complaint(ordering.peerOf(id.get()).orElseThrow(), me.self().name() + " says: " + why), now));
         return effects;
-    }
-
-    List<MembershipEffect> setExpected(ClientAsked asked, int wanted) {
-        if (me.epoch().number() == 0) {
-            return refuse(asked, "ENOENT", "this node is not a member yet");
-        }
-        var quorum = Quorum.of(wanted, me.epoch().votes(), 0, me.settings().twoNode(), me.epoch().members().size());
-        if (wanted < 1 || !quorum.sane()) {
-            return refuse(asked, "EINVAL", "expecting " + wanted + " votes makes the quorum " + quorum.needed()
-                    + ", but " + quorum.present() + " are present");
-        }
-        long epoch = me.epoch().number();
-        awaited.put(VoteChange.expected(epoch, me.self().id(), wanted), asked);
-        return List.of(new Multicast(new CmanMessage.ExpectedChanged(epoch, me.self().id(), wanted)));
-    }
-
-    List<MembershipEffect> setVotes(ClientAsked asked, String node, int wanted) {
-        var id = node.isEmpty() ? Optional.of(me.self().id()) : idOf(node);
-        if (id.isEmpty()) {
-            return refuse(asked, "ENOENT", "node " + node + " is unknown");
-        }
-        var member = me.epoch().member(id.get());
-        if (member.isEmpty()) {
-            return refuse(asked, "ENOENT", "node " + node + " is not a member");
-        }
-        int present = me.epoch().votes() - member.get().votes() + wanted;
-        int expected = me.expected() + wanted - member.get().votes();
-        var quorum = Quorum.of(expected, present, 0, me.settings().twoNode(), me.epoch().members().size());
-        if (wanted < 0 || wanted > MOST_VOTES || !quorum.sane()) {
-            return refuse(asked, "EINVAL", wanted + " votes for that node make the quorum " + quorum.needed() + ", but "
-                    + present + " would be present");
-        }
-        long epoch = me.epoch().number();
-        awaited.put(VoteChange.votes(epoch, me.self().id(), id.get(), wanted), asked);
-        return List.of(new Multicast(new CmanMessage.VotesChanged(epoch, me.self().id(), id.get(), wanted)));
     }
 
     List<MembershipEffect> activate(ClientAsked asked, int version) {
@@ -239,17 +179,17 @@ final class ClientRequests {
                 .findFirst()
                 .or(() -> me.settings().nodes().stream()
                         .filter(n -> n.name().name().equals(name))
-                        .map(Settings.ConfiguredNode::id)
+                        .map(ConfiguredNode::id)
                         .findFirst());
     }
 
     private Optional<NodeName> nameOf(NodeId id) {
         // A newer cluster.conf may have given the number of a victim to somebody else.
-        return me.knowledge().victim(id).map(Victim::name)
+        return me.victims().stream().filter(victim -> victim.id().equals(id)).map(Victim::name).findFirst()
                 .or(() -> me.epoch().member(id).map(Member::name))
                 .or(() -> me.settings().nodes().stream()
                         .filter(n -> n.id().equals(id))
-                        .map(Settings.ConfiguredNode::name)
+                        .map(ConfiguredNode::name)
                         .findFirst());
     }
 

@@ -32,13 +32,14 @@ final class DeviceRequests {
         if (requests.idOf(name).isPresent()) {
             return ClientRequests.refuse(asked, "EALREADY", name + " is the name of a node");
         }
-        if (name.isEmpty() || votes < 0 || votes > ClientRequests.MOST_VOTES) {
+        if (name.isEmpty() || votes < 0 || votes > VoteCommands.MOST_VOTES) {
             return ClientRequests.refuse(asked, "EINVAL", "a quorum device has a name and 0 to "
-                    + ClientRequests.MOST_VOTES + " votes");
+                    + VoteCommands.MOST_VOTES + " votes");
         }
-        if (device.registered()) {
+        if (device.registered() && me.followsFormerRules()) {
             // Its own votes as they are: a change that changes nothing, but lets quorum sink.
-            me.localVotes().change(VoteChange.device(me.epoch().number(), me.self().id(), me.localVotes().counted()));
+            var own = me.former().votes();
+            own.change(VoteChange.device(me.epoch().number(), me.self().id(), own.counted()));
         }
         device.register(name, votes);
         me.hasNews();

@@ -10,6 +10,8 @@ import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.cman.core.voting.VotingText;
 import org.quorate.time.Moment;
 
 /**
@@ -24,6 +26,10 @@ final class DiskLease {
     private List<Peer> peers = List.of();
     /** The unanswered {@link CmanRequest.AwaitPartition}. */
     private Optional<MembershipEvent.ClientAsked> waiting = Optional.empty();
+    /** The records that {@link #lease} shows on the disk; empty if the disk cannot store any. */
+    private Optional<VotingHistory> records = Optional.empty();
+    /** The text that qdiskd is asked to store; empty for none. */
+    private String toStore = "";
 
     DiskLease(LocalMember me) {
         this.me = me;
@@ -31,15 +37,26 @@ final class DiskLease {
 
     /** Replaces the lease and returns its end. */
     Moment renew(CmanRequest.LeaseDevice next) {
+        if (lease.filter(last -> last.stores() == next.stores() && last.records().equals(next.records())).isEmpty()) {
+            var blocks = next.records().stream().map(VotingText::parse).toList();
+            records = next.stores() && blocks.stream().allMatch(Optional::isPresent)
+                    ? Optional.of(VotingHistory.merge(blocks.stream().flatMap(Optional::stream).toList()))
+                    : Optional.empty();
+        }
         lease = Optional.of(next);
         return new Moment(next.untilNanos());
+    }
+
+    /** Asks qdiskd to store these records, or nothing if there are none. */
+    void store(VotingHistory history) {
+        toStore = VotingText.write(history);
     }
 
     void drop() {
         lease = Optional.empty();
     }
 
-    /** Applies the lease to the quorum device; returns whether the votes to report have changed. */
+    /** Applies the lease to the quorum device; returns whether its votes, or its right to them, have changed. */
     boolean update(List<Peer> counting, Moment now) {
         peers = counting;
         if (lease.isEmpty()) {
@@ -47,12 +64,16 @@ final class DiskLease {
         }
         var device = me.device();
         int before = device.votes();
+        var recordsBefore = device.records();
         var granted = lease.get().granted();
         // After a loss qdiskd decides again: the lost members may form the better partition.
         boolean holds = !granted.isEmpty() && reachable().containsAll(granted);
         device.register(lease.get().name(), holds ? me.settings().disk().votes() : 0);
         device.poll(now.isBefore(new Moment(lease.get().untilNanos())), now);
-        return device.votes() != before;
+        device.holds(records);
+        boolean erased = device.records().filter(VotingHistory::isBlank).isPresent()
+                && !recordsBefore.equals(device.records());
+        return device.votes() != before || device.records().isPresent() != recordsBefore.isPresent() || erased;
     }
 
     List<MembershipEffect> awaitPartition(MembershipEvent.ClientAsked asked) {
@@ -70,7 +91,7 @@ final class DiskLease {
             return List.of();
         }
         var asked = waiting.get();
-        var partition = new CmanReply.Partition(me.epoch(), reachable());
+        var partition = new CmanReply.Partition(me.epoch(), reachable(), toStore);
         if (partition.awaitChange().equals(asked.what())) {
             return List.of();
         }

@@ -26,7 +26,7 @@ final class DiskWait {
 
     /** Whether the agreement would end quorum although a member stands by for votes that would keep it. */
     boolean postpones(Agreement agreement, Moment now) {
-        return me.epoch().quorate() && agreement.needsDisk(me.settings()) && deadline.map(now::isBefore).orElse(true);
+        return me.epoch().quorate() && agreement.tally().needsDisk() && deadline.map(now::isBefore).orElse(true);
     }
 
     List<MembershipEffect> begin(Moment now) {

@@ -6,8 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.cman.core.message.CmanMessage;
-import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
@@ -39,7 +39,7 @@ final class EpochConfirmation {
             return ClientRequests.refuse(asked, "EINVAL", "not in group " + send.group());
         }
         var effects = new ArrayList<MembershipEffect>();
-        if (send.epoch() == me.epoch().number() && me.epoch().quorate()) {
+        if (send.epoch() == me.epoch().number() && me.epoch().mayFence()) {
             held.add(send);
             me.epoch().members().forEach(one -> unconfirmed.put(ordering.peerOf(one.id()).orElseThrow(), one.votes()));
             unconfirmed.remove(me.self().peer());
@@ -75,7 +75,9 @@ final class EpochConfirmation {
 
     /** Sends the waiting messages if enough members have confirmed. */
     List<MembershipEffect> release() {
-        if (held.isEmpty() || me.epoch().votes() - unconfirmedVotes() < me.epoch().quorum()) {
+        // Members that wait without quorum have no majority, so all of them must confirm.
+        if (held.isEmpty() || !unconfirmed.isEmpty()
+                && (!me.epoch().quorate() || me.epoch().votes() - unconfirmedVotes() < me.epoch().quorum())) {
             return List.of();
         }
         var sent = held.stream().map(one -> ordering.send(me.self().id(), one.group(), 0, one.payload())).toList();
@@ -90,11 +92,11 @@ final class EpochConfirmation {
                 ? members + diskVotes.values().stream().reduce(0, Math::max) : members;
     }
 
-    void install(List<NodeReport> members) {
+    void install(Agreement agreement) {
         clear();
         diskVotes.clear();
-        members.stream().filter(member -> member.deviceVotes() > 0)
-                .forEach(member -> diskVotes.put(member.peer(), member.deviceVotes()));
+        agreement.nodes().stream().filter(member -> member.deviceVotes() > 0)
+                .forEach(member -> diskVotes.put(member.peer(), agreement.tally().device()));
     }
 
     private void clear() {

@@ -145,11 +145,9 @@ final class Exchange {
         return changed;
     }
 
-    /** Goes on without a peer from the next round on; false where that is settled, or somebody would not understand. */
+    /** Goes on without a peer from the next round on; false where that is settled. */
     boolean complain(Peer of, String why) {
-        boolean understood = members.stream().filter(p -> !p.equals(of)).map(heard::get)
-                .allMatch(info -> info == null || info.node().rules() > 0);
-        return understood && members.contains(of) && without.putIfAbsent(of, new Complaint(of, why)) == null;
+        return members.contains(of) && without.putIfAbsent(of, new Complaint(of, why)) == null;
     }
 
     void countSilenceFrom(Moment now) {

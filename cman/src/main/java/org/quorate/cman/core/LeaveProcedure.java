@@ -8,17 +8,22 @@ import org.quorate.api.cman.CmanEvent;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEffect.LeaveNow;
 import org.quorate.cman.core.state.MembershipEffect.Multicast;
+import org.quorate.cman.core.state.MembershipEffect.SendTo;
 import org.quorate.cman.core.state.MembershipEffect.TellClient;
 import org.quorate.cman.core.state.MembershipEffect.WakeAt;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.MembershipEvent.ClientAsked;
 import org.quorate.time.Moment;
 
-/** The clean leave of this node: its programs are asked, the others are told, and once they know it, it goes. */
+/**
+ * The clean leave of this node: its programs are asked, the others are told, and once they know it, it goes.
+ * Quorate members first form a record in which it is no holder, as that may need its votes.
+ */
 final class LeaveProcedure {
     /** After which it goes even if not all have heard it; who has not takes it for failed, which is safe. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -124,6 +129,9 @@ final class LeaveProcedure {
         var goodbye = FailureRecord.unknown(me.self().id(), me.self().name())
                 .leave(me.self().incarnation(), agreed.removed());
         me.learn(goodbye);
+        if (formsRecord()) {
+            me.hasNews();
+        }
         effects.add(new Multicast(new CmanMessage.Leaving(goodbye)));
         effects.add(new WakeAt(now.plus(PATIENCE), new MembershipEvent.LeaveOverdue()));
         return effects;
@@ -138,10 +146,32 @@ final class LeaveProcedure {
         return leaveWhenKnown();
     }
 
-    /** In the new epoch all know it, since they merged what all know. */
-    List<MembershipEffect> epochInstalled() {
-        unaware.clear();
-        return going ? leaveWhenKnown() : List.of();
+    /** Another node leaves. */
+    List<MembershipEffect> hear(Peer from, FailureRecord goodbye) {
+        if (from.equals(me.self().peer())) {
+            return List.of();
+        }
+        var effects = new ArrayList<>(me.learn(goodbye));
+        if (!formsRecord() || !ordering.isMember(from)) {
+            effects.add(new SendTo(from, new CmanMessage.LeaveHeard(goodbye.left())));
+        }
+        return effects;
+    }
+
+    private boolean formsRecord() {
+        return me.epoch().quorate() && !me.followsFormerRules();
+    }
+
+    /** Lets the members go whose goodbye this epoch has taken in. */
+    List<MembershipEffect> epochInstalled(Agreement agreement) {
+        var effects = new ArrayList<MembershipEffect>();
+        agreement.nodes().stream().filter(node -> !node.peer().equals(me.self().peer()) && node.saidGoodbye())
+                .forEach(node -> effects.add(new SendTo(node.peer(), new CmanMessage.LeaveHeard(node.incarnation()))));
+        unaware.removeIf(peer -> !formsRecord() || !ordering.isMember(peer));
+        if (going) {
+            effects.addAll(leaveWhenKnown());
+        }
+        return effects;
     }
 
     List<MembershipEffect> leaveOverdue() {
@@ -154,7 +184,7 @@ final class LeaveProcedure {
             return List.of();
         }
         gone = true;
-        var effects = new ArrayList<>(me.forgetLoweredQuorum());
+        var effects = new ArrayList<>(me.beforeLeaving());
         effects.add(new LeaveNow("leaving the cluster"));
         return effects;
     }

@@ -11,7 +11,6 @@ import org.quorate.cman.core.message.CmanMessage.Info;
 import org.quorate.cman.core.message.CmanMessage.Ordered;
 import org.quorate.cman.core.message.Complaint;
 import org.quorate.cman.core.message.EpochId;
-import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.message.VoteChange;
 import org.quorate.cman.core.quorum.Agreement;
@@ -22,7 +21,6 @@ import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEffect.Die;
 import org.quorate.cman.core.state.MembershipEffect.ReadConfiguration;
 import org.quorate.cman.core.state.MembershipEffect.Reply;
-import org.quorate.cman.core.state.MembershipEffect.SendTo;
 import org.quorate.cman.core.state.MembershipEffect.TellClient;
 import org.quorate.cman.core.state.MembershipEffect.WakeAt;
 import org.quorate.cman.core.state.MembershipEvent;
@@ -43,7 +41,7 @@ import org.quorate.time.Moment;
  * <p>A transport (or a simulator of one) owes it: {@link ViewInstalled} with names that are the same on all peers that
  * install a view and whose numbers grow on each peer; {@link Received} for what peers multicast or sent, in the order
  * of each sender and kind, its own multicasts included. Messages may be lost, and may come before the view or epoch
- * that they belong to.
+ * that they belong to. The shell owes it {@link MembershipEvent.RecordsStored} for each write.
  */
 public final class Membership {
     /** After which a member that was killed is gone, or does not react. */
@@ -55,10 +53,12 @@ public final class Membership {
     private final DiskWait diskWait;
     private final MergeWait mergeWait;
     private final Rounds rounds;
+    private final RecordStorage storage;
     private final Ordering ordering = new Ordering();
     private final EpochConfirmation confirmation;
     private final GatheredComplaints complaints = new GatheredComplaints();
     private final ClientRequests requests;
+    private final VoteCommands commands;
     private final LeaveProcedure departing;
     private final DeviceRequests device;
     private final NeighbourWatch neighbour = new NeighbourWatch();
@@ -72,8 +72,10 @@ public final class Membership {
         diskWait = new DiskWait(me);
         mergeWait = new MergeWait(me);
         rounds = new Rounds(me, waiting, disk);
+        storage = new RecordStorage(me, rounds, disk);
         confirmation = new EpochConfirmation(me, ordering);
         requests = new ClientRequests(me, ordering, complaints);
+        commands = new VoteCommands(me, requests);
         departing = new LeaveProcedure(me, requests, ordering);
         device = new DeviceRequests(me, requests, disk);
     }
@@ -95,6 +97,11 @@ public final class Membership {
             case ClientGone(var client) -> lose(client, now);
             case ConfigurationRead(var settings, var replaced) -> me.configure(settings, replaced);
             case ExchangeOverdue(var view, var round) -> rounds.overdue(view, round, now);
+            case MembershipEvent.RecordsStored(var ticket) -> {
+                storage.written(ticket);
+                yield List.<MembershipEffect>of();
+            }
+            case MembershipEvent.StoreOverdue(var ticket) -> storage.overdue(ticket, now);
             case MembershipEvent.AdmissionOverdue() -> waiting.overdue(now, me.settings().silence());
             case MembershipEvent.ComplaintsGathered() -> complaints.overdue(rounds, now);
             case MembershipEvent.KillOverdue(var peer, var why) -> ordering.isMember(peer)
@@ -108,19 +115,24 @@ public final class Membership {
             case MembershipEvent.DiskOverdue() -> diskWait.overdue(now);
             case MembershipEvent.MergeOverdue() -> mergeWait.overdue(now);
         });
-        effects.addAll(rounds.followState(now));
+        effects.addAll(rounds.followState(storage.isBusy(), now));
         effects.addAll(rounds.followDisk(now));
-        effects.addAll(installAgreed(now));
-        if (me.newsToTell() && rounds.completed()) {
+        effects.addAll(advance(now));
+        // News waits for the record, or members that keep having some would never form one.
+        if (me.newsToTell() && isAtRest()) {
             effects.addAll(rounds.next(now));
-            effects.addAll(installAgreed(now));
+            effects.addAll(advance(now));
         }
-        if (rounds.completed()) {
+        if (isAtRest()) {
             effects.addAll(confirmation.release());
         }
         effects.addAll(disk.reportPartition());
         dead = effects.stream().anyMatch(e -> e instanceof Die);
         return effects;
+    }
+
+    private boolean isAtRest() {
+        return rounds.completed() && !storage.isBusy();
     }
 
     private List<MembershipEffect> hear(Peer from, CmanMessage message, Moment now) {
@@ -131,11 +143,16 @@ public final class Membership {
         return switch (message) {
             case Info info -> hearReport(from, info, now);
             case CmanMessage.AskInfo(var view, var round) -> rounds.tellAgain(from, view, round, now);
+            case CmanMessage.Stored stored -> {
+                storage.heard(from, stored, now);
+                yield List.of();
+            }
+            case CmanMessage.AskStored(var view, var round) -> storage.tellAgain(from, view, round);
             case CmanMessage.Submit submit -> ordering.hear(from, submit).map(List::of).orElse(List.of());
             case Ordered ordered -> ordering.isNext(from, ordered) ? deliver(ordered) : List.of();
-            case CmanMessage.Leaving(var standing) -> hearLeaving(from, standing);
+            case CmanMessage.Leaving(var standing) -> departing.hear(from, standing);
             case CmanMessage.LeaveHeard(var incarnation) -> departing.heardBy(from, incarnation);
-            case CmanMessage.Settled settled -> ordering.isOfMember(from, settled)
+            case CmanMessage.Settled settled -> ordering.isOfMember(from, settled) && me.followsFormerRules()
                     ? me.learn(settled.standing())
                     : List.of();
             case CmanMessage.Kill(var node, var by, var why) when ordering.isMember(from)
@@ -172,48 +189,51 @@ public final class Membership {
             case Info info -> rounds.hear(from, info, now);
             case CmanMessage.AskInfo(var view, var round) -> rounds.tellAgain(from, view, round, now);
             case CmanMessage.Settled _ when waiting.awaitsFencing() -> rounds.next(now);
-            case CmanMessage.Leaving(var standing) -> hearLeaving(from, standing);
+            case CmanMessage.Leaving(var standing) -> departing.hear(from, standing);
             case CmanMessage.Settled _, CmanMessage.Submit _, Ordered _, CmanMessage.LeaveHeard _, CmanMessage.Kill _,
-                    CmanMessage.ExpectedChanged _, CmanMessage.VotesChanged _, CmanMessage.Activate _ -> List.of();
+                    CmanMessage.ExpectedChanged _, CmanMessage.VotesChanged _, CmanMessage.Activate _,
+                    CmanMessage.Stored _, CmanMessage.AskStored _ -> List.of();
         };
     }
 
     private List<MembershipEffect> change(Peer from, VoteChange change) {
-        if (ordering.isMember(from) && change.epoch() == me.epoch().number()) {
-            me.localVotes().change(change);
+        if (ordering.isMember(from) && change.epoch() == me.epoch().number() && me.followsFormerRules()) {
+            me.former().votes().change(change);
         }
         return List.of();
     }
 
-    private List<MembershipEffect> hearLeaving(Peer from, FailureRecord standing) {
-        if (from.equals(me.self().peer())) {
-            return List.of();
-        }
-        var effects = new ArrayList<>(me.learn(standing));
-        effects.add(new SendTo(from, new CmanMessage.LeaveHeard(standing.left())));
+    /** Takes an agreement as far as it can go now: to its record being stored, and from there to its epoch. */
+    private List<MembershipEffect> advance(Moment now) {
+        var effects = new ArrayList<>(storage.advance(now));
+        rounds.agreed().ifPresent(agreement -> effects.addAll(storeOrPostpone(agreement, now)));
+        storage.completed().ifPresent(agreement -> effects.addAll(install(agreement, now)));
         return effects;
     }
 
-    private List<MembershipEffect> installAgreed(Moment now) {
-        return rounds.agreed().map(agreement -> installOrPostpone(agreement, now)).orElse(List.of());
-    }
-
-    private List<MembershipEffect> installOrPostpone(Agreement agreement, Moment now) {
+    private List<MembershipEffect> storeOrPostpone(Agreement agreement, Moment now) {
         if (diskWait.postpones(agreement, now)) {
             return diskWait.begin(now);
         }
-        return mergeWait.postpones(agreement, now) ? mergeWait.begin(agreement, now) : install(agreement, now);
+        return mergeWait.postpones(agreement, now) ? mergeWait.begin(agreement, now) : storage.begin(agreement, now);
     }
 
     /** Brings into force what the members have agreed on, and hears again what came too early for it. */
     private List<MembershipEffect> install(Agreement agreement, Moment now) {
-        confirmation.install(agreement.nodes());
+        var stored = me.voting().history();
+        var victims = me.victims();
+        confirmation.install(agreement);
         ordering.install(rounds.epochOf(agreement), agreement.nodes(), me.self().id());
         var effects = new ArrayList<>(me.install(agreement));
+        effects.addAll(RecordStorage.markFormed(stored, me.voting().history()));
+        // A node that waits for the id of a victim is judged again in the next round.
+        if (!agreement.admission().refused().isEmpty() && !me.victims().containsAll(victims)) {
+            me.hasNews();
+        }
         mergeWait.epochInstalled();
         effects.addAll(diskWait.epochInstalled());
-        effects.addAll(requests.epochInstalled(agreement));
-        effects.addAll(departing.epochInstalled());
+        effects.addAll(commands.epochInstalled(agreement));
+        effects.addAll(departing.epochInstalled(agreement));
         effects.addAll(neighbour.epochInstalled(ordering.epoch(), agreement.nodes(), me.self().peer(), now,
                 me.settings().silence().dividedBy(2)));
         for (var early : ordering.early()) {
@@ -224,7 +244,7 @@ public final class Membership {
 
     /** Whether the next member hangs is found out by an exchange, in which all wait for it. */
     private List<MembershipEffect> lookAfter(EpochId epoch, Moment now) {
-        return neighbour.hangs(epoch) && rounds.completed()
+        return neighbour.hangs(epoch) && isAtRest()
                 ? rounds.next(now)
                 : neighbour.ask(epoch, now, me.settings().silence().dividedBy(2));
     }
@@ -240,6 +260,7 @@ public final class Membership {
 
     private List<MembershipEffect> lose(long client, Moment now) {
         requests.gone(client);
+        commands.clientGone(client);
         disk.clientGone(client);
         var groups = me.groups().of(client);
         for (var group : groups) {
@@ -266,12 +287,12 @@ public final class Membership {
             case CmanRequest.LeaveGroup(var group) -> requests.leaveGroup(asked, group);
             case CmanRequest.HoldState(var group, var held) -> requests.holdState(asked, group, held);
             case CmanRequest.ReportServices(var running) -> {
-                me.runs(running);
+                me.voting().runs(running);
                 yield List.of();
             }
             case CmanRequest.Send send -> requests.send(asked, send);
             case CmanRequest.SendConfirmed send -> confirmation.hold(asked, send, now);
-            case CmanRequest.ReportFenced report -> requests.reportFenced(asked, report);
+            case CmanRequest.ReportFenced report -> requests.reportFenced(asked, report, now);
             case CmanRequest.AnswerShutdown(var attempt, var yes) -> departing.answered(asked, attempt, yes, now);
             case CmanRequest.StatusQuery() -> List.of(new Reply(asked.client(), asked.request(),
                     StatusReports.status(me, waiting, departing.underWay(), requests.subscribers())));
@@ -279,8 +300,8 @@ public final class Membership {
                     List.of(new Reply(asked.client(), asked.request(), StatusReports.nodes(me)));
             case CmanRequest.Leave(var force, var remove) -> departing.ask(asked, force, remove, now);
             case CmanRequest.Kill(var node, var why) -> requests.kill(asked, node, why, now);
-            case CmanRequest.SetExpectedVotes(var expected) -> requests.setExpected(asked, expected);
-            case CmanRequest.SetVotes(var node, var votes) -> requests.setVotes(asked, node, votes);
+            case CmanRequest.SetExpectedVotes(var expected) -> commands.setExpected(asked, expected);
+            case CmanRequest.SetVotes(var node, var votes) -> commands.setVotes(asked, node, votes);
             case CmanRequest.ActivateConfiguration(var version) -> requests.activate(asked, version);
             case CmanRequest.RegisterDevice(var name, var votes) -> device.register(asked, name, votes);
             case CmanRequest.PollDevice(var alive) -> device.poll(asked, alive, now);

@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cli.ShortList;
+import org.quorate.cman.core.decision.RecordAgreement;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.cman.core.voting.Start;
 import org.quorate.time.Moment;
 
 /**
@@ -31,15 +33,24 @@ final class MergeWait {
 
     /** Whether the agreement would restore quorum before all have returned. Each return extends the wait. */
     boolean postpones(Agreement agreement, Moment now) {
-        return agreement.sides().reunited() && agreement.quorate()
-                && agreement.nodes().stream().noneMatch(NodeReport::quorate) && !awaited(agreement).isEmpty()
+        return agreement.quorate() && agreement.nodes().stream().noneMatch(NodeReport::quorate)
+                && isReunion(agreement) && !awaited(agreement).isEmpty()
                 && (agreement.nodes().size() > returned || now.isBefore(deadline.orElseThrow()));
     }
 
-    /** The members of the last quorate epoch that would be fenced. */
+    private static boolean isReunion(Agreement agreement) {
+        return agreement.nodes().stream().filter(NodeReport::stateful).map(NodeReport::lastMembers).distinct()
+                .count() > 1;
+    }
+
+    /** The members of the last formed record that would be fenced. */
     private static List<String> awaited(Agreement agreement) {
-        return agreement.nodes().stream().flatMap(node -> node.lastQuorum().stream()).map(NodeReport.Start::name)
-                .distinct().filter(agreement.knowledge()::isVictim).map(NodeName::name).toList();
+        if (!(agreement instanceof RecordAgreement recorded) || recorded.record().isEmpty()) {
+            return List.of();
+        }
+        return recorded.history().formed().stream().flatMap(record -> record.members().stream()).map(Start::name)
+                .filter(name -> recorded.victims().stream().anyMatch(victim -> victim.name().equals(name)))
+                .map(NodeName::name).distinct().toList();
     }
 
     List<MembershipEffect> begin(Agreement agreement, Moment now) {

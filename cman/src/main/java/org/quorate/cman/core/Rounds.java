@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.quorate.cman.core.decision.Decision;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.CmanMessage.Info;
 import org.quorate.cman.core.message.Complaint;
@@ -14,6 +15,7 @@ import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.message.ViewId;
 import org.quorate.cman.core.quorum.Admission;
 import org.quorate.cman.core.quorum.Agreement;
+import org.quorate.cman.core.quorum.RejectedPeer;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEffect.Die;
@@ -61,6 +63,10 @@ final class Rounds {
         return exchange.completed();
     }
 
+    boolean isIn(ViewId view, int round) {
+        return exchange.isIn(view, round);
+    }
+
     List<MembershipEffect> enter(ViewId view, List<Peer> members, Moment now) {
         exchange.enter(view, members);
         return begin(Math.max(1, exchange.latestRound()), now);
@@ -74,7 +80,7 @@ final class Rounds {
     private List<MembershipEffect> begin(int round, Moment now) {
         var effects = new ArrayList<MembershipEffect>();
         disk.update(exchange.counting(), now);
-        effects.add(new Multicast(exchange.begin(round, me.self().peer(), me.describe(), now)));
+        effects.add(new Multicast(exchange.begin(round, me.self().peer(), me.report(now), now)));
         reminders.roundBegan(exchange.missing().size());
         effects.add(new WakeAt(now.plus(retry()), new ExchangeOverdue(exchange.view(), round)));
         effects.addAll(look(now));
@@ -114,17 +120,19 @@ final class Rounds {
      * Whether these may go on without the others. Those who may not would win nothing, and lose the others: views can
      * differ for a while, and a member that has another one seems to say nothing.
      */
-    private boolean wouldBeQuorate(List<NodeReport> nodes) {
+    private boolean wouldBeQuorate(List<NodeReport> nodes, Moment now) {
         if (nodes.isEmpty()) {
             return false;
         }
-        var admission = Admission.of(nodes);
+        // The reports may be older than the record that they led to.
+        var admission = Admission.of(nodes.stream().map(node ->
+                node.peer().equals(me.self().peer()) && !me.followsFormerRules() ? me.describe(now) : node).toList());
         if (admission.admitted().stream().noneMatch(n -> n.peer().equals(me.self().peer()))) {
             return false;
         }
-        var agreement = Agreement.of(admission, me.settings());
+        var agreement = Decision.of(admission, me.settings());
         // Only the disk's master reports its votes. They pass to a node that stands by once the master is gone.
-        return agreement.quorate() || me.epoch().quorate() && agreement.needsDisk(me.settings());
+        return agreement.quorate() || me.epoch().quorate() && agreement.tally().needsDisk();
     }
 
     List<MembershipEffect> hear(Peer from, Info info, Moment now) {
@@ -151,7 +159,7 @@ final class Rounds {
 
     /** Wants to go on without these from now on; the others decide with this one whether that is so. */
     List<MembershipEffect> complain(List<Complaint> complaints, Moment now) {
-        if (exchange.mine() == null || !wouldBeQuorate(exchange.heardBut(complaints))) {
+        if (exchange.mine() == null || !wouldBeQuorate(exchange.heardBut(complaints), now)) {
             return List.of();
         }
         boolean any = false;
@@ -161,9 +169,13 @@ final class Rounds {
         return any ? next(now) : List.of();
     }
 
-    /** What was said of this node in an exchange that goes on is wrong as soon as it holds state. */
-    List<MembershipEffect> followState(Moment now) {
-        boolean wrong = exchange.mine() != null && !exchange.completed()
+    /**
+     * What was said of this node is wrong as soon as it holds state, until the epoch is installed.
+     *
+     * @param storing whether the exchange is complete, and its record is being stored
+     */
+    List<MembershipEffect> followState(boolean storing, Moment now) {
+        boolean wrong = exchange.mine() != null && (storing || !exchange.completed())
                 && me.holdsState() && !exchange.mine().node().stateful();
         return wrong ? next(now) : List.of();
     }
@@ -197,10 +209,15 @@ final class Rounds {
         if (refusal != null) {
             return waiting.refused(refusal, now, me.settings().silence());
         }
+        var tooOld = admission.refused().values().stream().map(RejectedPeer::node)
+                .filter(node -> node.rules() == 0 && node.quorate()).findFirst();
+        if (tooOld.isPresent() && !me.epoch().quorate()) {
+            return List.of(new Die("this node cannot join " + tooOld.get().name() + ": " + Admission.TOO_OLD, false));
+        }
         waiting.admitted();
-        var agreement = Agreement.of(admission, me.settings());
-        if (agreement.sides().mustDie().stream().anyMatch(n -> n.peer().equals(me.self().peer()))) {
-            return List.of(new Die("killed by node " + agreement.sides().judge().id()
+        var agreement = Decision.of(admission, me.settings());
+        if (agreement.survivors().mustDie().stream().anyMatch(n -> n.peer().equals(me.self().peer()))) {
+            return List.of(new Die("killed by node " + agreement.survivors().judge().id()
                     + " because it has rejoined the cluster with existing state"));
         }
         agreed = Optional.of(agreement);
@@ -212,23 +229,23 @@ final class Rounds {
         exchange.without().forEach(complaint -> {
             var known = me.lastHeard(complaint.of());
             var name = known.map(n -> n.name().name()).orElse("a node at " + complaint.of());
-            boolean told = warn(effects, complaint.of(), "removing " + name + " from the cluster: " + complaint.why());
-            // An older cmand that wakes up does not find out by itself.
-            known.filter(n -> told && n.rules() == 0 && agreement.quorate())
-                    .map(n -> new SendTo(n.peer(), new CmanMessage.Kill(n.id(), me.self().id(), complaint.why())))
-                    .ifPresent(effects::add);
+            warn(effects, complaint.of(), "removing " + name + " from the cluster: " + complaint.why());
         });
-        agreement.admission().refused().forEach((peer, refusal) -> warn(effects, peer, refusal.line()));
-        agreement.sides().mustDie().forEach(node -> warn(effects, node.peer(),
+        agreement.admission().refused().forEach((peer, refusal) -> {
+            warn(effects, peer, refusal.line());
+            // It does not know that it is refused.
+            if (refusal.node().rules() == 0) {
+                effects.add(new SendTo(peer, new CmanMessage.Kill(refusal.node().id(), me.self().id(), "")));
+            }
+        });
+        agreement.survivors().mustDie().forEach(node -> warn(effects, node.peer(),
                 node.name() + " must exit: it has rejoined the cluster with existing state"));
         return effects;
     }
 
-    private boolean warn(List<MembershipEffect> effects, Peer peer, String line) {
-        boolean news = !line.equals(warned.put(peer, line));
-        if (news) {
+    private void warn(List<MembershipEffect> effects, Peer peer, String line) {
+        if (!line.equals(warned.put(peer, line))) {
             effects.add(new Warn(line));
         }
-        return news;
     }
 }

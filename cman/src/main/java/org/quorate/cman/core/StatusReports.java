@@ -11,10 +11,12 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cli.ShortList;
+import org.quorate.cman.core.decision.RecordAgreement;
+import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.FailureRecord;
-import org.quorate.cman.core.message.NodeReport.Start;
-import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.quorum.QuorumWait;
 import org.quorate.cman.core.state.LocalMember;
+import org.quorate.cman.core.voting.Start;
 
 /** The data for {@code cman_tool status} and {@code cman_tool nodes}. */
 final class StatusReports {
@@ -45,11 +47,13 @@ final class StatusReports {
         }
         String state = me.epoch().number() == 0 ? "Joining" : leaving ? "Leaving" : "Cluster-Member";
         return new CmanReply.Status(state, me.settings().version(), self.cluster(), self.clusterId(),
-                me.epoch().number(), me.expected(), me.deviceVotes(), me.localVotes().votes(), flags, subscribers + 1,
-                ports, self.name().name(), self.id().number(), self.multicast(), self.addresses(),
-                me.epoch().withVictims(me.knowledge().victims()),
+                me.epoch().number(), me.expected(), me.agreement().map(one -> one.tally().device()).orElse(-1),
+                me.votes(), flags, subscribers + 1, ports,
+                self.name().name(), self.id().number(), self.multicast(), self.addresses(),
+                me.epoch().withVictims(me.victims()),
                 waiting.refusal().map(r -> "admission: " + r.why()).orElseGet(() -> waitsFor(me)), diskWarning(me),
-                true);
+                true, me.agreement().filter(RecordAgreement.class::isInstance).map(RecordAgreement.class::cast).stream()
+                        .flatMap(one -> one.overrideFences().stream()).map(NodeName::name).toList());
     }
 
     /** What it means for a survivor that the configured quorum disk gives no votes here; empty while it does. */
@@ -58,7 +62,7 @@ final class StatusReports {
         if (me.settings().disk().votes() == 0 || epoch.number() == 0 || me.device().alive()) {
             return "";
         }
-        int own = me.localVotes().votes();
+        int own = me.votes();
         return "the quorum disk gives this node no votes ("
                 + (me.device().registered() ? "qdiskd.log says why" : "qdiskd is not running, or waits for the disk")
                 + "): on its own it has " + votes(own) + " and needs " + epoch.quorum()
@@ -81,13 +85,19 @@ final class StatusReports {
         if (me.device().registered() && !me.device().alive()) {
             absent.add("quorum device " + me.device().name());
         }
-        String missing = switch (me.waits()) {
+        String missing = switch (me.agreement().map(one -> one.tally().waits()).orElse(QuorumWait.NONE)) {
             case NONE -> votes(Math.max(1, epoch.quorum() - epoch.votes())) + " more";
             case ALL_NODES -> "all nodes to be here once (wait_for_all)";
             case COMMANDED_VOTES -> "the nodes that had a majority by a cman_tool command (if they are off, run"
                     + " 'cman_tool expected -e " + epoch.votes() + "')";
+            case ABSENT_NODES -> "the absent nodes to join or to be off, as they may be running the cluster";
         };
-        return missing + (absent.isEmpty() ? "" : "; absent: " + String.join(", ", absent));
+        var blank = me.agreement().filter(RecordAgreement.class::isInstance).stream()
+                .flatMap(one -> one.nodes().stream().filter(node -> !node.voter().remembers()
+                        && one.tally().members().get(node.id()) < node.voting().settings().own()))
+                .map(node -> node.name().name()).toList();
+        return missing + (absent.isEmpty() ? "" : "; absent: " + String.join(", ", absent))
+                + (blank.isEmpty() ? "" : "; no voting record, so no vote: " + ShortList.ofNodes(blank));
     }
 
     private static String votes(int count) {
@@ -98,7 +108,7 @@ final class StatusReports {
         // By name: a newer cluster.conf may give the number of a member or victim to another node.
         var ids = new TreeMap<NodeName, NodeId>();
         me.settings().nodes().forEach(n -> ids.put(n.name(), n.id()));
-        me.knowledge().victims().forEach(v -> ids.put(v.name(), v.id()));
+        me.victims().forEach(v -> ids.put(v.name(), v.id()));
         me.epoch().members().forEach(m -> ids.put(m.name(), m.id()));
         var rows = new ArrayList<CmanReply.Node>();
         if (me.device().registered()) {
@@ -117,7 +127,7 @@ final class StatusReports {
         var standing = me.knowledge().of(name).orElse(FailureRecord.unknown(id, name));
         int configuredVotes = me.settings().nodes().stream()
                 .filter(n -> n.name().equals(name))
-                .mapToInt(Settings.ConfiguredNode::votes)
+                .mapToInt(ConfiguredNode::votes)
                 .findFirst()
                 .orElse(0);
         boolean fenced = standing.fenced();

@@ -16,7 +16,9 @@ final class GroupWire {
             .with(8, CmanMessage.Kill.class)
             .with(9, CmanMessage.ExpectedChanged.class)
             .with(10, CmanMessage.VotesChanged.class)
-            .with(11, CmanMessage.Activate.class);
+            .with(11, CmanMessage.Activate.class)
+            .with(12, CmanMessage.Stored.class)
+            .with(13, CmanMessage.AskStored.class);
 
     private GroupWire() {}
 }

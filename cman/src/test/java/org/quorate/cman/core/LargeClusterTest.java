@@ -10,22 +10,30 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.decision.Decision;
+import org.quorate.cman.core.decision.RecordAgreement;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.CommandedVotes;
 import org.quorate.cman.core.message.EpochId;
 import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.message.NodeReport;
-import org.quorate.cman.core.message.NodeReport.Start;
 import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.message.TakeoverState;
 import org.quorate.cman.core.message.ViewId;
+import org.quorate.cman.core.message.VotingReport;
 import org.quorate.cman.core.quorum.Admission;
-import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.quorum.Quorum;
+import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.voting.Start;
+import org.quorate.cman.core.voting.VoteTable;
+import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.wire.Cbor;
 
 /** RHEL 5's limit of nodes in one cluster must not be felt. */
 class LargeClusterTest {
     private static final int NODES = 128;
+    private static final Settings SETTINGS = SimulatedCluster.settings(7, NODES, s -> s);
 
     /** What one of many says when another has just failed. */
     private static NodeReport node(int id, List<Start> last) {
@@ -33,17 +41,26 @@ class LargeClusterTest {
         groups.put("fence", 1L);
         groups.put("dlm", 2L);
         groups.put("rgmanager", 3L);
-        return new NodeReport(new Peer("peer" + id), new NodeId(id), new NodeName("amcluster" + id), 1000 + id, "AMHA",
+        return new NodeReport(new Peer("peer" + id), new NodeId(id), new NodeName("node" + id), 1000 + id, "AMHA",
                 7, 7, 1, NODES, false, -1, 65, List.of(), true, true, true, 40, 40, 40, 40, last,
                 last.stream().map(_ -> 39L).toList(), 3, groups, List.of("192.168.110." + id), 1, standings(),
                 NodeReport.RULES, true, false, 1, last.stream().map(_ -> 1).toList(),
-                List.of(), CommandedVotes.NONE, List.of(), 2);
+                List.of(), CommandedVotes.NONE, new VotingReport(VotingHistory.of(record(last)), false,
+                        VotingHistory.BLANK, SETTINGS.forVoting(), List.of(), List.of(), TakeoverState.NONE, List.of(),
+                        40, 0, 2));
+    }
+
+    private static VotingRecord record(List<Start> members) {
+        long number = 1_800_000_000_000L;
+        var votes = new TreeMap<String, Integer>();
+        members.forEach(member -> votes.put(member.name().name(), 1));
+        return new VotingRecord(number, new VoteTable(votes, 0, 0, "", 1), members, List.of());
     }
 
     private static List<FailureRecord> standings() {
         var standings = new ArrayList<FailureRecord>();
         for (int i = 1; i <= NODES; i += 4) {
-            standings.add(new FailureRecord(new NodeId(i), new NodeName("amcluster" + i), 20, 900 + i, 21, "agent", 3,
+            standings.add(new FailureRecord(new NodeId(i), new NodeName("node" + i), 20, 900 + i, 21, "agent", 3,
                     1, 0, false));
         }
         return standings;
@@ -51,7 +68,7 @@ class LargeClusterTest {
 
     private static List<NodeReport> allBut(int failed) {
         var last = IntStream.rangeClosed(1, NODES)
-                .mapToObj(i -> new Start(new NodeId(i), new NodeName("amcluster" + i), 1000 + i))
+                .mapToObj(i -> new Start(new NodeId(i), new NodeName("node" + i), 1000 + i))
                 .toList();
         return IntStream.rangeClosed(1, NODES).filter(i -> i != failed).mapToObj(i -> node(i, last)).toList();
     }
@@ -59,13 +76,12 @@ class LargeClusterTest {
     @Test
     void anAgreementIsComputedInNoTime() {
         var nodes = allBut(NODES);
-        var settings = SimulatedCluster.settings(7, NODES, s -> s);
-        Agreement.of(Admission.of(nodes), settings);
+        Decision.of(Admission.of(nodes), SETTINGS);
         long began = System.nanoTime();
-        var agreement = Agreement.of(Admission.of(nodes), settings);
+        var agreement = Decision.of(Admission.of(nodes), SETTINGS);
         var took = Duration.ofNanos(System.nanoTime() - began);
-        assertThat(agreement.votes().quorum()).isEqualTo(new Quorum(65, NODES - 1));
-        assertThat(agreement.knowledge().victims()).hasSize(1);
+        assertThat(agreement.tally().quorum()).isEqualTo(new Quorum(65, NODES - 1));
+        assertThat(((RecordAgreement) agreement).victims()).hasSize(1);
         assertThat(took).isLessThan(Duration.ofMillis(500));
     }
 

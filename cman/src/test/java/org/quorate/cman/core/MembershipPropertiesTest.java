@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -30,6 +31,8 @@ class MembershipPropertiesTest {
     private final SimulatedCluster cluster = new SimulatedCluster();
     private final Map<Integer, StoredCounters> remembered = new HashMap<>();
     private final Map<Long, List<Installed>> installed = new HashMap<>();
+    /** The incarnations that have installed a record, and so may hold locks. */
+    private final Set<Long> recorded = new HashSet<>();
 
     private record Installed(String by, Set<String> members) {}
 
@@ -174,6 +177,9 @@ class MembershipPropertiesTest {
             switch (told.effect()) {
                 case MembershipEffect.RememberEpoch(var epoch) -> remembered.put(told.node(), epoch);
                 case MembershipEffect.TellSubscribers(CmanEvent.EpochInstalled(var epoch), var _) -> {
+                    if (epoch.quorate() && !epoch.takeover().underWay()) {
+                        recorded.add(epoch.member(new NodeId(told.node())).orElseThrow().incarnation());
+                    }
                     check(epoch);
                     checkNumbers(told.node(), epoch);
                 }
@@ -187,8 +193,9 @@ class MembershipPropertiesTest {
         for (var victim : epoch.victims()) {
             assertThat(members).as("a member is no victim").doesNotContain(victim.id());
         }
-        assertThat(epoch.left().stream().filter(d -> !d.clean() && !members.contains(d.id())).map(d -> d.id()))
-                .as("who failed is a victim in epoch " + epoch.number())
+        assertThat(epoch.left().stream().filter(d -> !d.clean() && !members.contains(d.id())
+                        && recorded.contains(d.incarnation())).map(d -> d.id()))
+                .as("who failed after it installed a record is a victim in epoch " + epoch.number())
                 .allMatch(id -> epoch.isVictim(id));
         if (!epoch.quorate()) {
             return;

@@ -23,18 +23,22 @@ import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.message.ConfiguredNode;
+import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.StoredCounters;
+import org.quorate.cman.core.voting.VotingText;
 
 /**
  * Courses of events as plain files: at the margin what is fed in, indented what must come out, with the numbers of the
  * nodes that say it in front. With {@code -Dscenarios.rewrite=true} the files are rewritten with what does come out,
- * for a person to read.
+ * for a person to read. Those in {@code former} run by the rules of release 0.2.0, and must not change.
  */
 class MembershipScenariosTest {
     private static final Path FOLDER = Path.of("src/test/resources/org/quorate/cman/core/scenarios");
+    private static final long QDISKD = 4;
     private static final String INDENT = "        ";
 
     /** Every reason that membership can give. */
@@ -52,11 +56,14 @@ class MembershipScenariosTest {
             "is leaving already", "still needs the cluster", "votes makes the quorum",
             "votes for that node make the quorum",
             "is older than", "not a member yet", "the quorum device is", "is the name of a node", "has a name and",
-            "there is no quorum device", "the quorum device is alive");
+            "there is no quorum device", "the quorum device is alive", "taking over, as no member knows",
+            "taking over as one of the last two", "taking over by order", "and the absent nodes off",
+            "has not stored the voting record", "no voting record, so no vote", "an override fences");
 
     static Stream<String> scenarios() throws IOException {
-        try (var files = Files.list(FOLDER)) {
-            return files.map(f -> f.getFileName().toString()).sorted().toList().stream();
+        try (var files = Files.walk(FOLDER)) {
+            return files.filter(Files::isRegularFile).map(f -> FOLDER.relativize(f).toString())
+                    .sorted().toList().stream();
         }
     }
 
@@ -64,7 +71,7 @@ class MembershipScenariosTest {
     @MethodSource("scenarios")
     void aCourseOfEventsComesOutAsWritten(String file) throws IOException {
         var expected = Files.readString(FOLDER.resolve(file));
-        var actual = new Player().play(expected);
+        var actual = new Player(file.startsWith("former/") ? 1 : NodeReport.RULES).play(expected);
         if (Boolean.getBoolean("scenarios.rewrite")) {
             Files.writeString(FOLDER.resolve(file), actual);
         }
@@ -86,6 +93,18 @@ class MembershipScenariosTest {
         private final TreeMap<String, String> given = new TreeMap<>();
         private final TreeMap<Integer, StoredCounters> remembered = new TreeMap<>();
 
+        /** The texts in the status blocks of the quorum disk, by node. */
+        private final TreeMap<Integer, String> blocks = new TreeMap<>();
+        /** The last lease of each node's qdiskd. */
+        private final TreeMap<Integer, CmanRequest.LeaseDevice> leases = new TreeMap<>();
+        /** What each node's cmand last asked its qdiskd to store. */
+        private final TreeMap<Integer, String> toStore = new TreeMap<>();
+        private final List<SimulatedCluster.Told> told = new ArrayList<>();
+
+        Player(int rules) {
+            given.put("rules", Integer.toString(rules));
+        }
+
         String play(String scenario) {
             var out = new StringBuilder();
             for (String line : scenario.lines().toList()) {
@@ -95,11 +114,51 @@ class MembershipScenariosTest {
                 out.append(line).append('\n');
                 if (!line.isEmpty() && !line.startsWith("#")) {
                     feed(line.split(" +"));
-                    cluster.settle();
+                    settle();
                     results().forEach(result -> out.append(INDENT).append(result).append('\n'));
                 }
             }
             return out.toString();
+        }
+
+        /** Lets the cluster come to rest, and plays the part of each qdiskd that has sent a lease. */
+        private void settle() {
+            cluster.settle();
+            var news = cluster.told();
+            told.addAll(news);
+            for (var one : news) {
+                if (one.effect() instanceof MembershipEffect.Reply(_, _, CmanReply.Partition partition)
+                        && cluster.node(one.node()) != null) {
+                    toStore.put(one.node(), partition.records());
+                    cluster.ask(one.node(), QDISKD, partition.awaitChange());
+                    if (!given.containsKey("disk_hangs")) {
+                        cycle(one.node());
+                    }
+                }
+            }
+            if (!news.isEmpty()) {
+                settle();
+            }
+        }
+
+        private void cycle(int node) {
+            var lease = leases.get(node);
+            if (!lease.granted().isEmpty() && !toStore.getOrDefault(node, "").isEmpty()) {
+                blocks.put(node, toStore.get(node));
+                cluster.ask(node, QDISKD, lease(lease.granted(), lease.untilNanos()));
+            }
+        }
+
+        private CmanRequest.LeaseDevice lease(List<NodeId> granted, long until) {
+            return new CmanRequest.LeaseDevice("disk", granted, until, !granted.isEmpty(),
+                    List.copyOf(blocks.values()));
+        }
+
+        private void ask(int node, long client, CmanRequest request) {
+            if (request instanceof CmanRequest.LeaseDevice lease && leases.put(node, lease) == null) {
+                cluster.ask(node, QDISKD, CmanReply.Partition.NONE.awaitChange());
+            }
+            cluster.ask(node, client, request);
         }
 
         private void feed(String[] words) {
@@ -109,7 +168,15 @@ class MembershipScenariosTest {
                 case "start-as" -> start(number(words, 1), Arrays.asList(words).subList(2, words.length));
                 case "view" -> cluster.view(numbers(words, 1));
                 case "crash" -> numbers(words, 1).forEach(cluster::crash);
-                case "blank" -> numbers(words, 1).forEach(remembered::remove);
+                case "blank" -> {
+                    numbers(words, 1).forEach(remembered::remove);
+                    numbers(words, 1).forEach(cluster::loseFile);
+                }
+                case "files" -> cluster.nodes().keySet().forEach(n -> VotingText.write(cluster.file(n)).lines()
+                        .forEach(line -> told.add(new SimulatedCluster.Told(n, new MembershipEffect.Warn(line)))));
+                case "disk-hangs" -> cluster.hangDisk(number(words, 1));
+                case "quorum-disk-cycle" -> cycle(number(words, 1));
+                case "quorum-disk-erased" -> blocks.clear();
                 case "stop" -> cluster.stop(number(words, 1));
                 case "go" -> cluster.go(number(words, 1));
                 case "cut" -> cluster.cut(number(words, 1), number(words, 2));
@@ -125,7 +192,7 @@ class MembershipScenariosTest {
                     cluster.post(node, new MembershipEvent.ConfigurationRead(settings(),
                             words[0].equals("read-other")));
                 }
-                default -> cluster.ask(Integer.parseInt(words[0].substring("node".length())), number(words, 2),
+                default -> ask(Integer.parseInt(words[0].substring("node".length())), number(words, 2),
                         request(Arrays.copyOfRange(words, 3, words.length)));
             }
         }
@@ -137,7 +204,8 @@ class MembershipScenariosTest {
             given.putAll(with);
             cluster.start(n, Integer.parseInt(with.getOrDefault("id", "" + n)), with.getOrDefault("cluster", "AMHA"),
                     settings(), remembered.getOrDefault(n, StoredCounters.NOTHING),
-                    Integer.parseInt(with.getOrDefault("behind", "0")));
+                    Integer.parseInt(with.getOrDefault("behind", "0")), Integer.parseInt(with.get("rules")));
+            leases.remove(n);
             given.clear();
             given.putAll(keep);
         }
@@ -152,18 +220,19 @@ class MembershipScenariosTest {
             return SimulatedCluster.settings(version, count, s -> new Settings(version, configured(s.nodes()), votes,
                     expected, twoNode, cleanStart, s.shutdownTimeout(), s.devicePoll(), s.exchangeRetry(), s.silence(),
                     given.getOrDefault("wait_for_all", "0").equals("1"),
-                    new Settings.Disk(Integer.parseInt(given.getOrDefault("disk", "0")), Duration.ofSeconds(18))));
+                    new Settings.Disk(Integer.parseInt(given.getOrDefault("disk", "0")), Duration.ofSeconds(18)),
+                    given.containsKey("last_node_standing")));
         }
 
         /** The usual nodes, or those that are given as {@code names=node1,node4}: the second has number 2 then. */
-        private List<Settings.ConfiguredNode> configured(List<Settings.ConfiguredNode> usual) {
+        private List<ConfiguredNode> configured(List<ConfiguredNode> usual) {
             var names = given.getOrDefault("names", "");
             if (names.isEmpty()) {
                 return usual;
             }
-            var nodes = new ArrayList<Settings.ConfiguredNode>();
+            var nodes = new ArrayList<ConfiguredNode>();
             for (var name : names.split(",")) {
-                nodes.add(new Settings.ConfiguredNode(new NodeId(nodes.size() + 1), new NodeName(name), 1));
+                nodes.add(new ConfiguredNode(new NodeId(nodes.size() + 1), new NodeName(name), 1));
             }
             return nodes;
         }
@@ -198,7 +267,7 @@ class MembershipScenariosTest {
                         Integer.parseInt(words[1]));
                 case "polls" -> new CmanRequest.PollDevice(words[1].equals("yes"));
                 // leases until MILLISECONDS [for NODE...]
-                case "leases" -> new CmanRequest.LeaseDevice("disk",
+                case "leases" -> lease(
                         Stream.of(words).skip(4).map(id -> new NodeId(Integer.parseInt(id))).toList(),
                         Duration.ofMillis(Long.parseLong(words[2])).toNanos());
                 case "unregisters" -> new CmanRequest.UnregisterDevice();
@@ -209,15 +278,16 @@ class MembershipScenariosTest {
         /** Equal lines of several nodes as one. */
         private List<String> results() {
             var byLine = new LinkedHashMap<String, TreeSet<Integer>>();
-            for (var told : cluster.told()) {
-                if (told.effect() instanceof MembershipEffect.RememberEpoch(var numbers)) {
-                    remembered.put(told.node(), numbers);
+            for (var one : told) {
+                if (one.effect() instanceof MembershipEffect.RememberEpoch(var numbers)) {
+                    remembered.put(one.node(), numbers);
                 }
-                String line = line(told.effect());
+                String line = line(one.effect());
                 if (!line.isEmpty()) {
-                    byLine.computeIfAbsent(line, _ -> new TreeSet<>()).add(told.node());
+                    byLine.computeIfAbsent(line, _ -> new TreeSet<>()).add(one.node());
                 }
             }
+            told.clear();
             var lines = new ArrayList<String>();
             byLine.forEach((line, nodes) -> lines.add(nodes.toString().replaceAll("[\\[\\],]", "") + ": " + line));
             return lines;
@@ -242,7 +312,9 @@ class MembershipScenariosTest {
             if (effect instanceof MembershipEffect.Reply(_, _, CmanReply.Status status)) {
                 return status.state() + (status.waitsFor().isEmpty() ? "" : ", waits for " + status.waitsFor())
                         + status.present().victims().stream().map(victim -> ", " + victim.name() + " is not fenced")
-                                .collect(Collectors.joining());
+                                .collect(Collectors.joining())
+                        + (status.overrideFences().isEmpty() ? "" : "; an override fences " + status.overrideFences()
+                                + (status.present().takeover().stayOff() ? " for good" : ""));
             }
             return effect.line();
         }

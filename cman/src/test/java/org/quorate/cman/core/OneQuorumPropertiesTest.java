@@ -9,9 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,8 +21,8 @@ import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.StoredCounters;
 
 /**
- * Two partitions are never quorate at once, whatever administrators say and whenever: the network falls apart, and
- * before anybody notices, nodes leave to be removed, votes change, and newer versions of cluster.conf are read.
+ * Two partitions never act under records at once, whatever administrators say and whenever: the network falls apart,
+ * and before anybody notices, nodes restart, leave to be removed, and get other votes.
  */
 class OneQuorumPropertiesTest {
     private static final int NODES = 5;
@@ -37,10 +35,6 @@ class OneQuorumPropertiesTest {
     private final List<String> course = new ArrayList<>();
     private int version = 1;
     private int expected = NODES;
-    /** Whether votes have been taken out of the count. */
-    private boolean lowered;
-    /** Who has ended since and knew of that; once started anew it would not, so it stays away. */
-    private final Set<Integer> forgetful = new TreeSet<>();
 
     static LongStream seeds() {
         long first = Long.getLong("quorate.first", 0);
@@ -87,7 +81,7 @@ class OneQuorumPropertiesTest {
 
     private static Settings with(Settings s, int version, int expected) {
         return new Settings(version, s.nodes(), s.votes(), expected, s.twoNode(), s.cleanStart(), s.shutdownTimeout(),
-                s.devicePoll(), s.exchangeRetry(), s.silence(), s.waitForAll(), s.disk());
+                s.devicePoll(), s.exchangeRetry(), s.silence(), s.waitForAll(), s.disk(), false);
     }
 
     private void connect(int one, int other) {
@@ -100,13 +94,8 @@ class OneQuorumPropertiesTest {
     private void restart(int number) {
         if (cluster.node(number) != null) {
             cluster.crash(number);
-            if (lowered) {
-                forgetful.add(number);
-            }
         }
-        if (!forgetful.contains(number)) {
-            start(number);
-        }
+        start(number);
     }
 
     private void fallApart(Random random) {
@@ -126,16 +115,12 @@ class OneQuorumPropertiesTest {
         }
         Collections.shuffle(quorate, random);
         int node = quorate.getFirst();
-        lowered = true;
         switch (random.nextInt(4)) {
             case 0 -> cluster.ask(node, 1, new CmanRequest.Leave(false, true));
             case 1 -> cluster.ask(node, 1, new CmanRequest.SetExpectedVotes(
                     cluster.node(node).membership.epoch().votes()));
             case 2 -> cluster.ask(node, 1, new CmanRequest.SetVotes("node" + node, 1 + random.nextInt(3)));
-            default -> {
-                forgetful.add(node);
-                cluster.ask(node, 1, new CmanRequest.Leave(false, false));
-            }
+            default -> cluster.ask(node, 1, new CmanRequest.Leave(false, false));
         }
     }
 
@@ -163,7 +148,7 @@ class OneQuorumPropertiesTest {
         }
         List<Epoch> quorate = cluster.nodes().values().stream()
                 .map(n -> n.membership.epoch())
-                .filter(Epoch::quorate)
+                .filter(epoch -> epoch.quorate() && !epoch.takeover().underWay())
                 .toList();
         for (var one : quorate) {
             for (var other : quorate) {

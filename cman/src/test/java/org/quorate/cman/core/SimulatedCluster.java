@@ -14,6 +14,8 @@ import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.ConfiguredNode;
+import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.message.ViewId;
 import org.quorate.cman.core.quorum.Settings;
@@ -21,6 +23,7 @@ import org.quorate.cman.core.state.LocalIdentity;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.StoredCounters;
+import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.time.Moment;
 import org.quorate.time.Timeline;
 
@@ -31,6 +34,10 @@ final class SimulatedCluster {
     private final TreeSet<String> cut = new TreeSet<>();
     private final TreeSet<Integer> stopped = new TreeSet<>();
     private final List<Told> told = new ArrayList<>();
+    /** The voting records on each node's disk. */
+    private final TreeMap<Integer, VotingHistory> files = new TreeMap<>();
+    /** The writes that wait on each node whose disk hangs. */
+    private final TreeMap<Integer, List<MembershipEffect.StoreRecords>> hanging = new TreeMap<>();
     private long views;
     private long incarnations;
     private final Timeline time = new Timeline();
@@ -62,25 +69,26 @@ final class SimulatedCluster {
     }
 
     Node start(int number, int id, String cluster, Settings settings, StoredCounters remembered) {
-        return start(number, id, cluster, settings, remembered, 0);
+        return start(number, id, cluster, settings, remembered, 0, NodeReport.RULES);
     }
 
     /** Starts a node whose clock is so many starts behind. */
-    Node start(int number, int id, String cluster, Settings settings, StoredCounters remembered, int behind) {
+    Node start(int number, int id, String cluster, Settings settings, StoredCounters remembered, int behind,
+            int rules) {
         incarnations++;
         var self = new LocalIdentity(new Peer(number + "#" + incarnations), new NodeId(id),
                 new NodeName("node" + number),
                 incarnations - behind, cluster, 1037, List.of("10.0.0." + number), List.of("225.0.0.1"), incarnations,
-                remembered);
+                remembered, file(number), rules);
         var node = new Node(number, self, settings);
         nodes.put(number, node);
         return node;
     }
 
     static Settings settings(int version, int count, UnaryOperator<Settings> how) {
-        var configured = new ArrayList<Settings.ConfiguredNode>();
+        var configured = new ArrayList<ConfiguredNode>();
         for (int i = 1; i <= count; i++) {
-            configured.add(new Settings.ConfiguredNode(new NodeId(i), new NodeName("node" + i), 1));
+            configured.add(new ConfiguredNode(new NodeId(i), new NodeName("node" + i), 1));
         }
         return how.apply(new Settings(version, configured, 1, count, false, false, Duration.ofMillis(5000),
                 Duration.ofMillis(10000), Settings.EXCHANGE_RETRY));
@@ -107,8 +115,9 @@ final class SimulatedCluster {
         }
     }
 
+    /** The wall clock moves on with each view. */
     void ask(int number, long client, CmanRequest what) {
-        post(nodes.get(number), new MembershipEvent.ClientAsked(client, 1, what, 0));
+        post(nodes.get(number), new MembershipEvent.ClientAsked(client, 1, what, 100 * views));
     }
 
     void post(Node node, MembershipEvent event) {
@@ -118,7 +127,30 @@ final class SimulatedCluster {
     void crash(int number) {
         nodes.get(number).dead = true;
         nodes.remove(number);
+        hanging.remove(number);
         stopped.remove(number);
+    }
+
+    VotingHistory file(int number) {
+        return files.getOrDefault(number, VotingHistory.BLANK);
+    }
+
+    void loseFile(int number) {
+        files.remove(number);
+    }
+
+    /** The node's writes wait until it {@linkplain #go goes on}. */
+    void hangDisk(int number) {
+        hanging.put(number, new ArrayList<>());
+    }
+
+    private void store(Node node, MembershipEffect.StoreRecords write) {
+        if (hanging.containsKey(node.number)) {
+            hanging.get(node.number).add(write);
+        } else {
+            files.put(node.number, write.history());
+            post(node, new MembershipEvent.RecordsStored(write.ticket()));
+        }
     }
 
     /** The node does nothing; what comes waits. */
@@ -128,6 +160,7 @@ final class SimulatedCluster {
 
     void go(int number) {
         stopped.remove(number);
+        Optional.ofNullable(hanging.remove(number)).orElse(List.of()).forEach(write -> store(node(number), write));
         time.at(time.now(), this::handleExpired);
     }
 
@@ -221,6 +254,7 @@ final class SimulatedCluster {
                 case MembershipEffect.Multicast(var message) ->
                     node.view.forEach(to -> transfer(node, to, message));
                 case MembershipEffect.SendTo(var to, var message) -> transfer(node, to, message);
+                case MembershipEffect.StoreRecords write -> store(node, write);
                 case MembershipEffect.WakeAt(var when, var then) -> wake(node, when, then);
                 case MembershipEffect.Die _, MembershipEffect.LeaveNow _ -> {
                     node.dead = true;

@@ -57,7 +57,7 @@ public final class EpochSync {
     private Optional<ReportExchange> exchange = Optional.empty();
     /** Whether this manager has reached no agreement since its start, or since it last forgot its records. */
     private boolean fresh = true;
-    /** Whether this manager has ever agreed with another one; never reset. */
+    /** Whether this manager has ever agreed with another one outside a takeover; never reset. */
     private boolean met;
     /** Since when each manager owes a report. It outlasts epochs: a node that keeps rebooting makes many. */
     private final SortedMap<Integer, Moment> awaitedSince = new TreeMap<>();
@@ -151,7 +151,7 @@ public final class EpochSync {
     }
 
     /**
-     * This node has waited alone to fence a peer, which turns out to have run the services all the time. The two have
+     * This node was about to fence a peer, which turns out to have run the services all the time. The two have
      * counted versions separately, so a record from here could win and make the peer release the locks of what it runs.
      */
     private void discardRecords() {
@@ -182,7 +182,7 @@ public final class EpochSync {
         var concluded = complete.conclude(context.records(), context.members()::wasOff, context.central());
         context.agreed(true);
         fresh = false;
-        met |= complete.managers().size() > 1;
+        met |= complete.managers().size() > 1 && !context.members().isTakingOver();
         maintenance.agreed(complete);
         notices.agreed(complete);
         // A member that is new knows nothing of before, and what it hears of first is nothing that changed.

@@ -21,17 +21,23 @@ import org.quorate.cman.core.state.LocalIdentity;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.StoredCounters;
+import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.network.GroupMember;
 import org.quorate.simulation.network.View;
 import org.quorate.simulation.world.LocalConnection;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.WorldEvent;
+import org.quorate.time.Moment;
 
 /** cmand: the membership core on the simulated group transport. */
 public final class Cmand implements GroupMember.Listener {
     /** File that says that this node held state; only a reboot removes it when cmand ends uncleanly. */
     static final String STATE = "cmand.state";
+    /** The file of the voting records. */
+    public static final String VOTES = "cmand.votes";
+
+    private static final Duration SLOWEST_WRITE = Duration.ofMillis(15);
     private static final String EPOCH = "epoch";
     /** Many times the rounds that faults cause within one view. */
     private static final int MOST_ROUNDS = 2000;
@@ -46,6 +52,8 @@ public final class Cmand implements GroupMember.Listener {
     private List<String> view = List.of();
     private Optional<Consumer<CmanReply>> awaitsQuiet = Optional.empty();
     private long lastClient;
+    /** When the last write of records ends; they follow each other. */
+    private Moment written = Moment.START;
 
     private static final class Client {
         private final Consumer<CmanEvent> events;
@@ -68,7 +76,8 @@ public final class Cmand implements GroupMember.Listener {
         var config = node.config();
         var seen = (StoredCounters) machine.disk().getOrDefault(EPOCH, StoredCounters.NOTHING);
         core = new Membership(new LocalIdentity(peer, machine.id(), machine.name(), incarnation, config.name(),
-                config.cman().clusterId().value(), List.of(), List.of(), node.wallMillis(), seen),
+                config.cman().clusterId().value(), List.of(), List.of(), node.wallMillis(), seen,
+                (VotingHistory) machine.disk().getOrDefault(VOTES, VotingHistory.BLANK), node.rules()),
                 settings(config));
         node.site().world().happened(new WorldEvent.CmandStarted(machine.id(), incarnation));
         process.whenEnded(() -> node.site().world().happened(new WorldEvent.CmandEnded(machine.id())));
@@ -164,7 +173,11 @@ public final class Cmand implements GroupMember.Listener {
         switch (effect) {
             case MembershipEffect.Multicast(CmanMessage.Info info) when info.round() > MOST_ROUNDS ->
                 throw new AssertionError("the exchanges of " + node.machine() + " do not come to rest");
-            case MembershipEffect.Multicast(var message) -> multicast(message);
+            case MembershipEffect.Multicast(CmanMessage.Leaving goodbye) -> {
+                node.site().world().happened(new WorldEvent.SaidGoodbye(node.machine().id()));
+                member.multicast(goodbye);
+            }
+            case MembershipEffect.Multicast(var message) -> member.multicast(message);
             case MembershipEffect.SendTo(var peer, var message) -> member.send(peer.address(), message);
             case MembershipEffect.TellSubscribers(var event, _) -> {
                 tellWorld(event);
@@ -194,6 +207,7 @@ public final class Cmand implements GroupMember.Listener {
                 }
             }
             case MembershipEffect.RememberEpoch(var numbers) -> node.machine().disk().put(EPOCH, numbers);
+            case MembershipEffect.StoreRecords(var history, var ticket) -> store(history, ticket);
             case MembershipEffect.ReadConfiguration _ -> {
                 node.searchConfiguration();
                 reconfigure(Duration.ofMillis(10));
@@ -202,12 +216,17 @@ public final class Cmand implements GroupMember.Listener {
         }
     }
 
-    private void multicast(CmanMessage message) {
-        boolean command = message instanceof CmanMessage.ExpectedChanged || message instanceof CmanMessage.VotesChanged;
-        if (command && !core.epoch().quorate()) {
-            node.site().world().happened(new WorldEvent.QuorumOverruled(node.machine().id()));
+    /** A write takes time, and is lost with its process or its machine until it has ended. */
+    private void store(VotingHistory history, long ticket) {
+        if (!history.pending().isEmpty()) {
+            node.site().world().happened(new WorldEvent.RecordProposed(node.machine().id()));
         }
-        member.multicast(message);
+        written = (written.isBefore(node.now()) ? node.now() : written)
+                .plus(node.site().chance().between(Duration.ZERO, SLOWEST_WRITE));
+        process.at(written, () -> {
+            node.machine().disk().put(VOTES, history);
+            process.at(node.now(), () -> on(new MembershipEvent.RecordsStored(ticket)));
+        });
     }
 
     private void end(boolean rejoins) {

@@ -143,6 +143,9 @@ final class Fenced {
                 var self = installed.member(node.machine().id());
                 if (leaving && self.filter(one -> one.isIn(DomainView.GROUP)).isEmpty()) {
                     process.end();
+                } else if (leaving) {
+                    // It is refused until an epoch shows that rgmanager has left.
+                    on(new FenceEvent.LeaveAsked(++asks));
                 }
             }
             case CmanEvent.Delivered(var to, var sentIn, var from, var payload) when to.equals(DomainView.GROUP) ->

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import org.quorate.cman.core.message.NodeReport;
 import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
@@ -30,6 +31,7 @@ public final class SimulatedNode {
     private Runnable configurationSearch = () -> { };
     private Optional<Qdiskd> qdiskd = Optional.empty();
     private final SortedSet<Integer> failingHeuristics = new TreeSet<>();
+    private int rules = NodeReport.RULES;
     private boolean stopping;
     private boolean usesLocks = true;
     private Duration ahead = Duration.ZERO;
@@ -70,6 +72,15 @@ public final class SimulatedNode {
     /** Only rgmanager takes locks here, so this node can rejoin without a reboot. */
     public void runsNoLockUser() {
         usesLocks = false;
+    }
+
+    /** From its next start on, cmand decides as that of release 0.2.0 does, or as this one. */
+    public void installs(boolean formerRelease) {
+        rules = formerRelease ? 1 : NodeReport.RULES;
+    }
+
+    int rules() {
+        return rules;
     }
 
     /** The cluster.conf from which its daemons take nodes, votes and fencing. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.simulation.daemon.Cmand;
 import org.quorate.simulation.daemon.Rgmanager;
 import org.quorate.simulation.daemon.SimulatedNode;
 
@@ -56,6 +57,8 @@ public final class Degradations {
                 scene.say(node.machine() + " loses power and " + (all ? "all its files" : "what it wrote in the last "
                         + later.toMillis() + " ms"));
                 node.reboot();
+                // The voting records are synced before anybody relies on them, so they are kept or lost whole.
+                before.compute(Cmand.VOTES, (name, _) -> node.machine().disk().get(name));
                 bringBack(node.machine().disk(), all ? new TreeMap<>() : before);
             });
         }));

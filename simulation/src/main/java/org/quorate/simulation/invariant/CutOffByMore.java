@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.Takeover;
 import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
@@ -20,7 +21,6 @@ public final class CutOffByMore implements Invariant {
     private final SortedMap<NodeId, Epoch> present = new TreeMap<>();
     /** The epochs that nodes have left, for as long as others may not know it. */
     private final List<Left> left = new ArrayList<>();
-    private final OrderedFencing ordered = new OrderedFencing();
     private final boolean twoNode;
     private final Duration untilKnown;
     private World world;
@@ -45,7 +45,7 @@ public final class CutOffByMore implements Invariant {
             var decidedIn = epochAtLaunch(by);
             int its = votesWith(present.getOrDefault(victim, Epoch.NONE), false);
             int ours = votesWith(decidedIn, true) + OneQuorum.diskVotes(decidedIn);
-            if (ours < its && !isJoining(victim, by) && !isOrdered(decidedIn, victim)) {
+            if (ours < its && !isJoining(victim, by) && !isOrdered(decidedIn)) {
                 broken = Optional.of("node " + by + ", together with " + ours + " votes, cuts off node " + victim
                         + ", which is together with " + its);
             }
@@ -54,7 +54,6 @@ public final class CutOffByMore implements Invariant {
 
     @Override
     public Optional<String> judge(WorldEvent happening) {
-        ordered.on(happening);
         if (happening instanceof WorldEvent.EpochInstalled(var node, var epoch)) {
             leave(node);
             present.put(node, epoch);
@@ -67,9 +66,8 @@ public final class CutOffByMore implements Invariant {
     }
 
     /** An override exists to let a minority fence the rest; the administrator has taken that decision. */
-    private boolean isOrdered(Epoch epoch, NodeId victim) {
-        return present.get(victim).member(victim).filter(one -> ordered.includes(epoch, List.of(one.name())))
-                .isPresent();
+    private static boolean isOrdered(Epoch epoch) {
+        return epoch.takeover().kind() == Takeover.Kind.ORDERED;
     }
 
     /**

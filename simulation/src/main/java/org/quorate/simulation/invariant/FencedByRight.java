@@ -8,7 +8,8 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.simulation.world.WorldEvent;
 
 /**
- * A node reported as fenced has lost power since it failed, and was fenced by a node that was quorate without it.
+ * A node reported as fenced has lost power since it failed, and was fenced by a node that was quorate without it,
+ * or was taking over.
  * An administrator's {@code fence_node} needs no quorum: cutting power is always safe, and only the automatic choice of
  * a victim needs a majority.
  */
@@ -62,7 +63,7 @@ public final class FencedByRight implements Invariant {
             without.computeIfPresent(member.id(), (_, before) -> Math.min(before, firstSpared));
         });
         lost.computeIfAbsent(node, _ -> new TreeMap<>()).putAll(gone);
-        if (epoch.quorate()) {
+        if (epoch.mayFence()) {
             epoch.victims().forEach(victim -> without.put(victim.id(), Long.MAX_VALUE));
         }
     }

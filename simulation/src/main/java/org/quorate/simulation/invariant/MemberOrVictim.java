@@ -1,102 +1,66 @@
 package org.quorate.simulation.invariant;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Victim;
 import org.quorate.simulation.world.WorldEvent;
 
 /**
- * When a partition releases a victim's locks, every running node that has been quorate since its start is a member or a
- * victim. Any other such node may have been granted those locks. This fails at the wrong decision, long before a lock
- * happens to be granted twice.
+ * The claim of the voting rules: when a record forms, every running node that has installed one since its start is a
+ * member or a victim. Any other such node may hold locks that are about to be granted anew. This fails at the wrong
+ * decision, long before a lock happens to be granted twice.
  *
- * <p>A partition is a quorate epoch while all its members are in it; that is when locks can be granted. A release that
- * is decided between two such times is judged at the second. A node runs as long as its cmand does, or it holds a lock.
+ * <p>A record forms between the moment at which a member begins to store it and the moment at which that member
+ * installs it, so the nodes that count are those that ran throughout. A node runs as long as it holds a lock, or has a
+ * cmand that has not said goodbye.
  */
 public final class MemberOrVictim implements Invariant {
     private final LockLedger locks = new LockLedger();
-    /** The state of each running cmand. */
-    private final SortedMap<NodeId, Knowledge> running = new TreeMap<>();
-    /** The nodes that have been in a quorate partition since their start, with their names. */
-    private final SortedMap<NodeId, NodeName> onceQuorate = new TreeMap<>();
-
-    /** A cmand's epoch and victims. */
-    private static final class Knowledge {
-        /** The epoch that it installed last. */
-        private Epoch epoch = Epoch.NONE;
-        /** The victims of that epoch that are not settled yet. */
-        private final List<Victim> victims = new ArrayList<>();
-        /** The victims that it has settled since it was last judged. */
-        private final SortedSet<NodeName> released = new TreeSet<>();
-
-        void install(Epoch next) {
-            epoch = next;
-            release(victim -> next.victims().stream().noneMatch(still -> still.name().equals(victim.name())));
-            victims.clear();
-            victims.addAll(next.victims());
-        }
-
-        void release(Predicate<Victim> settled) {
-            victims.stream().filter(settled).map(Victim::name).forEach(released::add);
-            victims.removeIf(settled);
-        }
-
-        boolean accountsFor(NodeName node) {
-            return epoch.names().contains(node) || released.contains(node)
-                    || victims.stream().anyMatch(victim -> victim.name().equals(node));
-        }
-    }
+    /** The nodes whose cmand runs and has not said goodbye. */
+    private final SortedSet<NodeId> running = new TreeSet<>();
+    /** The nodes that have installed a record since their start. */
+    private final SortedMap<NodeId, NodeName> active = new TreeMap<>();
+    /** For each node that has proposed a record, the nodes that have been active ever since. */
+    private final SortedMap<NodeId, SortedSet<NodeId>> toAccountFor = new TreeMap<>();
 
     @Override
     public Optional<String> judge(WorldEvent happening) {
         locks.on(happening);
-        if (happening instanceof WorldEvent.EpochInstalled(var node, var epoch)) {
-            running.computeIfAbsent(node, _ -> new Knowledge()).install(epoch);
-            return judgePartition(epoch);
-        }
-        if (happening instanceof WorldEvent.ReportedFenced(var at, var node, var through, _, _)
-                && running.containsKey(at)) {
-            running.get(at).release(victim -> victim.id().equals(node) && victim.failedAt() <= through);
-            return judgePartition(running.get(at).epoch);
-        }
-        if (happening instanceof WorldEvent.CmandEnded(var node)) {
+        if (happening instanceof WorldEvent.CmandStarted(var node, _)) {
+            forgetIfEnded(node);
+            running.add(node);
+        } else if (happening instanceof WorldEvent.CmandEnded(var node)) {
             running.remove(node);
-        } else if (happening instanceof WorldEvent.CmandStarted(var node, _) && !locks.holdsAny(node)) {
-            onceQuorate.remove(node);
+            toAccountFor.remove(node);
+        } else if (happening instanceof WorldEvent.SaidGoodbye(var node)) {
+            running.remove(node);
+        } else if (happening instanceof WorldEvent.RecordProposed(var node)) {
+            toAccountFor.put(node, new TreeSet<>(active.keySet()));
+        } else if (happening instanceof WorldEvent.EpochInstalled(var node, var epoch)
+                && epoch.quorate() && !epoch.takeover().underWay()) {
+            active.put(node, epoch.member(node).orElseThrow().name());
+            return Optional.ofNullable(toAccountFor.remove(node)).flatMap(nodes -> overlooked(nodes, epoch));
         }
         return Optional.empty();
     }
 
-    private Optional<String> judgePartition(Epoch epoch) {
-        if (!epoch.quorate() || !epoch.members().stream().allMatch(member -> running.containsKey(member.id())
-                && Start.sameEpoch(running.get(member.id()).epoch, epoch))) {
-            return Optional.empty();
+    private void forgetIfEnded(NodeId node) {
+        if (!locks.holdsAny(node)) {
+            active.remove(node);
+            toAccountFor.values().forEach(nodes -> nodes.remove(node));
         }
-        epoch.members().forEach(member -> onceQuorate.put(member.id(), member.name()));
-        var members = epoch.members().stream().map(member -> running.get(member.id())).toList();
-        var broken = members.stream().flatMap(member -> overlooked(member).stream()).findFirst();
-        members.forEach(member -> member.released.clear());
-        return broken;
     }
 
-    private Optional<String> overlooked(Knowledge member) {
-        if (member.released.isEmpty()) {
-            return Optional.empty();
-        }
-        return onceQuorate.entrySet().stream()
-                .filter(node -> running.containsKey(node.getKey()) || locks.holdsAny(node.getKey()))
-                .map(Map.Entry::getValue).filter(node -> !member.accountsFor(node)).findFirst()
-                .map(node -> "overlooked node: " + member.epoch.names() + " release the locks of " + member.released
-                        + " while " + node + ", which has been quorate, runs and is neither a member nor a victim");
+    private Optional<String> overlooked(SortedSet<NodeId> nodes, Epoch epoch) {
+        return nodes.stream().filter(node -> running.contains(node) || locks.holdsAny(node)).map(active::get)
+                .filter(name -> !epoch.names().contains(name)
+                        && epoch.victims().stream().noneMatch(victim -> victim.name().equals(name)))
+                .findFirst().map(name -> "overlooked node: " + epoch.names() + " form a record while " + name
+                        + ", which has installed one, runs and is neither a member nor a victim");
     }
 }

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.Victim;
 import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
 
@@ -16,19 +17,9 @@ public final class OneQuorum implements Invariant {
     /** How long a cmand that resumes may still be reading what was sent to it while it was frozen. */
     private static final Duration CATCHING_UP = Duration.ofSeconds(1);
 
-    private final boolean twoNode;
     /** The epoch of each running cmand. */
     private final SortedMap<NodeId, Epoch> present = new TreeMap<>();
-    private final OrderedFencing ordered = new OrderedFencing();
     private Predicate<NodeId> frozen = _ -> false;
-
-    /**
-     * In two-node mode both nodes may be quorate. That is right, because each is then the other's victim and fencing
-     * decides, which {@link MemberOrVictim} and {@link FencedBeforeRecovered} check.
-     */
-    public OneQuorum(boolean twoNode) {
-        this.twoNode = twoNode;
-    }
 
     /** Learns from the world which cmands are frozen. */
     public void watch(World world) {
@@ -38,7 +29,6 @@ public final class OneQuorum implements Invariant {
 
     @Override
     public Optional<String> judge(WorldEvent happening) {
-        ordered.on(happening);
         if (happening instanceof WorldEvent.CmandEnded(var node)) {
             present.remove(node);
         }
@@ -47,7 +37,7 @@ public final class OneQuorum implements Invariant {
         }
         present.put(node, epoch);
         return present.entrySet().stream()
-                .filter(other -> !twoNode && areRivals(epoch, other.getValue()))
+                .filter(other -> areRivals(epoch, other.getValue()))
                 .filter(other -> !givesWay(other.getKey(), other.getValue(), epoch)
                         && !givesWay(node, epoch, other.getValue()))
                 .findFirst().map(other -> "two quorate partitions: " + AgreedEpochs.describe(epoch) + " at node " + node
@@ -63,8 +53,10 @@ public final class OneQuorum implements Invariant {
     }
 
     private boolean givesWay(NodeId node, Epoch its, Epoch successor) {
-        // An override is meant to make a second quorum. It is safe while the new one is waiting to fence the old one.
-        return ordered.includes(successor, its.names()) || sleptThroughItsLease(node, its, successor);
+        // A takeover gives nothing away before its victims are off.
+        return successor.takeover().underWay()
+                && successor.victims().stream().map(Victim::name).toList().containsAll(its.names())
+                || sleptThroughItsLease(node, its, successor);
     }
 
     /**

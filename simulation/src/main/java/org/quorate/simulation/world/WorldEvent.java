@@ -65,8 +65,11 @@ public sealed interface WorldEvent {
     /** A cmand started, under the number that others know this start by. */
     record CmandStarted(NodeId node, long incarnation) implements Explaining {}
 
-    /** An inquorate cmand accepted {@code cman_tool expected} or {@code votes}, which may make it quorate. */
-    record QuorumOverruled(NodeId node) implements Explaining {}
+    /** A cmand has begun to store a new voting record. */
+    record RecordProposed(NodeId node) implements Explaining {}
+
+    /** A cmand has told the others that it leaves and holds nothing. */
+    record SaidGoodbye(NodeId node) implements Explaining {}
 
     /** The administrator locked or unlocked starts. */
     record StartsLocked(boolean locked) implements Explaining {}

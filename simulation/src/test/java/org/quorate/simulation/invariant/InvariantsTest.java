@@ -12,6 +12,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Takeover;
 import org.quorate.api.cman.Victim;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
@@ -106,29 +107,30 @@ class InvariantsTest {
     }
 
     @Test
-    void twoPartitionsMustNotBeQuorateUnlessThereAreOnlyTwoNodes() {
-        assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1, 2)), installed(3, epoch(6, 2, 3, 4))))
+    void twoPartitionsMustNotBeQuorate() {
+        assertThat(judge(new OneQuorum(), installed(1, epoch(5, 2, 1, 2)), installed(3, epoch(6, 2, 3, 4))))
                 .isPresent();
-        assertThat(judge(new OneQuorum(true), installed(1, epoch(5, 1, 1)), installed(2, epoch(6, 1, 2)))).isEmpty();
-        assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1, 2)), installed(3, epoch(6, 3, 3, 4))))
+        assertThat(judge(new OneQuorum(), installed(1, epoch(5, 2, 1, 2)), installed(3, epoch(6, 3, 3, 4))))
                 .isEmpty();
-        assertThat(judge(new OneQuorum(false), installed(1, epoch(5, 2, 1, 2)), new WorldEvent.CmandEnded(ONE),
+        assertThat(judge(new OneQuorum(), installed(1, epoch(5, 2, 1, 2)), new WorldEvent.CmandEnded(ONE),
                 installed(3, epoch(6, 2, 3, 4)))).isEmpty();
     }
 
     @Test
-    void anOverrideAllowsASecondQuorumOnlyOfNodesThatItFences() {
-        var inquorate = installed(1, losing(victim(2), epoch(5, 2, 1)));
-        var command = new WorldEvent.QuorumOverruled(ONE);
-        var overridden = installed(1, losing(victim(2), epoch(6, 1, 1)));
+    void aTakeoverAllowsASecondQuorumOnlyOfNodesThatItFences() {
+        var alone = losing(victim(2), epoch(6, 1, 1));
+        var takingOver = installed(1, takingOver(Takeover.Kind.RACE, alone));
         var rival = installed(2, epoch(6, 1, 2));
 
-        assertThat(judge(new OneQuorum(false), inquorate, command, overridden, rival)).isEmpty();
-        assertThat(judge(new OneQuorum(false), inquorate, overridden, rival)).as("no command").isPresent();
-        assertThat(judge(new OneQuorum(false), inquorate, command, overridden, installed(2, epoch(6, 2, 2, 3))))
+        assertThat(judge(new OneQuorum(), takingOver, rival)).isEmpty();
+        assertThat(judge(new OneQuorum(), installed(1, alone), rival)).as("no takeover").isPresent();
+        assertThat(judge(new OneQuorum(), takingOver, installed(2, epoch(6, 2, 2, 3))))
                 .as("node 3 is no victim").isPresent();
-        assertThat(judge(new OneQuorum(false), inquorate, command, overridden, fenced(1, 2), rival))
-                .as("the ordered fencing is over").isPresent();
+    }
+
+    private static Epoch takingOver(Takeover.Kind kind, Epoch epoch) {
+        return new Epoch(epoch.number(), epoch.members(), epoch.quorate(), epoch.quorum(), epoch.votes(), List.of(),
+                List.of(), epoch.victims(), List.of(), new Takeover(kind, false, List.of()));
     }
 
     @Test
@@ -147,61 +149,35 @@ class InvariantsTest {
         world.add(TWO, new NodeName("node2"));
         machine.powerOn();
         machine.start("cmand").pause();
-        var rule = new OneQuorum(false);
+        var rule = new OneQuorum();
         rule.watch(world);
         return rule;
     }
 
     @Test
-    void aReleaseMustAccountForEveryRunningNodeThatWasQuorate() {
-        var elsewhere = installed(3, epoch(4, 1, 3));
-        var releasing = installed(1, losing(victim(2), epoch(5, 1, 1)));
-        var ended = new WorldEvent.CmandEnded(new NodeId(3));
+    void aRecordMustAccountForEveryRunningNodeThatHasInstalledOne() {
+        var three = new NodeId(3);
+        var started = new WorldEvent.CmandStarted(three, 1);
+        var active = installed(3, epoch(4, 1, 3));
+        var proposed = new WorldEvent.RecordProposed(ONE);
+        var formed = installed(1, epoch(5, 1, 1));
+        var ended = new WorldEvent.CmandEnded(three);
 
-        assertThat(judge(new MemberOrVictim(), elsewhere, releasing, fenced(1, 2))).isPresent();
-        assertThat(judge(new MemberOrVictim(), elsewhere, installed(1, losing(victim(3), epoch(5, 1, 1))),
-                fenced(1, 3))).as("it is the victim").isEmpty();
-        assertThat(judge(new MemberOrVictim(), installed(3, epoch(4, 2, 3)), releasing, fenced(1, 2)))
-                .as("it has never been quorate").isEmpty();
-        assertThat(judge(new MemberOrVictim(), elsewhere, ended, releasing, fenced(1, 2)))
-                .as("it has stopped").isEmpty();
-        assertThat(judge(new MemberOrVictim(), elsewhere, exclusive(new NodeId(3)), ended, releasing, fenced(1, 2)))
+        assertThat(judge(new MemberOrVictim(), started, active, proposed, formed)).isPresent();
+        assertThat(judge(new MemberOrVictim(), started, active, proposed,
+                installed(1, losing(victim(3), epoch(5, 1, 1))))).as("it is a victim").isEmpty();
+        assertThat(judge(new MemberOrVictim(), started, installed(3, takingOver(Takeover.Kind.STARTUP, epoch(4, 1, 3))),
+                proposed, formed)).as("it has installed no record").isEmpty();
+        assertThat(judge(new MemberOrVictim(), started, proposed, active, formed)).as("it came later").isEmpty();
+        assertThat(judge(new MemberOrVictim(), started, active, new WorldEvent.SaidGoodbye(three), proposed, formed))
+                .as("it is leaving").isEmpty();
+        assertThat(judge(new MemberOrVictim(), started, active, ended, proposed, formed)).as("it has ended").isEmpty();
+        assertThat(judge(new MemberOrVictim(), started, active, exclusive(three), ended, proposed, formed))
                 .as("its cmand has ended, but it holds a lock").isPresent();
-    }
-
-    @Test
-    void aReleaseWithoutQuorumIsJudgedWhenQuorumReturns() {
-        assertThat(judge(new MemberOrVictim(), installed(3, epoch(4, 1, 3)),
-                installed(1, losing(victim(2), epoch(5, 2, 1))), fenced(1, 2), installed(1, epoch(6, 1, 1))))
-                .isPresent();
     }
 
     private static Victim victim(int node) {
         return new Victim(new NodeId(node), new NodeName("node" + node), 5);
-    }
-
-    private static WorldEvent fenced(int at, int victim) {
-        return new WorldEvent.ReportedFenced(new NodeId(at), new NodeId(victim), 5, "agent", new NodeId(at));
-    }
-
-    @Test
-    void allowsAdoptingTheQuorumOfAQuoratePartition() {
-        var alone = installed(1, epoch(5, 3, 1, 2));
-        var joined = installed(1, losing(new Victim(TWO, new NodeName("node2"), 6), epoch(6, 2, 1, 4)));
-
-        assertThat(judge(new QuorumKept(), installed(4, epoch(4, 1, 4)), alone, joined)).isEmpty();
-        assertThat(judge(new QuorumKept(), installed(4, epoch(4, 3, 4)), alone, joined)).isPresent();
-    }
-
-    @Test
-    void forbidsLoweringTheSurvivorsQuorum() {
-        var lost = new Victim(TWO, new NodeName("node2"), 6);
-        assertThat(judge(new QuorumKept(), installed(1, epoch(5, 2, 1, 2)), installed(1, losing(lost, epoch(6, 1, 1)))))
-                .hasValueSatisfying(what -> assertThat(what).contains("quorum sinks from 2 to 1"));
-        assertThat(judge(new QuorumKept(), installed(1, epoch(5, 2, 1, 2)), installed(1, losing(lost, epoch(6, 2, 1)))))
-                .isEmpty();
-        assertThat(judge(new QuorumKept(), installed(1, epoch(5, 2, 1, 2)), installed(1, epoch(6, 1, 1))))
-                .as("node 2 has left in order").isEmpty();
     }
 
     private static Epoch losing(Victim lost, Epoch epoch) {
@@ -219,17 +195,13 @@ class InvariantsTest {
     }
 
     @Test
-    void anOverrideAllowsOnlyTheFencingThatItOrders() {
+    void onlyAnOrderLetsASmallerPartitionFence() {
         var one = installed(1, epoch(6, 2, 1, 2));
         var two = installed(2, epoch(6, 2, 1, 2));
-        var inquorate = installed(4, epoch(7, 2, 4));
-        var command = new WorldEvent.QuorumOverruled(new NodeId(4));
-        var overridden = installed(4, losing(victim(1), epoch(8, 1, 4)));
+        var alone = losing(victim(1), epoch(8, 1, 4));
 
-        assertThat(cutOff(4, 1, one, two, inquorate, command, overridden)).isEmpty();
-        assertThat(cutOff(4, 1, one, two, inquorate, command, overridden, fenced(4, 1))).as("again").isPresent();
-        assertThat(cutOff(4, 2, one, two, inquorate, command, overridden,
-                installed(4, losing(victim(2), epoch(9, 1, 4))))).as("a later victim").isPresent();
+        assertThat(cutOff(4, 1, one, two, installed(4, takingOver(Takeover.Kind.ORDERED, alone)))).isEmpty();
+        assertThat(cutOff(4, 1, one, two, installed(4, takingOver(Takeover.Kind.STARTUP, alone)))).isPresent();
     }
 
     @Test

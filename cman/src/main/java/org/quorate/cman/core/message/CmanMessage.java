@@ -21,6 +21,12 @@ public sealed interface CmanMessage {
     /** Asks a member for its {@link Info} of this round, which did not come. */
     record AskInfo(ViewId view, int round) implements CmanMessage {}
 
+    /** The sender has stored the record that the exchange of this round came to. */
+    record Stored(ViewId view, int round) implements CmanMessage {}
+
+    /** Asks a member for its {@link Stored} of this round, which did not come. */
+    record AskStored(ViewId view, int round) implements CmanMessage {}
+
     /** Hands a group message to the node that orders them. */
     record Submit(EpochId epoch, String group, int to, byte[] payload) implements CmanMessage {}
 
@@ -33,7 +39,7 @@ public sealed interface CmanMessage {
     /** The sender knows now that the node leaves. */
     record LeaveHeard(long incarnation) implements CmanMessage {}
 
-    /** A victim is cut off, or its failure settled otherwise; it counts only from a member of the receiver's epoch. */
+    /** By the former rules, a victim's failure is settled; it counts only from a member of the receiver's epoch. */
     record Settled(EpochId epoch, FailureRecord standing) implements CmanMessage {}
 
     /** A node is to end its cmand at once; without a reason, because an administrator or an older cmand said so. */
@@ -43,10 +49,10 @@ public sealed interface CmanMessage {
         }
     }
 
-    /** {@code cman_tool expected -e}, asked for in this epoch. */
+    /** {@code cman_tool expected -e} by the former rules, asked for in this epoch. */
     record ExpectedChanged(long epoch, NodeId by, int expected) implements CmanMessage {}
 
-    /** {@code cman_tool votes -v}, asked for in this epoch. */
+    /** {@code cman_tool votes -v} by the former rules, asked for in this epoch. */
     record VotesChanged(long epoch, NodeId by, NodeId node, int votes) implements CmanMessage {}
 
     /** All members are to use this version of cluster.conf, or a newer one. */

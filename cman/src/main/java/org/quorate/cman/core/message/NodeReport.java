@@ -7,10 +7,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
-import org.quorate.wire.Positional;
+import org.quorate.cman.core.voting.Start;
+import org.quorate.cman.core.voting.Voter;
+import org.quorate.cman.core.voting.VotingRecord;
 
 /**
- * A member's report about itself in an exchange: all that epochs are computed from.
+ * A member's report about itself in an exchange: all that epochs are computed from. The components from
+ * {@code agreedVersion} to {@code changes} and from {@code whole} to {@code commanded} mostly serve the former rules.
  *
  * @param peer           how the transport calls it
  * @param id             its number
@@ -39,15 +42,14 @@ import org.quorate.wire.Positional;
  * @param addresses      as numbers
  * @param joinedAtMillis wall-clock time of its start, for display only
  * @param standings      what it knows of failures
- * @param rules          the rules of agreeing that it knows; 0 for those from before there were several
+ * @param rules          the rules of agreeing that it knows: 0 in release 0.1.0, 1 in 0.2.0, or {@link #RULES}
  * @param whole          whether it has been in an epoch with all nodes since it started, or with somebody who had
  * @param waitForAll     whether it started to be quorate only once all have been together
  * @param counted        its votes as they counted in its last epoch
  * @param lastVotes      the same of each of the last members
  * @param out            nodes whose votes are not expected any more
  * @param commanded      the votes of epoch {@code lastQuorate}, if a command changed them or the quorum
- * @param lastQuorum     the members of the last quorate epoch that this start installed; left out if that is its last
- * @param services       the number of services that run on it
+ * @param voting         its voting records, and what else the rules about them need
  */
 public record NodeReport(
         Peer peer,
@@ -84,12 +86,10 @@ public record NodeReport(
         List<Integer> lastVotes,
         List<NodeName> out,
         CommandedVotes commanded,
-        List<Start> lastQuorum,
-        int services) {
-    /** The first rules by which partitions with state can merge. */
-    public static final int MERGING_RULES = 2;
-    /** What this version knows. */
-    public static final int RULES = MERGING_RULES;
+        VotingReport voting) {
+
+    /** The rules of voting records. */
+    public static final int RULES = 3;
     private static final Comparator<Start> BY_ID = Comparator.comparing(Start::id);
 
     public NodeReport {
@@ -101,26 +101,26 @@ public record NodeReport(
         lastVotes = lastVotes == null ? List.of() : List.copyOf(lastVotes);
         out = out == null ? List.of() : List.copyOf(out);
         commanded = commanded == null ? CommandedVotes.NONE : commanded;
-        lastQuorum = lastQuorum == null ? List.of() : List.copyOf(lastQuorum);
+        voting = voting == null ? VotingReport.NONE : voting;
         standings = standings == null ? List.of() : List.copyOf(standings);
     }
-
-    /**
-     * One start of one node.
-     *
-     * @param id          its number
-     * @param name        its name
-     * @param incarnation of this start
-     */
-    public record Start(NodeId id, NodeName name, long incarnation) implements Positional {}
 
     public Start start() {
         return new Start(id, name, incarnation);
     }
 
-    /** Its votes before anything changes. */
-    public int countedVotes() {
-        return rules == 0 ? votes : counted;
+    /** This node as the voting rules see it. */
+    public Voter voter() {
+        return new Voter(name, incarnation, !voting.history().isBlank());
+    }
+
+    /** Whether this start is leaving, and holds nothing any more. */
+    public boolean saidGoodbye() {
+        return standings.stream().anyMatch(known -> known.name().equals(name) && known.left() >= incarnation);
+    }
+
+    public boolean isMemberOf(VotingRecord record) {
+        return record.hasMember(name, incarnation);
     }
 
     /** Whether it was a member of its last epoch without any vote. */
@@ -144,17 +144,6 @@ public record NodeReport(
         var start = other.start();
         int place = Collections.binarySearch(lastMembers, start, BY_ID);
         return place >= 0 && lastMembers.get(place).equals(start) ? place : -1;
-    }
-
-    /** Whether that start of that node was a member of the last quorate epoch that this one installed. */
-    public boolean lastQuorumHad(NodeReport other) {
-        return quorate ? lastHad(other) : lastQuorum.contains(other.start());
-    }
-
-    /** Whether it knows that this start of that node was fenced, or declared to be off. */
-    public boolean knowsFenced(NodeReport other) {
-        return !lastHad(other) && standings.stream().anyMatch(s -> s.name().equals(other.name)
-                && s.lost() >= other.incarnation && s.fenced() && !s.victim());
     }
 
     /** Whether it knows that this start of that node ended uncleanly, whatever came of that. */

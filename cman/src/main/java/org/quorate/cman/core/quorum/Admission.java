@@ -19,6 +19,9 @@ import org.quorate.cman.core.quorum.RejectedPeer.Remedy;
  * @param refused  with the reason
  */
 public record Admission(List<NodeReport> admitted, SortedMap<Peer, RejectedPeer> refused) {
+    /** Why a node of the first release cannot be a neighbour. */
+    public static final String TOO_OLD = "it runs release 0.1.0; upgrade all nodes to 0.2.0 first, or stop all of them";
+
     /** Those who have been in a quorate cluster first, then by the order in which they started. */
     private static final Comparator<NodeReport> SENIORITY = Comparator
             .comparing((NodeReport node) -> !node.formed())
@@ -29,7 +32,7 @@ public record Admission(List<NodeReport> admitted, SortedMap<Peer, RejectedPeer>
     public static Admission of(List<NodeReport> all) {
         var bySeniority = all.stream().sorted(SENIORITY).toList();
         var cluster = bySeniority.getFirst().cluster();
-        var ours = bySeniority.stream().filter(n -> n.cluster().equals(cluster)).toList();
+        var ours = bySeniority.stream().filter(n -> n.cluster().equals(cluster) && n.rules() > 0).toList();
         int version = versionOf(ours);
         var victims = victims(ours);
         var left = left(ours);
@@ -41,6 +44,8 @@ public record Admission(List<NodeReport> admitted, SortedMap<Peer, RejectedPeer>
             if (!node.cluster().equals(cluster)) {
                 refused.put(node.peer(), new RejectedPeer(node, Remedy.NONE, 0, "its cluster is " + node.cluster()
                         + ", not " + cluster + "; give one of the two another multicast address"));
+            } else if (node.rules() == 0) {
+                refused.put(node.peer(), new RejectedPeer(node, Remedy.NONE, 0, TOO_OLD));
             } else if (!node.formed() && node.configVersion() != version) {
                 refused.put(node.peer(), otherVersion(node, version));
             } else if (left.getOrDefault(node.name(), 0L) > node.incarnation()) {
@@ -61,6 +66,11 @@ public record Admission(List<NodeReport> admitted, SortedMap<Peer, RejectedPeer>
             }
         }
         return new Admission(new ArrayList<>(taken.values()), refused);
+    }
+
+    /** The number of the epoch that these nodes come to. */
+    public long nextEpoch() {
+        return admitted.stream().mapToLong(NodeReport::seen).max().orElse(0) + 1;
     }
 
     private static RejectedPeer otherVersion(NodeReport node, int version) {
@@ -100,8 +110,7 @@ public record Admission(List<NodeReport> admitted, SortedMap<Peer, RejectedPeer>
      * that a newer one was not in force.
      */
     private static int versionOf(List<NodeReport> nodes) {
-        boolean allKnow = nodes.stream().allMatch(n -> n.rules() > 0);
-        var deciding = nodes.stream().filter(n -> allKnow ? n.quorate() : n.formed()).toList();
+        var deciding = nodes.stream().filter(NodeReport::quorate).toList();
         return (deciding.isEmpty() ? nodes : deciding).stream().mapToInt(NodeReport::configVersion).max().orElse(0);
     }
 }

@@ -11,8 +11,10 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.cman.core.message.FailureRecord;
+import org.quorate.cman.core.message.Fencing;
 import org.quorate.cman.core.message.NodeReport;
-import org.quorate.cman.core.message.NodeReport.Start;
+import org.quorate.cman.core.voting.Holder;
+import org.quorate.cman.core.voting.Start;
 
 /**
  * The standings of all nodes that ever failed or left, as far as they are known here. A node is known by its name: a
@@ -34,7 +36,7 @@ public final class FailureRecords {
         }
     }
 
-    void change(NodeId id, NodeName name, UnaryOperator<FailureRecord> how) {
+    public void change(NodeId id, NodeName name, UnaryOperator<FailureRecord> how) {
         var known = standings.get(name);
         standings.put(name, how.apply(known == null ? FailureRecord.unknown(id, name) : known));
     }
@@ -44,7 +46,7 @@ public final class FailureRecords {
      * cluster.conf gives an absent node the id that a member still runs under. Daemons know locks and services by id,
      * so fencing the victim would release what the member holds.
      */
-    void renumberVictims(List<NodeReport> members, long epoch) {
+    public void renumberVictims(List<NodeReport> members, long epoch) {
         var ofMembers = new TreeSet<>(members.stream().map(NodeReport::id).toList());
         for (var record : all()) {
             if (record.victim() && ofMembers.contains(record.id())) {
@@ -54,8 +56,37 @@ public final class FailureRecords {
         }
     }
 
+    /**
+     * Follows the victims that voting records give. These records then decide nothing; they are shown, and are right
+     * should a node of 0.2.0 join.
+     *
+     * @param others   the members' knowledge
+     * @param fencings the reports that the epoch rests on
+     */
+    public void follow(FailureRecords others, List<Holder> victims, List<Fencing> fencings, List<NodeReport> members,
+            long epoch) {
+        var before = copy();
+        merge(others.all());
+        for (var known : all()) {
+            var name = known.name();
+            boolean ends = (known.victim() || before.isVictim(name))
+                    && victims.stream().noneMatch(victim -> victim.name().equals(name));
+            var member = members.stream().filter(node -> node.name().equals(name)).findFirst();
+            var fencing = fencings.stream().filter(one -> one.holder().name().equals(name)).findFirst();
+            if (ends && member.isEmpty() && fencing.isPresent()) {
+                standings.put(name, known.settle(epoch, fencing.get().how(), fencing.get().by().number(),
+                        fencing.get().atMillis()));
+            } else if (ends && (known.victim() || member.isPresent())) {
+                standings.put(name, known.settle(epoch, "member", known.id().number(),
+                        member.map(NodeReport::joinedAtMillis).orElse(0L)));
+            }
+        }
+        victims.forEach(victim -> change(victim.id(), victim.name(), known -> known.failed(victim.id(),
+                known.victim() && known.id().equals(victim.id()) ? known.failedAt() : epoch, victim.incarnation())));
+    }
+
     /** The lowest id that neither a member nor a victim has. */
-    NodeId unusedId(List<NodeReport> members) {
+    public NodeId unusedId(List<NodeReport> members) {
         return Stream.iterate(1, number -> number + 1).map(NodeId::new)
                 .filter(id -> victim(id).isEmpty() && members.stream().noneMatch(member -> member.id().equals(id)))
                 .findFirst().orElseThrow();

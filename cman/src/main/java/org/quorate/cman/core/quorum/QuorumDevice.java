@@ -1,6 +1,8 @@
 package org.quorate.cman.core.quorum;
 
 import java.time.Duration;
+import java.util.Optional;
+import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.time.Moment;
 
 /** The quorum device (quorum disk) as its daemon on this node reports it. */
@@ -13,6 +15,8 @@ public final class QuorumDevice {
     private boolean alive;
     /** The moment of the last poll. */
     private Moment heard = Moment.START;
+    /** The records on it; empty unless this node is its master and can store one there. */
+    private Optional<VotingHistory> records = Optional.empty();
 
     public boolean registered() {
         return !name.isEmpty();
@@ -31,6 +35,14 @@ public final class QuorumDevice {
         return alive ? votes : -1;
     }
 
+    public Optional<VotingHistory> records() {
+        return records.filter(_ -> votes() > 0);
+    }
+
+    public void holds(Optional<VotingHistory> read) {
+        records = read;
+    }
+
     public void register(String newName, int newVotes) {
         name = newName;
         votes = newVotes;
@@ -39,6 +51,7 @@ public final class QuorumDevice {
     public void unregister() {
         name = "";
         alive = false;
+        records = Optional.empty();
     }
 
     /** Whether its state changed. */

@@ -5,7 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
-import org.quorate.cman.core.message.CommandedVotes;
+import org.quorate.cman.core.message.ConfiguredNode;
+import org.quorate.cman.core.message.VoteSettings;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.QuorumDiskConfig;
@@ -18,13 +19,14 @@ import org.quorate.config.QuorumDiskConfig;
  * @param votes           of this node, 0..255; default 1
  * @param expectedVotes   of the complete cluster as this node sees it; default the sum of all nodes' votes
  * @param twoNode         whether one of two nodes is quorate
- * @param cleanStart      whether nodes that are absent when the cluster forms are taken to be off (fenced(8))
+ * @param cleanStart      whether a majority may start without switching off all absent nodes (fenced(8))
  * @param shutdownTimeout how long a leave waits for those who have a say; 5000 ms (cman(5))
  * @param devicePoll      a quorum device silent for so long is lost; the token timeout unless written (cman(5))
  * @param exchangeRetry   after which a message that is missing in an exchange is asked for
  * @param silence         a member that says nothing in an exchange for so long has failed; see {@link #silence}
  * @param waitForAll      whether nodes that start are quorate only once all have been together (votequorum(5))
  * @param disk            the quorum disk; {@link Disk#NONE} without one
+ * @param lastNodeStanding whether nodes that left or are fenced lose their votes
  */
 public record Settings(
         int version,
@@ -38,7 +40,8 @@ public record Settings(
         Duration exchangeRetry,
         Duration silence,
         boolean waitForAll,
-        Disk disk) {
+        Disk disk,
+        boolean lastNodeStanding) {
     /** After which a missing message is asked for, unless a test says otherwise. */
     public static final Duration EXCHANGE_RETRY = Duration.ofMillis(200);
 
@@ -53,7 +56,7 @@ public record Settings(
     public Settings(int version, List<ConfiguredNode> nodes, int votes, int expectedVotes, boolean twoNode,
             boolean cleanStart, Duration shutdownTimeout, Duration devicePoll, Duration exchangeRetry) {
         this(version, nodes, votes, expectedVotes, twoNode, cleanStart, shutdownTimeout, devicePoll, exchangeRetry,
-                silence(devicePoll), false, Disk.NONE);
+                silence(devicePoll), false, Disk.NONE, false);
     }
 
     /** The settings that a cluster.conf gives one of its nodes. */
@@ -64,29 +67,20 @@ public record Settings(
                 .toList();
         var cman = config.cman();
         return new Settings(config.version(), nodes, node.votes(), cman.expectedVotes(), cman.twoNode(),
-                config.fence().cleanStart(), cman.shutdownTimeout(), cman.quorumDevPoll(), EXCHANGE_RETRY,
-                silence(config.totem().token()), cman.waitForAll(), Disk.of(config));
+                config.cleanStartApplies(), cman.shutdownTimeout(), cman.quorumDevPoll(), EXCHANGE_RETRY,
+                silence(config.totem().token()), cman.waitForAll(), Disk.of(config), cman.lastNodeStanding());
     }
 
     /** The same with other votes, as options of {@code cman_tool join} give them. */
     public Settings withVotes(int newVotes, int newExpectedVotes, boolean newTwoNode) {
         return new Settings(version, nodes, newVotes, newExpectedVotes, newTwoNode, cleanStart, shutdownTimeout,
-                devicePoll, exchangeRetry, silence, waitForAll, disk);
+                devicePoll, exchangeRetry, silence, waitForAll, disk, lastNodeStanding);
     }
 
     /** How long a member may say nothing in an exchange: the token timeout, but no less than views may differ. */
     public static Duration silence(Duration token) {
         return token.compareTo(VIEWS_DIFFER) < 0 ? VIEWS_DIFFER : token;
     }
-
-    /**
-     * A clusternode.
-     *
-     * @param id    its number
-     * @param name  its name
-     * @param votes its votes as the file gives them
-     */
-    public record ConfiguredNode(NodeId id, NodeName name, int votes) {}
 
     /**
      * The quorum disk of cluster.conf.
@@ -105,9 +99,8 @@ public record Settings(
         }
     }
 
-    /** Whether each listed node has the votes of cluster.conf. */
-    public boolean gives(CommandedVotes commanded) {
-        return nodes.stream()
-                .allMatch(node -> commanded.votes().getOrDefault(node.id().number(), node.votes()) == node.votes());
+    /** The part that the other members need to know. */
+    public VoteSettings forVoting() {
+        return new VoteSettings(nodes, disk.votes(), votes, expectedVotes, cleanStart, lastNodeStanding);
     }
 }

@@ -3,7 +3,9 @@ package org.quorate.cman.core.state;
 import java.util.List;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.voting.VotingHistory;
 
 /**
  * The identity of this cmand, fixed for its lifetime.
@@ -18,6 +20,8 @@ import org.quorate.cman.core.message.Peer;
  * @param multicast      addresses that heartbeats go to, for display
  * @param joinedAtMillis wall-clock time of its start, for display only
  * @param remembered     what an earlier start has left on the disk
+ * @param history        the voting records that it has left there
+ * @param rules          that it announces: {@link NodeReport#RULES}, or 1 where it stands in for release 0.2.0
  */
 public record LocalIdentity(
         Peer peer,
@@ -29,7 +33,9 @@ public record LocalIdentity(
         List<String> addresses,
         List<String> multicast,
         long joinedAtMillis,
-        StoredCounters remembered) {
+        StoredCounters remembered,
+        VotingHistory history,
+        int rules) {
     public LocalIdentity {
         addresses = List.copyOf(addresses);
         multicast = List.copyOf(multicast);

@@ -4,75 +4,64 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.Departure;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
-import org.quorate.cman.core.message.CommandedVotes;
+import org.quorate.api.cman.Takeover;
+import org.quorate.api.cman.Victim;
+import org.quorate.cman.core.decision.RecordAgreement;
+import org.quorate.cman.core.former.FormerAgreement;
+import org.quorate.cman.core.former.FormerState;
+import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.FailureRecord;
+import org.quorate.cman.core.message.Fencing;
 import org.quorate.cman.core.message.NodeReport;
-import org.quorate.cman.core.message.NodeReport.Start;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.quorum.FailureRecords;
-import org.quorate.cman.core.quorum.LocalVotes;
 import org.quorate.cman.core.quorum.QuorumDevice;
-import org.quorate.cman.core.quorum.QuorumWait;
 import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.MembershipEffect.MarkState;
 import org.quorate.cman.core.state.MembershipEffect.ReadConfiguration;
 import org.quorate.cman.core.state.MembershipEffect.RememberEpoch;
 import org.quorate.cman.core.state.MembershipEffect.TellSubscribers;
 import org.quorate.cman.core.state.MembershipEffect.Warn;
+import org.quorate.cman.core.voting.Start;
+import org.quorate.time.Moment;
 
 /** The state of this member: what it tells the others of itself, and what it takes over from an agreement. */
 public final class LocalMember {
     private final LocalIdentity self;
     /** As it was when this node started: what has been quorate goes on. */
     private final boolean waitForAll;
-    private final LocalVotes localVotes = new LocalVotes();
+    private final LocalVoting voting;
+    private final FormerState former;
     private final LocalGroups groups;
     private final QuorumDevice device = new QuorumDevice();
     /** Every node that was a member together with this one, as it was then. */
     private final TreeMap<NodeName, NodeReport> lastHeard = new TreeMap<>();
     /** The epoch in which each of them joined; with {@code lastHeard}. */
     private final TreeMap<NodeName, Long> since = new TreeMap<>();
-    /** All failures and leaves known here; may be ahead of the victims of {@link #epoch}. */
+    /** All failures and leaves known here. Under the former rules it may be ahead of the victims of {@link #epoch}. */
     private FailureRecords knowledge = new FailureRecords();
     /** The configuration in use; its version never decreases. */
     private Settings settings;
     /** The last installed epoch; its number only grows. */
     private Epoch epoch = Epoch.NONE;
+    /** The agreement that {@link #epoch} came from; empty before the first. */
+    private Optional<Agreement> agreement = Optional.empty();
     /** The incarnations of the members of {@link #epoch}, in node id order. */
     private List<Start> starts = List.of();
-    /** For each of {@link #starts}, the number of the epoch it was in before this one. */
-    private List<Long> lastTold = List.of();
-    /** The highest expected votes in {@link #epoch}; those of cluster.conf before the first. */
-    private int expected;
-    /** The quorum device's votes in {@link #epoch}; -1 if it gives none. */
-    private int deviceVotes = -1;
     /** The highest epoch number of this or an earlier start; stored on disk, and the next epoch exceeds it. */
     private long seen;
-    /** The highest number of a quorate epoch this node has heard of, 0 for none; stored on disk. */
-    private long lastQuorate;
-    /** The highest number of a quorate epoch whose failures are in {@link #knowledge}; 0 after a restart. */
-    private long informed;
     /** Whether this node, or a member it has met, has been quorate since its start; never reset. */
     private boolean formed;
-    /** The members of the last quorate epoch installed here; empty before the first. */
-    private List<Start> lastQuorum = List.of();
     /** Whether dlmd may have granted a lock since this node started; never reset. See {@link #holdsState}. */
     private boolean mayGrant;
-    /** The number of services that run here, as rgmanager last reported it. */
-    private int services;
-    /** Whether this node, or a member it has met, has seen all configured nodes in one epoch. */
-    private boolean whole;
-    /** What keeps {@link #epoch} inquorate apart from its votes; never ALL_NODES together with {@link #whole}. */
-    private QuorumWait waits = QuorumWait.NONE;
-    /** The votes of epoch {@link #lastQuorate}, if a command changed them or the quorum; stored on disk. */
-    private CommandedVotes commanded;
     /** The value of the last MarkState: whether local daemons hold state. */
     private boolean marked;
     /** Whether this node's report changed since it was last sent, so that another round is needed. */
@@ -81,13 +70,11 @@ public final class LocalMember {
     public LocalMember(LocalIdentity self, Settings settings) {
         this.self = self;
         this.waitForAll = settings.waitForAll();
-        groups = new LocalGroups(self.incarnation());
         this.settings = settings;
-        this.seen = self.remembered().epoch();
-        this.lastQuorate = self.remembered().quorate();
-        this.commanded = self.remembered().votes();
-        this.expected = settings.expectedVotes();
-        localVotes.configure(settings);
+        groups = new LocalGroups(self.incarnation());
+        seen = self.remembered().epoch();
+        voting = new LocalVoting(self.history());
+        former = new FormerState(self.remembered().quorate(), self.remembered().votes(), settings);
     }
 
     public LocalIdentity self() {
@@ -98,8 +85,12 @@ public final class LocalMember {
         return settings;
     }
 
-    public LocalVotes localVotes() {
-        return localVotes;
+    public LocalVoting voting() {
+        return voting;
+    }
+
+    public FormerState former() {
+        return former;
     }
 
     public LocalGroups groups() {
@@ -118,18 +109,30 @@ public final class LocalMember {
         return epoch;
     }
 
-    /** The highest that any member of the epoch expects. */
+    /** The agreement of the present epoch; empty before the first. */
+    public Optional<Agreement> agreement() {
+        return agreement;
+    }
+
+    /** Whether the present epoch was decided by the rules of release 0.2.0. */
+    public boolean followsFormerRules() {
+        return agreement.filter(FormerAgreement.class::isInstance).isPresent();
+    }
+
+    /** The votes of the complete cluster; those of cluster.conf before the first epoch. */
     public int expected() {
-        return expected;
+        return agreement.map(one -> one.tally().expected()).orElse(settings.expectedVotes());
     }
 
-    /** Votes of the quorum device in the epoch; -1 without one. */
-    public int deviceVotes() {
-        return deviceVotes;
+    /** The votes of this node. */
+    public int votes() {
+        return followsFormerRules() ? former.votes().votes()
+                : epoch.member(self.id()).map(Member::votes).orElse(settings.votes());
     }
 
-    public QuorumWait waits() {
-        return waits;
+    /** The nodes that are victims now. */
+    public List<Victim> victims() {
+        return followsFormerRules() ? knowledge.victims() : epoch.victims();
     }
 
     /** What a node said last of itself, null if it never was a member here. */
@@ -148,33 +151,34 @@ public final class LocalMember {
     }
 
     public boolean newsToTell() {
-        return newsToTell || localVotes.hasNews(epoch.number());
+        return newsToTell || former.votes().hasNews(epoch.number());
     }
 
     /**
      * Whether this node may hold what another one must not be given. An open lockspace alone is no reason to fence it
-     * on arrival: dlmd grants nothing without quorum, nor on a node that has been alone since its start and has not
-     * fenced any of the absent nodes yet.
+     * on arrival: dlmd grants nothing before this node has installed a record.
      */
     public boolean holdsState() {
         return mayGrant && groups.stateful();
     }
 
-    /** Records how many services run here. The next exchange tells the others, so it is no news. */
-    public void runs(int count) {
-        services = count;
+    /** The report for a round that begins now. */
+    public NodeReport report(Moment now) {
+        newsToTell = false;
+        former.votes().reported();
+        return describe(now);
     }
 
-    public NodeReport describe() {
-        newsToTell = false;
+    /** The report that this node would give now. */
+    public NodeReport describe(Moment now) {
+        var votes = former.votes();
         return new NodeReport(self.peer(), self.id(), self.name(), self.incarnation(), self.cluster(),
-                settings.version(), localVotes.agreedVersion(), localVotes.votes(), localVotes.expected(),
-                settings.twoNode(),
-                device.votes(), localVotes.ratchet(), localVotes.reportChanges(), formed, holdsState(),
-                epoch.quorate(), seen, lastQuorate, informed, epoch.number(), starts, lastTold, since(self.name()),
-                groups.joinings(), self.addresses(), self.joinedAtMillis(), knowledge.all(), NodeReport.RULES, whole,
-                waitForAll, localVotes.counted(), epoch.members().stream().map(Member::votes).toList(),
-                localVotes.out(), commanded, epoch.quorate() ? List.of() : lastQuorum, services);
+                settings.version(), votes.agreedVersion(), votes.votes(), votes.expected(), settings.twoNode(),
+                device.votes(), votes.ratchet(), votes.changes(), formed, holdsState(), epoch.quorate(), seen,
+                former.lastQuorate(), former.informed(), epoch.number(), starts, former.lastTold(), since(self.name()),
+                groups.joinings(), self.addresses(), self.joinedAtMillis(), knowledge.all(), self.rules(),
+                former.whole(), waitForAll, votes.counted(), epoch.members().stream().map(Member::votes).toList(),
+                votes.out(), former.commanded(), voting.report(settings.forVoting(), device.records(), now));
     }
 
     /** Tells the shell when this node begins or ceases to hold state. */
@@ -192,7 +196,7 @@ public final class LocalMember {
             return List.of();
         }
         settings = read;
-        localVotes.configure(read);
+        former.votes().configure(read);
         hasNews();
         var effects = new ArrayList<MembershipEffect>();
         effects.add(new TellSubscribers(new CmanEvent.ConfigurationActive(read.version()),
@@ -206,56 +210,43 @@ public final class LocalMember {
 
     /** Merges what was learnt between two exchanges; tells of victims that are none any more. */
     public List<MembershipEffect> learn(FailureRecord standing) {
-        var before = knowledge.copy();
+        var before = victims();
         knowledge.merge(List.of(standing));
-        mayGrant |= epoch.quorate() && before.isVictim(standing.name()) && !knowledge.isVictim(standing.name());
-        return fencedSince(before);
+        mayGrant |= epoch.quorate() && !victims().equals(before);
+        return settledSince(before);
     }
 
-    /** Installs the epoch that was agreed on. */
-    public List<MembershipEffect> install(Agreement agreement) {
-        assert agreement.number() > epoch.number() : "epoch " + agreement.number() + " after " + epoch.number();
-        var before = knowledge;
-        knowledge = agreement.knowledge();
-        // What was learnt while the exchange went on is not in it yet.
-        knowledge.merge(before.all());
+    /** Installs the epoch that was agreed on. It is on the disk before any daemon hears of it. */
+    public List<MembershipEffect> install(Agreement next) {
+        assert next.number() > epoch.number() : "epoch " + next.number() + " after " + epoch.number();
+        var before = victims();
         var lastStarts = starts;
-        starts = agreement.starts();
-        lastTold = agreement.nodes().stream().map(NodeReport::last).toList();
-        seen = agreement.number();
-        lastQuorate = agreement.lastQuorate();
-        informed = agreement.informed();
-        expected = agreement.votes().expected();
-        deviceVotes = agreement.votes().device();
-        localVotes.agree(agreement, agreement.nodes().stream()
-                .filter(n -> n.peer().equals(self.peer()))
-                .findFirst()
-                .orElseThrow());
-        whole = agreement.whole();
-        formed |= agreement.quorate() || agreement.nodes().stream().anyMatch(NodeReport::formed);
-        if (agreement.quorate()) {
-            lastQuorum = starts;
-            mayGrant |= starts.size() > 1 || knowledge.victims().isEmpty();
-        }
-        for (var node : agreement.nodes()) {
+        starts = next.nodes().stream().map(NodeReport::start).toList();
+        var own = next.nodes().stream().filter(node -> node.peer().equals(self.peer())).findFirst().orElseThrow();
+        var victims = next instanceof RecordAgreement recorded ? install(recorded, own)
+                : install((FormerAgreement) next, own, lastStarts);
+        agreement = Optional.of(next);
+        seen = next.number();
+        formed |= next.quorate() || next.nodes().stream().anyMatch(NodeReport::formed);
+        for (var node : next.nodes()) {
             lastHeard.put(node.name(), node);
-            since.put(node.name(), node.since() == 0 ? agreement.number() : node.since());
+            since.put(node.name(), node.since() == 0 ? next.number() : node.since());
         }
         var joined = starts.stream().filter(s -> !lastStarts.contains(s)).map(Start::id).toList();
         var left = lastStarts.stream().filter(s -> !starts.contains(s))
                 .map(s -> new Departure(s.id(), s.name(), s.incarnation(), knowledge.knowsCleanLeave(s)))
                 .toList();
-        waits = agreement.waits();
-        commanded = agreement.commanded(settings).without(left.stream().filter(Departure::clean).map(Departure::id)
-                .filter(id -> !joined.contains(id)).toList());
-        var quorum = agreement.votes().quorum();
-        epoch = new Epoch(agreement.number(), agreement.members(), agreement.quorate(), quorum.needed(),
-                quorum.present(), joined, left, knowledge.victims(), met());
-        var effects = new ArrayList<MembershipEffect>();
-        effects.add(new TellSubscribers(new CmanEvent.EpochInstalled(epoch), line(before)));
-        effects.addAll(fencedSince(before));
-        effects.add(new RememberEpoch(new StoredCounters(seen, lastQuorate, commanded)));
-        agreement.nodes().stream()
+        var quorum = next.tally().quorum();
+        epoch = new Epoch(next.number(), next.members(), next.quorate(), quorum.needed(), quorum.present(), joined,
+                left, victims, met(), next instanceof RecordAgreement recorded ? recorded.progress() : Takeover.NONE);
+
+        var effects = new ArrayList<>(List.of(remember(), new TellSubscribers(new CmanEvent.EpochInstalled(epoch),
+                EpochLines.installed(epoch, next.tally(), before))));
+        // An abandoned takeover drops victims of which nothing is known.
+        boolean settles = !(next instanceof RecordAgreement recorded) || recorded.record().isPresent();
+        effects.addAll(settledSince(before.stream()
+                .filter(victim -> settles || epoch.names().contains(victim.name())).toList()));
+        next.nodes().stream()
                 .mapToInt(NodeReport::configVersion)
                 .filter(version -> version > settings.version())
                 .max()
@@ -263,38 +254,64 @@ public final class LocalMember {
         return effects;
     }
 
-    /**
-     * Forgets a lowered quorum on a clean leave. Clusters are shut down with {@code leave remove} on one node after the
-     * other, and any majority must be able to start afterwards.
-     */
-    public List<MembershipEffect> forgetLoweredQuorum() {
-        if (commanded.votes().isEmpty() || !settings.gives(commanded)) {
-            return List.of();
-        }
-        commanded = CommandedVotes.NONE;
-        return List.of(new RememberEpoch(new StoredCounters(seen, lastQuorate)));
+    private List<Victim> install(RecordAgreement next, NodeReport own) {
+        var victims = voting.install(next, followsFormerRules() ? victims() : List.of());
+        knowledge.follow(next.knowledge(), next.victims().stream().flatMap(one -> one.entries().stream()
+                .map(entry -> entry.withId(one.id()))).toList(), next.fencings(), next.nodes(), next.number());
+        former.follow(next, own, next.record().isPresent(), next.record().stream()
+                .flatMap(record -> settings.nodes().stream().map(ConfiguredNode::name)
+                        .filter(name -> record.votes().of(name) == 0 && next.nodes().stream()
+                                .noneMatch(member -> member.name().equals(name)))).toList());
+        mayGrant |= next.record().isPresent();
+        return victims;
     }
 
-    private List<MembershipEffect> fencedSince(FailureRecords before) {
-        var settled = before.victims().stream().filter(v -> !knowledge.isVictim(v.name())).toList();
-        // Another victim had the same number: what it held must not be taken for free.
-        newsToTell |= settled.stream().anyMatch(v -> knowledge.victim(v.id()).isPresent());
-        return settled.stream()
-                .filter(v -> knowledge.victim(v.id()).isEmpty())
-                .map(v -> fenced(v.id(), knowledge.of(v.name()).orElseThrow()))
-                .toList();
+    private List<Victim> install(FormerAgreement next, NodeReport own, List<Start> lastStarts) {
+        // What was learnt while the exchange went on is not in it yet.
+        next.knowledge().merge(knowledge.all());
+        knowledge = next.knowledge();
+        voting.suspend(next);
+        former.install(next, own, settings, lastStarts.stream().filter(knowledge::knowsCleanLeave).map(Start::id)
+                .filter(id -> starts.stream().noneMatch(start -> start.id().equals(id))).toList());
+        mayGrant |= next.quorate() && (starts.size() > 1 || knowledge.victims().isEmpty());
+        return knowledge.victims();
     }
 
-    private MembershipEffect fenced(NodeId id, FailureRecord s) {
-        var event = new CmanEvent.NodeFenced(id, s.name(), s.settled(), s.how(), s.by() > 0 ? new NodeId(s.by()) : id);
-        if (s.fenced()) {
-            return new TellSubscribers(event, s.name() + " is fenced (" + s.how() + ", by node " + s.by() + ")");
-        }
-        var heard = lastHeard.get(s.name());
-        boolean kept = heard != null && heard.stateful() && heard.incarnation() <= s.lost()
-                && heard.lastQuorumHad(lastHeard.get(self.name()));
-        return new TellSubscribers(event, s.name() + " needs no fencing: it rejoined "
-                + (kept ? "before its locks were given away" : "without state"));
+    /** What this node has to store before it leaves cleanly. */
+    public List<MembershipEffect> beforeLeaving() {
+        return former.forgetLoweredQuorum(settings) ? List.of(remember()) : List.of();
+    }
+
+    private MembershipEffect remember() {
+        return new RememberEpoch(new StoredCounters(seen, former.lastQuorate(), former.commanded()));
+    }
+
+    private List<MembershipEffect> settledSince(List<Victim> before) {
+        var now = victims();
+        var byFreeId = before.stream().filter(victim -> !knowledge.isVictim(victim.name())).collect(
+                Collectors.partitioningBy(victim -> now.stream().noneMatch(other -> other.id().equals(victim.id()))));
+        // Another victim has the same number: what it held must not be taken for free.
+        newsToTell |= !byFreeId.get(false).isEmpty();
+        return byFreeId.get(true).stream().map(this::settled).toList();
+    }
+
+    private MembershipEffect settled(Victim victim) {
+        var known = knowledge.of(victim.name()).orElseThrow();
+        var record = isFenced(victim.name()) ? known : FailureRecord.unknown(victim.id(), victim.name())
+                .settle(epoch.number(), "member", victim.id().number(), 0);
+        var member = Optional.ofNullable(lastHeard.get(victim.name())).filter(node -> starts.contains(node.start()));
+        return new TellSubscribers(new CmanEvent.NodeFenced(victim.id(), victim.name(),
+                Math.max(record.settled(), victim.failedAt()), record.how(),
+                record.by() > 0 ? new NodeId(record.by()) : victim.id()), EpochLines.settled(record, member));
+    }
+
+    /** Whether fencing hit the start that this node lost. It may have met a later one, which held nothing. */
+    private boolean isFenced(NodeName name) {
+        long lost = lastHeard.containsKey(name) ? lastHeard.get(name).incarnation() : 0;
+        return !(agreement.orElseThrow() instanceof RecordAgreement recorded) || recorded.nodes().stream()
+                .anyMatch(node -> node.voting().fencings().stream().map(Fencing::holder).anyMatch(off ->
+                        off.name().equals(name) && (off.incarnation() >= lost
+                                || node.voting().takeover().victims().contains(off))));
     }
 
     /** Nodes that this one has met since it started. */
@@ -303,38 +320,8 @@ public final class LocalMember {
                 .toList();
     }
 
-    /** Whether all members know how to judge complaints. */
-    public boolean allKnowTheRules() {
-        return epoch.members().stream().allMatch(m -> lastHeard.get(m.name()).rules() > 0);
-    }
-
     /** What a peer said last of itself; empty if it never was a member here. */
     public Optional<NodeReport> lastHeard(Peer peer) {
         return lastHeard.values().stream().filter(n -> n.peer().equals(peer)).findFirst();
-    }
-
-    private String line(FailureRecords before) {
-        var line = new StringBuilder("epoch " + epoch.number() + ": ");
-        line.append(epoch.quorate() ? "quorate" : "not quorate")
-                .append(" with ").append(epoch.votes()).append(" of ").append(expected).append(" votes, ")
-                .append(epoch.quorum()).append(" needed");
-        line.append(switch (waits) {
-            case NONE -> "";
-            case ALL_NODES -> " and all nodes once (wait_for_all)";
-            case COMMANDED_VOTES -> " and the nodes that had a majority by a cman_tool command";
-        });
-        for (var departure : epoch.left()) {
-            line.append(", ").append(departure.name()).append(departure.clean() ? " left" : " failed");
-        }
-        for (var id : epoch.joined()) {
-            line.append(", ").append(epoch.member(id).orElseThrow().name()).append(" joined");
-        }
-        for (var victim : epoch.victims()) {
-            if (!before.isVictim(victim.name())
-                    && epoch.left().stream().noneMatch(d -> d.name().equals(victim.name()))) {
-                line.append(", ").append(victim.name()).append(" is absent");
-            }
-        }
-        return line.toString();
     }
 }

@@ -4,6 +4,7 @@ import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 
@@ -67,8 +68,15 @@ public sealed interface MembershipEffect {
     /** Whether this node holds state must be found out by a later start, should this one end badly. */
     record MarkState(boolean held) implements MembershipEffect {}
 
-    /** Numbers of the present epoch, for a later start to count on from. */
+    /** Numbers of the present epoch, for a later start to count on from. Output to daemons waits for it. */
     record RememberEpoch(StoredCounters numbers) implements MembershipEffect {}
+
+    /**
+     * Replaces the stored voting records, in the order of these effects.
+     *
+     * @param ticket for {@link MembershipEvent.RecordsStored}, which follows once no older ones can come back
+     */
+    record StoreRecords(VotingHistory history, long ticket) implements MembershipEffect {}
 
     /** The configuration of this version, or a newer one, is to be read; it may take a while to arrive. */
     record ReadConfiguration(int version) implements MembershipEffect {

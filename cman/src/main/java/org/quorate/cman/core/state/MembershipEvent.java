@@ -48,6 +48,12 @@ public sealed interface MembershipEvent {
     /** A message of this exchange may be missing. */
     record ExchangeOverdue(ViewId view, int round) implements MembershipEvent {}
 
+    /** The {@link MembershipEffect.StoreRecords} with this ticket is done. */
+    record RecordsStored(long ticket) implements MembershipEvent {}
+
+    /** A member may not have stored the record of this ticket. */
+    record StoreOverdue(long ticket) implements MembershipEvent {}
+
     /** This node may still not be admitted. */
     record AdmissionOverdue() implements MembershipEvent {}
 

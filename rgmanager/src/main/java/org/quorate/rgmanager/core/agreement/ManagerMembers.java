@@ -92,6 +92,11 @@ public final class ManagerMembers {
         return epoch.quorate();
     }
 
+    /** Whether the members have yet to switch off all other nodes. */
+    public boolean isTakingOver() {
+        return epoch.takeover().underWay();
+    }
+
     /** Whether the other members have enough votes to act without this one. */
     public boolean isQuorateWithoutSelf() {
         return epoch.votes() - epoch.member(self).map(Member::votes).orElse(0) >= epoch.quorum();

@@ -1,4 +1,4 @@
-package org.quorate.cman.core.quorum;
+package org.quorate.cman.core.former;
 
 import java.util.List;
 import java.util.SortedMap;
@@ -7,9 +7,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.NodeReport;
-import org.quorate.cman.core.message.NodeReport.Start;
 import org.quorate.cman.core.message.VoteChange;
+import org.quorate.cman.core.quorum.Agreement;
+import org.quorate.cman.core.quorum.FailureRecords;
+import org.quorate.cman.core.quorum.Quorum;
+import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.voting.Start;
 
 /**
  * The votes of the epoch to be. Quorum rises by itself. It sinks only by a decision: of members that reach the quorum
@@ -32,11 +37,9 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
         List<VoteChange> changes, boolean decided, boolean lost, SortedSet<NodeName> out) {
     static Votes of(List<NodeReport> nodes, FailureRecords knowledge, Settings settings) {
         var out = new TreeSet<NodeName>();
-        if (nodes.stream().allMatch(n -> n.rules() > 0)) {
-            latest(nodes).forEach(n -> out.addAll(n.out()));
-        }
+        latest(nodes).forEach(n -> out.addAll(n.out()));
         boolean lost = new Gone(nodes, nodes, knowledge, settings).unclean;
-        if (VoteChange.anyOrder(VoteChange.counting(nodes, lost), nodes)) {
+        if (VoteChanges.anyOrder(VoteChanges.counting(nodes, lost), nodes)) {
             nodes.forEach(n -> out.remove(n.name()));
         }
         var voters = nodes.stream().filter(n -> !out.contains(n.name())).toList();
@@ -62,12 +65,12 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
     }
 
     static int configuredVotes(Settings settings) {
-        return settings.nodes().stream().mapToInt(Settings.ConfiguredNode::votes).sum() + settings.disk().votes();
+        return settings.nodes().stream().mapToInt(ConfiguredNode::votes).sum() + settings.disk().votes();
     }
 
     /** Whether all nodes are present, and one has restarted and so lost votes that {@code cman_tool votes} gave it. */
     private static boolean missesForgottenVotes(List<NodeReport> nodes, Settings settings) {
-        return Agreement.version(nodes) > 0 && nodes.stream().allMatch(n -> n.rules() > 0)
+        return Agreement.version(nodes) > 0
                 && settings.nodes().stream().allMatch(one -> nodes.stream().anyMatch(n -> n.name().equals(one.name())))
                 && nodes.stream().flatMap(n -> n.changes().stream()).anyMatch(change -> nodes.stream()
                         .anyMatch(n -> n.id().number() == change.node() && n.votes() < change.value()));
@@ -75,7 +78,7 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
 
     /** Who starts knows of no decision about votes and expects what the others do. */
     private static List<NodeReport> deciding(List<NodeReport> nodes) {
-        boolean equal = Agreement.version(nodes) > 0 && nodes.stream().allMatch(n -> n.rules() > 0);
+        boolean equal = Agreement.version(nodes) > 0;
         var known = nodes.stream().filter(n -> n.last() > 0).toList();
         return equal && !known.isEmpty() ? known : nodes;
     }
@@ -102,22 +105,22 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
      */
     private static Votes of(List<NodeReport> nodes, List<NodeReport> deciding, int least, Gone gone, Settings settings,
             SortedSet<NodeName> out) {
-        var changes = VoteChange.counting(nodes, gone.unclean);
+        var changes = VoteChanges.counting(nodes, gone.unclean);
         int device = nodes.stream().mapToInt(NodeReport::deviceVotes).max().orElse(-1);
         int agreed = agreed(deciding);
-        int before = nodes.stream().mapToInt(NodeReport::countedVotes).sum() + Math.max(device, 0);
+        int before = nodes.stream().mapToInt(NodeReport::counted).sum() + Math.max(device, 0);
         // Who left to be removed had its say, unless others are missing who may not have heard it.
         boolean reached = before + (gone.unclean ? 0 : gone.removedVotes()) >= agreed;
-        boolean ordered = VoteChange.anyOrder(changes, nodes);
+        boolean ordered = VoteChanges.anyOrder(changes, nodes);
         var votes = new TreeMap<NodeId, Integer>();
-        nodes.forEach(n -> votes.put(n.id(), VoteChange.votesOf(n, reached || ordered ? n.votes() : n.countedVotes(),
-                VoteChange.of(n, changes, nodes))));
+        nodes.forEach(n -> votes.put(n.id(), VoteChanges.votesOf(n, reached || ordered ? n.votes() : n.counted(),
+                VoteChanges.of(n, changes, nodes))));
         int present = votes.values().stream().mapToInt(v -> v).sum() + Math.max(device, 0);
         var expects = new TreeMap<NodeId, Integer>();
         nodes.forEach(n -> {
             int removed = gone.removedVotes(n);
-            var known = VoteChange.of(n, changes, nodes);
-            int expected = VoteChange.expectedBy(n, known) + VoteChange.moreVotes(n, votes, known);
+            var known = VoteChanges.of(n, changes, nodes);
+            int expected = VoteChanges.expectedBy(n, known) + VoteChanges.moreVotes(n, votes, known);
             expects.put(n.id(), Math.max(least, removed == 0 ? expected : Math.max(expected - removed, present)));
         });
         int known = deciding.stream().mapToInt(n -> expects.get(n.id())).max().orElse(least);
@@ -126,12 +129,13 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
                 expects.merge(n.id(), Math.max(known, present), Math::min));
         int expected = expects.values().stream().mapToInt(v -> v).max().orElse(0);
         boolean mayLower = ordered
-                || reached && (gone.anyRemoved() || VoteChange.anyNew(changes, nodes) || newConfiguration(nodes));
+                || reached && (gone.anyRemoved() || VoteChanges.anyNew(changes, nodes) || newConfiguration(nodes));
         boolean together = !gone.unclean && reached;
-        var quorum = Quorum.of(expected, present, mayLower ? 0 : agreed, twoNode(nodes, agreed, together),
-                nodes.size());
+        boolean twoNode = twoNode(nodes, agreed, together);
+        var quorum = new Quorum(twoNode ? 1 : Math.max(mayLower ? 0 : agreed,
+                Quorum.of(expected, present, false).needed()), present);
         if (together && goOn(nodes)) {
-            quorum = quorum.goingOn(expected, agreed);
+            quorum = goingOn(quorum, expected, agreed);
         }
         var notExpected = new TreeSet<>(out);
         notExpected.addAll(gone.removed.keySet());
@@ -141,6 +145,15 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
         nodes.forEach(n -> notExpected.remove(n.name()));
         return new Votes(quorum, expected, device, votes, expects, changes, reached || ordered, gone.unclean,
                 notExpected);
+    }
+
+    /**
+     * What those need who were quorate and have lost nobody, when more is expected than before: half of it, since all
+     * others together have no more than that, and need more.
+     */
+    private static Quorum goingOn(Quorum quorum, int expected, int agreed) {
+        int enough = Math.max(agreed, Math.max((expected + 1) / 2, (quorum.present() + 2) / 2));
+        return quorum.reached() || quorum.present() < enough ? quorum : new Quorum(enough, quorum.present());
     }
 
     /** The highest quorum agreed to; who has skipped an epoch does not know that it was lowered there. */
@@ -171,8 +184,7 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
     /** Whether these were quorate in their last epoch, and all know that they may go on with half of the votes. */
     private static boolean goOn(List<NodeReport> nodes) {
         long last = nodes.stream().mapToLong(NodeReport::last).max().orElse(0);
-        return nodes.stream().anyMatch(n -> n.last() == last && n.quorate())
-                && nodes.stream().allMatch(n -> n.rules() > 0);
+        return nodes.stream().anyMatch(n -> n.last() == last && n.quorate());
     }
 
     /** Members of the last epoch that are not here. */
@@ -206,7 +218,7 @@ public record Votes(Quorum quorum, int expected, int device, SortedMap<NodeId, I
         private static int configured(Settings settings, Start start) {
             return settings.nodes().stream()
                     .filter(n -> n.name().equals(start.name()))
-                    .mapToInt(Settings.ConfiguredNode::votes)
+                    .mapToInt(ConfiguredNode::votes)
                     .findFirst()
                     .orElse(1);
         }

@@ -1,10 +1,12 @@
-package org.quorate.cman.core.quorum;
+package org.quorate.cman.core.former;
 
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.VoteChange;
+import org.quorate.cman.core.quorum.Agreement;
+import org.quorate.cman.core.quorum.Settings;
 
 /** This node's own votes, what it expects, and what it has agreed to. */
 public final class LocalVotes {
@@ -44,7 +46,7 @@ public final class LocalVotes {
         }
     }
 
-    public void agree(Agreement agreement, NodeReport self) {
+    void agree(FormerAgreement agreement, NodeReport self) {
         changes.clear();
         // Kept for members that skip this epoch, as long as that may matter.
         var inForce = agreement.votes().changes();
@@ -62,7 +64,21 @@ public final class LocalVotes {
             votes = decided ? counted : votes;
             expected = agreement.votes().expects().get(self.id());
         }
-        agreedVersion = agreement.version() > 0 && decided ? agreement.version() : agreedVersion;
+        int agreed = Agreement.version(agreement.nodes());
+        agreedVersion = agreed > 0 && decided ? agreed : agreedVersion;
+    }
+
+    /** Takes over the votes of an epoch by other rules, for the case that a node of 0.2.0 joins. */
+    void follow(Agreement agreement, NodeReport self, List<NodeName> withoutVotes) {
+        changes.clear();
+        expected = agreement.tally().expected();
+        ratchet = agreement.tally().quorum().needed();
+        if (agreement.quorate()) {
+            out = withoutVotes;
+            counted = agreement.tally().members().get(self.id());
+            votes = counted;
+            agreedVersion = Math.max(agreedVersion, Agreement.version(agreement.nodes()));
+        }
     }
 
     public int votes() {
@@ -98,8 +114,11 @@ public final class LocalVotes {
     }
 
     /** The changes for this node's next report. */
-    public List<VoteChange> reportChanges() {
-        unreported = false;
+    public List<VoteChange> changes() {
         return List.copyOf(changes);
+    }
+
+    public void reported() {
+        unreported = false;
     }
 }

@@ -1,0 +1,185 @@
+package org.quorate.cman.core;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.quorate.cman.core.decision.RecordAgreement;
+import org.quorate.cman.core.former.FormerAgreement;
+import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.CmanMessage.Stored;
+import org.quorate.cman.core.message.Complaint;
+import org.quorate.cman.core.message.NodeReport;
+import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.message.ViewId;
+import org.quorate.cman.core.quorum.Agreement;
+import org.quorate.cman.core.state.LocalMember;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.time.Moment;
+
+/**
+ * Rule 4: the step between an agreement and its epoch. Each member stores the new record and says so, and whoever has
+ * heard that from all installs the epoch. Until then the last epoch stays in force. A new round ends the attempt.
+ */
+final class RecordStorage {
+    /** The ticket of a write that nobody waits for. */
+    private static final long UNAWAITED = 0;
+
+    private final LocalMember me;
+    private final Rounds rounds;
+    private final DiskLease disk;
+    private final Reminders reminders = new Reminders();
+    /** The latest {@link Stored} of each peer of the view; it may come before this node has completed that round. */
+    private final TreeMap<Peer, Stored> heard = new TreeMap<>();
+    /** The agreement that waits to be installed. */
+    private Optional<Attempt> attempt = Optional.empty();
+    /** The other members that have not stored the record of {@link #attempt} yet. */
+    private final TreeSet<Peer> awaited = new TreeSet<>();
+    /** The ticket of the latest attempt; only grows. */
+    private long ticket;
+    /** Whether this node's file has the record of {@link #attempt}. */
+    private boolean written;
+    /** When the attempt began, or last came nearer to its end. */
+    private Moment progress = Moment.START;
+    /** What this node said last, to be repeated on request. */
+    private Optional<Stored> said = Optional.empty();
+
+    private record Attempt(Agreement agreement, Stored round, Optional<VotingRecord> record, boolean onDisk) {}
+
+    RecordStorage(LocalMember me, Rounds rounds, DiskLease disk) {
+        this.me = me;
+        this.rounds = rounds;
+        this.disk = disk;
+    }
+
+    /** Whether an agreement of the present round waits here. */
+    boolean isBusy() {
+        return current().isPresent();
+    }
+
+    private Optional<Attempt> current() {
+        if (attempt.filter(one -> !rounds.isIn(one.round().view(), one.round().round())).isPresent()) {
+            end();
+        }
+        return attempt;
+    }
+
+    private void end() {
+        attempt = Optional.empty();
+        disk.store(VotingHistory.BLANK);
+    }
+
+    /** Begins to store what an agreement needs, which may be nothing. */
+    List<MembershipEffect> begin(Agreement agreement, Moment now) {
+        var epoch = rounds.epochOf(agreement);
+        var round = new Stored(epoch.view(), epoch.round());
+        awaited.clear();
+        ticket++;
+        if (agreement instanceof RecordAgreement recorded && recorded.proposal().isPresent()) {
+            var history = recorded.history().with(recorded.proposal().get());
+            boolean onDisk = recorded.diskStore().filter(me.self().peer()::equals).isPresent();
+            attempt = Optional.of(new Attempt(agreement, round, recorded.proposal(), onDisk));
+            disk.store(onDisk ? history : VotingHistory.BLANK);
+            var peers = new TreeSet<>(agreement.nodes().stream().map(NodeReport::peer).toList());
+            heard.keySet().retainAll(peers);
+            peers.stream().filter(peer -> !peer.equals(me.self().peer()) && !round.equals(heard.get(peer)))
+                    .forEach(awaited::add);
+            progress = now;
+            return List.of(write(history), remindLater(now));
+        }
+        attempt = Optional.of(new Attempt(agreement, round, Optional.empty(), false));
+        // The former rules admit holders that no record lists, so nobody may go on from these records again.
+        written = !(agreement instanceof FormerAgreement && agreement.quorate()) || me.voting().history().isBlank();
+        return written ? List.of() : List.of(write(VotingHistory.BLANK));
+    }
+
+    private MembershipEffect write(VotingHistory history) {
+        written = false;
+        me.voting().keep(history);
+        return new MembershipEffect.StoreRecords(history, ticket);
+    }
+
+    void written(long done) {
+        written |= done == ticket;
+    }
+
+    void heard(Peer from, Stored stored, Moment now) {
+        heard.put(from, stored);
+        if (current().filter(one -> one.round().equals(stored)).isPresent() && awaited.remove(from)) {
+            progress = now;
+        }
+    }
+
+    List<MembershipEffect> tellAgain(Peer to, ViewId view, int round) {
+        return said.filter(new Stored(view, round)::equals).stream()
+                .<MembershipEffect>map(stored -> new MembershipEffect.SendTo(to, stored)).toList();
+    }
+
+    /** Says {@link Stored} as soon as it is true, or begins a new round if the quorum disk has an unknown record. */
+    List<MembershipEffect> advance(Moment now) {
+        if (current().filter(one -> one.record().isPresent() && !hasSaid(one)).isEmpty()) {
+            return List.of();
+        }
+        var one = attempt.orElseThrow();
+        if (one.onDisk()) {
+            var record = one.record().orElseThrow();
+            var known = VotingHistory.merge(List.of(((RecordAgreement) one.agreement()).history(),
+                    new VotingHistory(List.of(), List.of(record))));
+            var found = me.device().records().orElse(VotingHistory.BLANK);
+            if (!known.knowsAllOf(found)) {
+                return rounds.next(now);
+            }
+            if (!found.pending().contains(record)) {
+                return List.of();
+            }
+        }
+        said = written ? Optional.of(one.round()) : said;
+        return written ? List.of(new MembershipEffect.Multicast(one.round())) : List.of();
+    }
+
+    private boolean hasSaid(Attempt one) {
+        return said.filter(one.round()::equals).isPresent();
+    }
+
+    /** The agreement that all members have stored, told once. */
+    Optional<Agreement> completed() {
+        var complete = current().filter(one -> written && awaited.isEmpty() && (one.record().isEmpty() || hasSaid(one)))
+                .map(Attempt::agreement);
+        complete.ifPresent(_ -> end());
+        return complete;
+    }
+
+    /** Marks the installed record as formed. Losing that write only makes a later start ask for more votes. */
+    static List<MembershipEffect> markFormed(VotingHistory before, VotingHistory now) {
+        return now.equals(before) ? List.of() : List.of(new MembershipEffect.StoreRecords(now, UNAWAITED));
+    }
+
+    /** Asks again, and in the end goes on without the members that do not store. */
+    List<MembershipEffect> overdue(long of, Moment now) {
+        if (of != ticket || current().isEmpty() || awaited.isEmpty()) {
+            return List.of();
+        }
+        var round = attempt.orElseThrow().round();
+        var limit = me.settings().silence();
+        if (!now.isBefore(progress.plus(limit))) {
+            var why = "it has not stored the voting record within " + limit.toMillis() + " ms";
+            var effects = rounds.complain(awaited.stream().map(peer -> new Complaint(peer, why)).toList(), now);
+            if (!effects.isEmpty()) {
+                return effects;
+            }
+        }
+        var effects = new ArrayList<>(List.of(remindLater(now)));
+        reminders.choose(List.copyOf(awaited), me.self().peer()).forEach(peer ->
+                effects.add(new MembershipEffect.SendTo(peer, new CmanMessage.AskStored(round.view(), round.round()))));
+        return effects;
+    }
+
+    private MembershipEffect remindLater(Moment now) {
+        var interval = Reminders.interval(me.settings(), attempt.orElseThrow().agreement().nodes().size());
+        return new MembershipEffect.WakeAt(now.plus(interval), new MembershipEvent.StoreOverdue(ticket));
+    }
+}

@@ -1,0 +1,156 @@
+package org.quorate.cman.core.decision;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.quorate.api.cman.Takeover;
+import org.quorate.cman.core.former.FormerAgreement;
+import org.quorate.cman.core.message.FailureRecord;
+import org.quorate.cman.core.message.Fencing;
+import org.quorate.cman.core.message.NodeReport;
+import org.quorate.cman.core.message.TakeoverState;
+import org.quorate.cman.core.message.VoteChange;
+import org.quorate.cman.core.message.VotingReport;
+import org.quorate.cman.core.quorum.Admission;
+import org.quorate.cman.core.quorum.Agreement;
+import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.quorum.Survivors;
+import org.quorate.cman.core.quorum.Tally;
+import org.quorate.cman.core.voting.Holder;
+import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.cman.core.voting.VotingRecord;
+
+/** The rules, applied to the reports of one exchange. */
+public final class Decision {
+    private final Admission admission;
+    private final Survivors survivors;
+    private final Partition partition;
+    private final VotingHistory history;
+
+    private Decision(Admission admission, Survivors survivors) {
+        this.admission = admission;
+        this.survivors = survivors;
+        partition = new Partition(survivors.nodes());
+        history = partition.history();
+    }
+
+    /**
+     * The agreement of the admitted nodes, of which there is at least one.
+     *
+     * @param settings of this node; only the former rules read them
+     */
+    public static Agreement of(Admission admission, Settings settings) {
+        var nodes = admission.admitted();
+        boolean mixed = nodes.stream().anyMatch(node -> node.rules() < NodeReport.RULES);
+        if (!mixed && latest(nodes, VotingReport::unrecordedIn) <= latest(nodes, VotingReport::recordedIn)) {
+            return new Decision(admission, ReturningNodes.of(nodes)).decide();
+        }
+        var former = FormerAgreement.of(admission, settings);
+        return mixed || !former.quorate() ? former : new Decision(admission, former.survivors()).firstRecord(former);
+    }
+
+    private static long latest(List<NodeReport> nodes, ToLongFunction<VotingReport> epoch) {
+        return nodes.stream().map(NodeReport::voting).mapToLong(epoch).max().orElse(0);
+    }
+
+    private RecordAgreement decide() {
+        if (partition.hasMajority() && (partition.isWarm() || TakeoverPolicy.startsClean(partition))) {
+            long number = history.highestNumber() + 1;
+            var victims = victims(number);
+            return form(number, NextVotes.after(history.last().orElseThrow(), partition, victims), victims);
+        }
+        var kind = TakeoverPolicy.of(partition);
+        return kind == Takeover.Kind.NONE ? waitForVotes() : takeOver(kind);
+    }
+
+    /** Rule 6: the holders of all records that are neither members, nor fenced, nor known to have left. */
+    private List<Holder> victims(long number) {
+        var holders = new ArrayList<>(absent(partition, history.all())
+                .filter(holder -> partition.fencingOf(holder).isEmpty()).toList());
+        for (var node : survivors.mustDie()) {
+            if (holders.stream().noneMatch(holder -> holder.is(node.name(), node.incarnation()))) {
+                holders.add(new Holder(node.id(), node.name(), node.incarnation(), number));
+            }
+        }
+        return Absentee.of(holders, partition.members()).stream().map(absent -> absent.entryIn(number)).toList();
+    }
+
+    /** The holders whose locks a member may still keep, as long as no record has formed without them. */
+    static List<Holder> possibleHolders(Partition partition) {
+        var inUse = partition.members().stream().filter(node -> node.voting().recordedIn() > 0)
+                .flatMap(node -> node.voting().history().formed().stream());
+        return absent(partition, Stream.concat(inUse, partition.history().all()).distinct()).toList();
+    }
+
+    private static Stream<Holder> absent(Partition partition, Stream<VotingRecord> records) {
+        return records.flatMap(VotingRecord::holders)
+                .filter(holder -> !partition.names().contains(holder.name()) && !partition.hasLeft(holder));
+    }
+
+    /** Rule 4: the next record, or the formed one if nothing has changed. */
+    private RecordAgreement form(long number, NextVotes next, List<Holder> victims) {
+        var votes = partition.isMajorityOf(next.table()) ? next.table() : history.last().orElseThrow().votes();
+        assert partition.isMajorityOf(votes) : "the members have no majority of " + votes;
+        var record = new VotingRecord(number, votes, partition.members().stream()
+                .filter(node -> !partition.isLeaving(node)).map(NodeReport::start).toList(), victims);
+        // A disk without a record gets its vote by storing one. Otherwise it is waited for only if it is needed.
+        boolean blankDisk = partition.diskMaster().isPresent() && !partition.diskRemembers();
+        boolean withoutDisk = history.hasMajority(partition.voters(), false)
+                && votes.isMajority(partition.names(), false);
+        var kept = history.last().filter(last -> history.all().count() == 1 && history.pending().isEmpty()
+                && last.saysTheSame(record) && !blankDisk);
+        return new RecordAgreement(admission, survivors, Tallies.quorate(partition, votes), next.followed(), history,
+                Optional.of(kept.orElse(record)),
+                partition.diskMaster().filter(_ -> blankDisk || !withoutDisk).map(NodeReport::peer),
+                victims.stream().map(Absentee::of).toList(), TakeoverState.NONE, false);
+    }
+
+    /** Rule 5: the record forms once all other nodes are off, and has no victims. */
+    private RecordAgreement takeOver(Takeover.Kind kind) {
+        var takeover = Takeovers.advance(partition, kind, admission.nextEpoch());
+        var next = NextVotes.takingOver(partition, kind, takeover.orders());
+        if (!partition.isMajorityOf(next.table())) {
+            return waitForVotes();
+        }
+        if (kind == Takeover.Kind.STARTUP && history.formed().isEmpty() && TakeoverPolicy.startsClean(partition)) {
+            return form(clockNumber(), next, victims(clockNumber()));
+        }
+        if (Takeovers.areOff(takeover.victims(), partition)) {
+            return form(clockNumber(), next, List.of());
+        }
+        var tally = kind == Takeover.Kind.WAITING ? Tallies.inquorate(partition, kind)
+                : Tallies.quorate(partition, next.table());
+        return withoutRecord(tally, next.followed(), takeover.victims().stream().map(Absentee::of).toList(), takeover);
+    }
+
+    private RecordAgreement waitForVotes() {
+        return withoutRecord(Tallies.inquorate(partition, Takeover.Kind.NONE), List.of(),
+                Absentee.of(possibleHolders(partition), partition.members()), TakeoverState.NONE);
+    }
+
+    private RecordAgreement withoutRecord(Tally tally, List<VoteChange> changes, List<Absentee> victims,
+            TakeoverState takeover) {
+        return new RecordAgreement(admission, survivors, tally, changes, history, Optional.empty(), Optional.empty(),
+                victims, takeover, TakeoverPolicy.overrideLeavesOff(partition));
+    }
+
+    /** The end of an upgrade: the votes in force, and the victims as holders. Nobody is fenced for it. */
+    private Agreement firstRecord(FormerAgreement former) {
+        long number = clockNumber();
+        var failed = former.knowledge().all().stream().filter(FailureRecord::victim)
+                .map(victim -> new Holder(victim.id(), victim.name(), victim.lost(), number)).toList();
+        var victims = Absentee.of(failed, partition.members()).stream().map(one -> one.entryIn(number)).toList();
+        var next = NextVotes.inForce(partition, former, victims);
+        return partition.isMajorityOf(next.table()) ? form(number, next, victims) : former;
+    }
+
+    /** A number that sorts above the records of abandoned chains. Safety does not depend on the clocks. */
+    private long clockNumber() {
+        var times = LongStream.concat(partition.members().stream().mapToLong(NodeReport::joinedAtMillis),
+                partition.fencings().mapToLong(Fencing::atMillis));
+        return Math.max(history.highestNumber() + 1, times.max().orElseThrow());
+    }
+}

@@ -1,0 +1,198 @@
+package org.quorate.cman.core.decision;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Takeover;
+import org.quorate.cman.core.former.FormerAgreement;
+import org.quorate.cman.core.message.VoteChange;
+import org.quorate.cman.core.quorum.Agreement;
+import org.quorate.cman.core.voting.Holder;
+import org.quorate.cman.core.voting.VoteTable;
+import org.quorate.cman.core.voting.VotingRecord;
+
+/** The votes of the next record. Any choice is safe, as long as its members have a majority of them. */
+final class NextVotes {
+    private final Partition partition;
+    /** The nodes that stay holders. */
+    private final List<NodeName> victims;
+    /** The orders that the votes follow so far. */
+    private final List<VoteChange> followed = new ArrayList<>();
+    /** The votes so far, by node name. */
+    private TreeMap<String, Integer> nodes;
+    /** The quorum disk's votes so far. */
+    private int disk;
+    /** The votes that nobody has so far. */
+    private int spare;
+    /** The cluster.conf that the votes so far started from. */
+    private int source;
+
+    private NextVotes(Partition partition, VoteTable start, List<Holder> victims) {
+        this.partition = partition;
+        this.victims = victims.stream().map(Holder::name).toList();
+        restore(start);
+    }
+
+    /** The votes of a partition that has a majority of this record. A change that would end that is left out. */
+    static NextVotes after(VotingRecord last, Partition partition, List<Holder> victims) {
+        var next = new NextVotes(partition, last.votes(), victims);
+        next.attempt(next::update);
+        next.attempt(() -> next.admit(last));
+        next.attempt(next::removeDeparted);
+        partition.orders().forEach(order -> {
+            if (next.attempt(() -> next.follow(order))) {
+                next.followed.add(order);
+            }
+        });
+        return next;
+    }
+
+    /** The votes at the end of a takeover: those of cluster.conf, unless the members have gone on from a record. */
+    static NextVotes takingOver(Partition partition, Takeover.Kind kind, List<VoteChange> orders) {
+        var last = partition.history().last().filter(_ -> kind == Takeover.Kind.ORDERED || kind == Takeover.Kind.RACE);
+        var next = new NextVotes(partition, last.map(VotingRecord::votes).orElseGet(() -> configured(partition)),
+                List.of());
+        last.ifPresentOrElse(record -> {
+            next.update();
+            next.admit(record);
+        }, () -> next.expect(partition.expected()));
+        next.attempt(next::removeDeparted);
+        orders.forEach(next::follow);
+        next.followed.addAll(orders);
+        next.ensureMajority();
+        return next;
+    }
+
+    /** The votes in force under the former rules. */
+    static NextVotes inForce(Partition partition, FormerAgreement former, List<Holder> victims) {
+        var next = new NextVotes(partition, configured(partition), victims);
+        former.votes().out().forEach(name -> next.nodes.remove(name.name()));
+        former.members().forEach(member -> next.nodes.put(member.name().name(), member.votes()));
+        next.expect(former.tally().expected());
+        next.followed.addAll(former.changes());
+        next.ensureMajority();
+        return next;
+    }
+
+    /** The votes of cluster.conf. */
+    static VoteTable configured(Partition partition) {
+        var settings = partition.settings();
+        var votes = new TreeMap<String, Integer>();
+        settings.nodes().forEach(node -> votes.put(node.name().name(), node.votes()));
+        partition.members().forEach(node -> votes.put(node.name().name(), node.voting().settings().own()));
+        int sum = votes.values().stream().mapToInt(one -> one).sum() + settings.disk();
+        return new VoteTable(votes, settings.disk(), Math.max(0, partition.expected() - sum), "", partition.source());
+    }
+
+    VoteTable table() {
+        var table = new VoteTable(nodes, disk, spare, "", source);
+        boolean tie = partition.isLastNodeStanding() && table.total() % 2 == 0 && !table.hasTwoVotersAtMost();
+        return partition.names().stream().filter(name -> tie && table.of(name) > 0).findFirst()
+                .map(lowest -> new VoteTable(nodes, disk, spare, lowest.name(), source)).orElse(table);
+    }
+
+    List<VoteChange> followed() {
+        return List.copyOf(followed);
+    }
+
+    private boolean attempt(Runnable change) {
+        var before = table();
+        change.run();
+        if (partition.isMajorityOf(table())) {
+            return true;
+        }
+        restore(before);
+        return false;
+    }
+
+    private void restore(VoteTable table) {
+        nodes = new TreeMap<>(table.nodes());
+        disk = table.disk();
+        spare = table.spare();
+        source = table.source();
+    }
+
+    /** Another cluster.conf counts once all members use it. An absent node without votes gets none before it joins. */
+    private void update() {
+        if (source != partition.source() && Agreement.version(partition.members()) > 0) {
+            var voting = new TreeSet<>(nodes.keySet());
+            restore(configured(partition));
+            nodes.keySet().removeIf(name -> !voting.contains(name) && !isMember(name));
+            spare = partition.isTwoNode() ? 0 : Math.min(spare, spare + partition.expected() - sum());
+        }
+    }
+
+    /** A node that has started or returned gets its configured votes, in place of any that were expected for it. */
+    private void admit(VotingRecord last) {
+        int before = table().total();
+        for (var node : partition.members()) {
+            boolean keeps = node.isMemberOf(last) || last.votes().of(node.name()) > 0
+                    && last.victims().stream().anyMatch(victim -> victim.is(node.name(), node.incarnation()));
+            if (!keeps || partition.isLeaving(node)) {
+                nodes.put(node.name().name(), node.voting().settings().own());
+            }
+        }
+        if (disk == 0 && partition.diskMaster().isPresent()) {
+            disk = partition.settings().disk();
+        }
+        int commanded = spare < 0 ? Integer.MAX_VALUE : Math.max(0, spare - configured(partition).spare());
+        spare -= Math.clamp(table().total() - before, 0, commanded);
+    }
+
+    private void removeDeparted() {
+        boolean standing = partition.isLastNodeStanding();
+        for (var node : partition.members()) {
+            if (partition.isLeaving(node) && (standing || partition.isTwoNode()
+                    || partition.knowledge().of(node.name()).orElseThrow().removed())) {
+                nodes.remove(node.name().name());
+            }
+        }
+        nodes.keySet().removeIf(name -> standing && !isMember(name) && !victims.contains(new NodeName(name)));
+    }
+
+    private void follow(VoteChange order) {
+        if (order.node() > 0) {
+            partition.members().stream().filter(node -> node.id().number() == order.node())
+                    .forEach(node -> nodes.put(node.name().name(), order.value()));
+        } else {
+            expect(order.value());
+        }
+    }
+
+    private void expect(int expected) {
+        if (!partition.isTwoNode()) {
+            expectAtMost(expected);
+            spare += expected - sum();
+        }
+    }
+
+    /** Takes away votes that nobody has, then those of absent nodes, then those of an absent disk. */
+    private void expectAtMost(int expected) {
+        spare = Math.max(spare, 0);
+        spare -= Math.clamp(sum() - expected, 0, spare);
+        for (var name : List.copyOf(nodes.descendingKeySet())) {
+            if (!isMember(name)) {
+                nodes.put(name, nodes.get(name) - Math.clamp(sum() - expected, 0, nodes.get(name)));
+            }
+        }
+        if (partition.diskMaster().isEmpty()) {
+            disk -= Math.clamp(sum() - expected, 0, disk);
+        }
+    }
+
+    private void ensureMajority() {
+        if (!partition.isMajorityOf(table())) {
+            expectAtMost(0);
+        }
+    }
+
+    private int sum() {
+        return nodes.values().stream().mapToInt(votes -> votes).sum() + disk + spare;
+    }
+
+    private boolean isMember(String name) {
+        return partition.names().contains(new NodeName(name));
+    }
+}

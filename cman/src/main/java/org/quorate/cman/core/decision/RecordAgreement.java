@@ -1,0 +1,67 @@
+package org.quorate.cman.core.decision;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Takeover;
+import org.quorate.cman.core.message.Fencing;
+import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.message.TakeoverState;
+import org.quorate.cman.core.message.VoteChange;
+import org.quorate.cman.core.quorum.Admission;
+import org.quorate.cman.core.quorum.Agreement;
+import org.quorate.cman.core.quorum.FailureRecords;
+import org.quorate.cman.core.quorum.Survivors;
+import org.quorate.cman.core.quorum.Tally;
+import org.quorate.cman.core.voting.Holder;
+import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.cman.core.voting.VotingRecord;
+
+/**
+ * The result of an exchange by the voting records.
+ *
+ * @param admission who is a node of this cluster
+ * @param survivors who goes on
+ * @param tally     the votes
+ * @param changes   the orders that it follows
+ * @param history   the merged records
+ * @param record    the record under which the members act; empty without quorum, and during a takeover
+ * @param diskStore the member that must store the record on the quorum disk too, if any
+ * @param victims   in the order of their ids
+ * @param takeover  as the members carry it on
+ * @param stayOff   whether nodes must stay off once an override has fenced them
+ */
+public record RecordAgreement(Admission admission, Survivors survivors, Tally tally, List<VoteChange> changes,
+        VotingHistory history, Optional<VotingRecord> record, Optional<Peer> diskStore, List<Absentee> victims,
+        TakeoverState takeover, boolean stayOff) implements Agreement {
+
+    /** The record that all members must store before any of them installs the epoch. */
+    public Optional<VotingRecord> proposal() {
+        return record.filter(one -> !history.formed().contains(one));
+    }
+
+    /** What the members know of failures and clean leaves. */
+    public FailureRecords knowledge() {
+        return new Partition(nodes()).knowledge();
+    }
+
+    /** The reports of fencing that it rests on. */
+    public List<Fencing> fencings() {
+        return nodes().stream().flatMap(node -> node.voting().fencings().stream()).toList();
+    }
+
+    /** The takeover as the daemons see it. */
+    public Takeover progress() {
+        var off = takeover.victims().stream()
+                .filter(victim -> fencings().stream().anyMatch(fencing -> fencing.holder().isSame(victim)))
+                .map(Holder::id).toList();
+        // Without quorum, the commands want to know what an override would do.
+        return new Takeover(takeover.kind(), stayOff && (takeover.kind() == Takeover.Kind.ORDERED
+                || takeover.kind() == Takeover.Kind.NONE && !quorate()), off);
+    }
+
+    /** The nodes that an override would switch off. */
+    public List<NodeName> overrideFences() {
+        return quorate() ? List.of() : Takeovers.others(new Partition(nodes())).stream().map(Holder::name).toList();
+    }
+}

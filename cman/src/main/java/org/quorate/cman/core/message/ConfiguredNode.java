@@ -1,0 +1,14 @@
+package org.quorate.cman.core.message;
+
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
+import org.quorate.wire.Positional;
+
+/**
+ * A clusternode.
+ *
+ * @param id    its number
+ * @param name  its name
+ * @param votes its votes as the file gives them
+ */
+public record ConfiguredNode(NodeId id, NodeName name, int votes) implements Positional {}

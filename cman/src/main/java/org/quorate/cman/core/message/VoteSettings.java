@@ -1,0 +1,27 @@
+package org.quorate.cman.core.message;
+
+import java.util.List;
+import org.quorate.wire.Positional;
+
+/**
+ * The settings of one node that decide about votes.
+ *
+ * @param nodes            those of its cluster.conf, in the order of their ids
+ * @param disk             the votes of the quorum disk
+ * @param own              its own votes, which {@code cman_tool join -v} may have set
+ * @param expected         the votes that it expects, which {@code cman_tool join -e} may have set
+ * @param cleanStart       whether a majority may start without switching off all absent nodes
+ * @param lastNodeStanding whether nodes that left or are fenced lose their votes
+ */
+public record VoteSettings(List<ConfiguredNode> nodes, int disk, int own, int expected, boolean cleanStart,
+        boolean lastNodeStanding) implements Positional {
+
+    public VoteSettings {
+        nodes = List.copyOf(nodes);
+    }
+
+    /** The votes of all nodes and the disk. */
+    public int sum() {
+        return nodes.stream().mapToInt(ConfiguredNode::votes).sum() + disk;
+    }
+}

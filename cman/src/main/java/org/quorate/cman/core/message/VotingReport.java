@@ -1,0 +1,37 @@
+package org.quorate.cman.core.message;
+
+import java.util.List;
+import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.wire.Positional;
+
+/**
+ * The part of a report from which quorum is decided by voting records.
+ *
+ * @param history      the records that the node keeps
+ * @param diskStores   whether the node is the master of a quorum disk that stores records
+ * @param disk         the records on that disk
+ * @param settings     of its cluster.conf, so that members decide alike while an update is under way
+ * @param fencings     that were reported to it, and that no formed record has taken in yet
+ * @param orders       of an administrator on this node, given in its last epoch
+ * @param takeover     that was under way in its last epoch
+ * @param tookOverWith the members of its last quorate takeover; empty if it has installed a record since
+ * @param recordedIn   the number of the last epoch that it installed with a formed record; 0 for none
+ * @param unrecordedIn the number of the last quorate epoch that it installed by the former rules; 0 for none
+ * @param services     the number of services that run on it
+ */
+public record VotingReport(VotingHistory history, boolean diskStores, VotingHistory disk, VoteSettings settings,
+        List<Fencing> fencings, List<VoteChange> orders, TakeoverState takeover, List<NodeName> tookOverWith,
+        long recordedIn, long unrecordedIn, int services) implements Positional {
+
+    /** What a node of release 0.2.0 reports. */
+    public static final VotingReport NONE = new VotingReport(VotingHistory.BLANK, false, VotingHistory.BLANK,
+            new VoteSettings(List.of(), 0, 0, 0, false, false), List.of(), List.of(), TakeoverState.NONE, List.of(),
+            0, 0, 0);
+
+    public VotingReport {
+        fencings = List.copyOf(fencings);
+        orders = List.copyOf(orders);
+        tookOverWith = List.copyOf(tookOverWith);
+    }
+}

@@ -1,0 +1,138 @@
+package org.quorate.cman.core.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Victim;
+import org.quorate.cman.core.decision.Absentee;
+import org.quorate.cman.core.decision.RecordAgreement;
+import org.quorate.cman.core.message.Fencing;
+import org.quorate.cman.core.message.NodeReport;
+import org.quorate.cman.core.message.TakeoverState;
+import org.quorate.cman.core.message.VoteChange;
+import org.quorate.cman.core.message.VoteSettings;
+import org.quorate.cman.core.message.VotingReport;
+import org.quorate.cman.core.quorum.Agreement;
+import org.quorate.cman.core.voting.Holder;
+import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.time.Moment;
+
+/** This member's voting records, its victims, and the news that it has for the next record. */
+public final class LocalVoting {
+    /** The fencings reported here, each with the moment of its report; only of entries in {@link #victims}. */
+    private final List<Reported> fencings = new ArrayList<>();
+    /** The orders given here in the present epoch. */
+    private final List<VoteChange> orders = new ArrayList<>();
+    /** The victims of the present epoch, in the order of their ids; empty under the former rules. */
+    private List<Failure> victims = List.of();
+    /** The records to report. They are on the disk, or this node has not vouched for them yet. */
+    private VotingHistory history;
+    /** The last record installed here; empty before the first, and under the former rules. */
+    private Optional<VotingRecord> installed = Optional.empty();
+    /** The takeover of the present epoch. */
+    private TakeoverState takeover = TakeoverState.NONE;
+    /** The members of the last quorate takeover; empty if a record was installed since. */
+    private List<NodeName> tookOverWith = List.of();
+    /** The number of the last epoch installed with a formed record; 0 for none. */
+    private long recordedIn;
+    /** The number of the last quorate epoch installed by the former rules; 0 for none. */
+    private long unrecordedIn;
+    /** The number of services that run here, as rgmanager last reported it. */
+    private int services;
+
+    private record Reported(Fencing fencing, Moment when) {}
+
+    /** A victim, with the first epoch installed here that had all its entries: a fencing begun since covers them. */
+    private record Failure(Absentee node, long failedAt) {}
+
+    LocalVoting(VotingHistory stored) {
+        history = stored;
+    }
+
+    public VotingHistory history() {
+        return history;
+    }
+
+    /** Reports these records from now on. */
+    public void keep(VotingHistory records) {
+        history = records;
+    }
+
+    /** Records how many services run here. The next exchange tells the others, so it is no news. */
+    public void runs(int count) {
+        services = count;
+    }
+
+    /** Takes an administrator's order into the next report. It is void after the next epoch. */
+    public void order(VoteChange order) {
+        orders.add(order);
+    }
+
+    /** Takes note of a fencing that began in the epoch that the report names, and returns whether that is news. */
+    public boolean fenced(CmanRequest.ReportFenced report, NodeId self, long wallMillis, Moment now) {
+        var news = victims.stream()
+                .filter(victim -> victim.node().id().equals(report.node()) && victim.failedAt() <= report.through())
+                .flatMap(victim -> victim.node().entries().stream())
+                .filter(this::isUnique)
+                .filter(entry -> fencings.stream().noneMatch(known -> known.fencing().holder().isSame(entry))).toList();
+        news.forEach(entry -> fencings.add(new Reported(new Fencing(entry, report.how(), self, wallMillis, 0), now)));
+        return !news.isEmpty();
+    }
+
+    /** Two attempts at a record can have one number, so an entry of a pending record may be made again later. */
+    private boolean isUnique(Holder entry) {
+        return takeover.victims().contains(entry)
+                || installed.stream().flatMap(VotingRecord::holders).anyMatch(entry::isSame);
+    }
+
+    /**
+     * Takes over an agreement, and returns its victims.
+     *
+     * @param former the victims of the last epoch if that was by the former rules, whose fencing goes on
+     */
+    List<Victim> install(RecordAgreement agreement, List<Victim> former) {
+        victims = agreement.victims().stream()
+                .map(node -> new Failure(node, failedAt(node, former).orElse(agreement.number()))).toList();
+        fencings.removeIf(known -> victims.stream().flatMap(victim -> victim.node().entries().stream())
+                .noneMatch(known.fencing().holder()::isSame));
+        orders.clear();
+        takeover = agreement.takeover();
+        if (agreement.record().isPresent()) {
+            installed = agreement.record();
+            history = VotingHistory.of(installed.get());
+            recordedIn = agreement.number();
+            tookOverWith = List.of();
+        } else if (agreement.quorate()) {
+            tookOverWith = agreement.nodes().stream().map(NodeReport::name).toList();
+        }
+        return victims.stream().map(one -> new Victim(one.node().id(), one.node().name(), one.failedAt())).toList();
+    }
+
+    private Optional<Long> failedAt(Absentee node, List<Victim> former) {
+        return victims.stream().filter(known -> known.node().id().equals(node.id()) && node.entries().stream()
+                        .allMatch(entry -> known.node().entries().stream().anyMatch(entry::isSame)))
+                .map(Failure::failedAt).findFirst()
+                .or(() -> former.stream().filter(one -> one.id().equals(node.id()) && one.name().equals(node.name()))
+                        .map(Victim::failedAt).findFirst());
+    }
+
+    /** Takes note of an epoch by the former rules. */
+    void suspend(Agreement agreement) {
+        victims = List.of();
+        installed = Optional.empty();
+        fencings.clear();
+        orders.clear();
+        takeover = TakeoverState.NONE;
+        unrecordedIn = agreement.quorate() ? agreement.number() : unrecordedIn;
+    }
+
+    VotingReport report(VoteSettings settings, Optional<VotingHistory> disk, Moment now) {
+        return new VotingReport(history, disk.isPresent(), disk.orElse(VotingHistory.BLANK), settings,
+                fencings.stream().map(known -> known.fencing().aged(known.when().until(now))).toList(), orders,
+                takeover, tookOverWith, recordedIn, unrecordedIn, services);
+    }
+}

@@ -1,0 +1,48 @@
+package org.quorate.cman.core.voting;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.quorate.api.cman.NodeName;
+import org.quorate.wire.Positional;
+
+/**
+ * A decision of a partition: who has votes from now on, and who may hold locks. It has formed once all members have
+ * stored it.
+ *
+ * @param number  higher than that of every record that its members knew
+ * @param votes   of which a later partition needs a majority
+ * @param members in the order of their ids, without those that have said goodbye
+ * @param victims the absent nodes that may still hold locks, in the order of their ids
+ */
+public record VotingRecord(long number, VoteTable votes, List<Start> members, List<Holder> victims)
+        implements Positional {
+
+    public VotingRecord {
+        members = List.copyOf(members);
+        victims = List.copyOf(victims);
+    }
+
+    /** All that may hold locks. */
+    public Stream<Holder> holders() {
+        return Stream.concat(members.stream().map(one -> new Holder(one.id(), one.name(), one.incarnation(), number)),
+                victims.stream());
+    }
+
+    public boolean hasMember(NodeName name, long incarnation) {
+        return members.stream().anyMatch(member -> member.incarnation() == incarnation && member.name().equals(name));
+    }
+
+    /**
+     * The members whose votes count for this record. One without any record may have lost a later one, unless it has
+     * been running since this one was made.
+     */
+    public List<NodeName> counted(List<Voter> voters) {
+        return voters.stream().filter(voter -> voter.remembers() || hasMember(voter.name(), voter.incarnation()))
+                .map(Voter::name).toList();
+    }
+
+    /** Whether the other differs only in its number. */
+    public boolean saysTheSame(VotingRecord other) {
+        return votes.equals(other.votes) && victims.equals(other.victims) && members.equals(other.members);
+    }
+}
