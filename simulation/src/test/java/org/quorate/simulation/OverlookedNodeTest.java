@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.simulation.daemon.CmanTool;
 import org.quorate.simulation.disk.SimulatedDisk;
 
@@ -125,7 +126,7 @@ class OverlookedNodeTest {
         script.runFor(60);
         assertThat(script.epoch(nodes[0]).quorate()).isFalse();
         assertThat(hasLostPower(script, 1, boots)).isFalse();
-        assertThat(script.isStarted(WEB, 1)).isTrue();
+        assertThat(script.record(1, WEB).orElseThrow().state()).isEqualTo(ServiceState.STARTED);
     }
 
     private static boolean hasLostPower(Script script, int node, int boots) {

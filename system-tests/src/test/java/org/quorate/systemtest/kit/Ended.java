@@ -9,8 +9,10 @@ public record Ended(List<String> command, int status, String out, String err) {
     /** It did what it should, without a word of complaint. */
     public Ended well() {
         assertThat(status).as("%s", this).isZero();
-        // Whether a join takes long enough to report its progress depends on the load of the machine.
-        assertThat(err.lines().filter(line -> !line.startsWith("cman_tool: still waiting: "))).as("%s", this).isEmpty();
+        // Whether a join reports its progress, or gets ahead of its peer's, depends on the load of the machine.
+        assertThat(err.lines().filter(line ->
+                !line.matches("cman_tool: (still waiting|continuing without quorum): .*")))
+                .as("%s", this).isEmpty();
         return this;
     }
 

@@ -18,7 +18,6 @@ public record Host(NamespaceHosts network, String name, Path root) {
                 <cluster name="%s" config_version="%d">
                   <cman expected_votes="1" two_node="1"/>
                   <totem token="1000"/>
-                  <fence_daemon clean_start="1"/>
                   <clusternodes>
                     <clusternode name="10.77.0.1" nodeid="1"/>
                     <clusternode name="10.77.0.2" nodeid="2"/>
@@ -26,6 +25,12 @@ public record Host(NamespaceHosts network, String name, Path root) {
                   <rm/>
                 </cluster>
                 """.formatted(cluster, version);
+    }
+
+    /** The same, but the first host is quorate alone and fences nobody at its start. */
+    public static String firstAlone(String cluster, int version) {
+        return good(cluster, version).replace("<cman expected_votes=\"1\" two_node=\"1\"/>",
+                "<fence_daemon clean_start=\"1\"/>").replace("nodeid=\"1\"", "nodeid=\"1\" votes=\"2\"");
     }
 
     public Path conf() {

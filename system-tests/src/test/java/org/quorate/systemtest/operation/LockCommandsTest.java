@@ -22,7 +22,7 @@ class LockCommandsTest {
         Needs.tree();
         Needs.programs(Build.TREE.resolve("usr/sbin/dlm_lock").toString());
         try (var hosts = NamespaceHosts.open(folder)) {
-            var node = hosts.a().with(Host.good("locks", 1)).withKey();
+            var node = hosts.a().with(Host.firstAlone("locks", 1)).withKey();
             node.run("sh", "-c", "ccsd && cman_tool -t 60 -q -w join && dlmd").well();
             assertThat(node.run("dlm_tool", "join", "jobs").well().out())
                     .isEqualTo("Joining lockspace \"jobs\" permission 600 flags NODIR \ndone\n");

@@ -28,7 +28,7 @@ class LockExampleTest {
         List<Page.Command> commands = Page.of("locks.md").section("Java");
         assertThat(commands).hasSize(2);
         try (var hosts = NamespaceHosts.open(folder)) {
-            Host node = hosts.a().with(Host.good("locks", 1)).withKey();
+            Host node = hosts.a().with(Host.firstAlone("locks", 1)).withKey();
             node.run("sh", "-c", "ccsd && cman_tool -t 60 -q -w join && dlmd").well();
             for (String jar : List.of("quorate-client.jar", "quorate-common.jar")) {
                 Path work = Files.createTempDirectory(folder, "application");

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Blade;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Machines;
+import org.quorate.systemtest.kit.Releases;
 
 /** A node is emptied for repair and comes back, another one fails, and people and scripts are told of it. */
 @Tag("installed")
@@ -96,7 +97,7 @@ class OrdinaryDaysTest {
 
     @Test
     void aMemberOfTheLastReleaseTakesTheFileAndNothingRunsTwice() throws Exception {
-        begin(UpgradeTest.former());
+        begin(Releases.tree(Releases.FIRST));
         Blade owner = machines.owner();
         String name = "amcluster" + owner.number();
         machines.await("all take part", () -> machines.sh(owner, "clustat").split("rgmanager", -1).length == 4);

@@ -65,6 +65,7 @@ class TwoNodesApartTest {
         other.powerOn();
         machines.sh(other, "/etc/init.d/ccsd start && cman_tool join -w && fenced && fence_tool join");
         machines.await("it waits", () -> machines.sh(other, "cat /var/log/cluster/fenced.log").contains("has power"));
+        assertThat(machines.sh(other, "cman_tool status")).contains("Activity blocked");
 
         machines.sh(owner, "nft delete table inet fault");
         machines.await("they meet", () -> machines.sh(other, "cman_tool status").contains("Nodes: 2"));

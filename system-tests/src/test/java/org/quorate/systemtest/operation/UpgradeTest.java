@@ -1,7 +1,6 @@
 package org.quorate.systemtest.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,20 +11,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Blade;
-import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Machines;
-import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Packages;
 import org.quorate.systemtest.kit.Page;
+import org.quorate.systemtest.kit.Releases;
 
-/** Three nodes of an earlier release are brought to this one, one after the other, by docs/upgrade.md. */
+/** Three nodes of an earlier release are brought to this one, by docs/upgrade.md. */
 @Tag("installed")
 @Tag("nightly")
 class UpgradeTest {
-    private static final String RELEASE_0_1 = "0f321f5";
-    private static final String RELEASE_0_2 = "3aa7ea56";
-    private static final int TOO_SHORT = 3;
-
     @TempDir
     private Path folder;
     private Machines machines;
@@ -40,17 +34,25 @@ class UpgradeTest {
     }
 
     @Test
-    void upgradesTheFirstReleaseNodeByNode() throws Exception {
-        start(former());
+    void upgradesTheFirstReleaseWithAStop() throws Exception {
+        start(Releases.tree(Releases.FIRST));
 
         assertThat(machines.sh(machines.owner(), "! dpkg --unpack /usr/src/quorate/quorate_*.deb 2>&1"))
                 .contains("daemons of 0.1.0 are running");
-        upgradeAll();
+        for (String script : List.of("rgmanager", "fenced", "cman", "ccsd")) {
+            machines.everywhere("/etc/init.d/" + script + " stop");
+        }
+        for (Blade machine : machines.all()) {
+            upgrade(machine, "apt-get");
+        }
+        machines.everywhere("service cman start && service rgmanager start");
+        machines.await("all manage services", () -> managers(machines.owner()) == 3);
+        assertThat(machines.twice()).as("never on two nodes").isEmpty();
     }
 
     @Test
     void upgradesTheSecondReleaseNodeByNode() throws Exception {
-        start(release(RELEASE_0_2));
+        start(Releases.tree(Releases.SECOND));
         // Its tree stands in for its packages, so dpkg would ask about these files.
         machines.everywhere("rm /etc/init.d/luci /etc/init.d/ricci");
 
@@ -78,7 +80,7 @@ class UpgradeTest {
         order.add(owner);
         for (Blade machine : order) {
             Blade at = machines.owner();
-            upgrade(machine);
+            upgrade(machine, "");
             for (Blade any : machines.all()) {
                 machines.await(any + " sees three managers", () -> managers(any) == 3);
             }
@@ -101,10 +103,12 @@ class UpgradeTest {
         assertThat(machines.switched()).as("nobody was fenced").isEmpty();
     }
 
-    private void upgrade(Blade machine) throws IOException {
+    /** Runs the page's commands that begin so. */
+    private void upgrade(Blade machine, String only) throws IOException {
         String data = "cksum /etc/cluster/* /etc/sysconfig/cluster /var/lib/cluster/history/cluster.conf-1-*";
         String before = machines.sh(machine, data);
-        List<Page.Command> commands = Page.of("upgrade.md").section("From 0.1.0");
+        List<Page.Command> commands = Page.of("upgrade.md").section("With init scripts").stream()
+                .filter(command -> command.line().startsWith(only)).toList();
         assertThat(commands).isNotEmpty();
         for (Page.Command command : commands) {
             machines.sh(machine, command.line());
@@ -118,27 +122,5 @@ class UpgradeTest {
 
     private static long managers(Blade asked) {
         return asked.run("clustat", "-x").out().lines().filter(line -> line.contains(" rgmanager=\"1\"")).count();
-    }
-
-    /** The tree of release 0.1.0. */
-    static Path former() throws Exception {
-        return release(RELEASE_0_1);
-    }
-
-    /** The tree of a release; {@code -Dquorate.former.COMMIT} names one that is built already. */
-    private static Path release(String commit) throws Exception {
-        String given = System.getProperty("quorate.former." + commit);
-        if (given != null) {
-            return Path.of(given);
-        }
-        Needs.tree();
-        Path target = Build.HOME.resolve("system-tests/target");
-        Path folder = target.resolve("former-" + commit);
-        int status = new ProcessBuilder("sh", Build.HOME + "/system-tests/src/test/site/former.sh",
-                Build.HOME.toString(), commit, folder.toString()).redirectErrorStream(true)
-                .redirectOutput(target.resolve("former.log").toFile()).start().waitFor();
-        assumeTrue(status != TOO_SHORT, "needs git's history back to " + commit + ": git fetch --unshallow");
-        assertThat(status).as("see %s/former.log", target).isZero();
-        return folder.resolve("dist/target/root");
     }
 }

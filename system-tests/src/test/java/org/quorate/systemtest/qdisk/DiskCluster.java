@@ -14,6 +14,7 @@ import org.quorate.system.AtomicFile;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Ended;
 import org.quorate.systemtest.kit.Host;
+import org.quorate.systemtest.kit.TwoOwners;
 
 /**
  * Hosts that run all daemons by their init scripts, with a power switch and one service. They run below their own
@@ -30,7 +31,7 @@ record DiskCluster(Path folder, List<Host> hosts) {
             if [ $# -gt 0 ]; then action=$1 port=$2; else eval "$(grep -E '^(action|port)=')"; fi
             pids() { grep -lsxzF "QUORATE_ROOT=$PWD/$port" /proc/[0-9]*/environ | cut -d / -f 3; }
             case ${action:=reboot} in reboot | off | crash) ;; processes) pids; exit ;; *) exit 0 ;; esac
-            [ $action = crash ] || echo "$port" >> fenced
+            [ $action = crash ] || { test ! -e "$port.unreachable" && echo "$port" >> fenced; } || exit 1
             kill -STOP $(pids) 2> /dev/null
             kill -KILL $(pids) 2> /dev/null
             rm -rf "${port:?}/run" "$port.runs"
@@ -56,17 +57,23 @@ record DiskCluster(Path folder, List<Host> hosts) {
         for (var host : hosts) {
             Files.copy(hosts.getFirst().key(), host.key());
             Files.createDirectories(host.root().resolve("usr"));
-            for (var part : List.of("etc/init.d", "usr/sbin", "usr/share")) {
-                Files.createSymbolicLink(host.root().resolve(part), Build.TREE.resolve(part));
-            }
+            use(host, Build.TREE);
             host.with(configuration(1, sections));
+        }
+    }
+
+    /** From its next boot on, a host runs the programs of this tree. */
+    static void use(Host host, Path tree) throws IOException {
+        for (var part : List.of("etc/init.d", "usr/sbin", "usr/share")) {
+            Files.deleteIfExists(host.root().resolve(part));
+            Files.createSymbolicLink(host.root().resolve(part), tree.resolve(part));
         }
     }
 
     String configuration(int version, String sections) {
         var nodes = hosts.stream().map(host -> """
                 <clusternode name="10.77.0.%1$d" nodeid="%1$d">
-                  <fence><method name="1"><device name="switch" port="%2$s"/></method></fence>
+                  <fence><method name="1"><device name="switch" port="%2$s" action="off"/></method></fence>
                 </clusternode>
                 """.formatted(hosts.indexOf(host) + 1, host.name())).collect(Collectors.joining());
         return """
@@ -96,9 +103,29 @@ record DiskCluster(Path folder, List<Host> hosts) {
             }
         }
         for (var host : booting) {
-            until("a master", () -> status(host).matches("(?s).*state: (Running|Master).*Master Node ID: \\d.*"));
+            if (Files.readString(host.conf()).contains("<quorumd")) {
+                until("a master", () -> status(host).matches("(?s).*state: (Running|Master).*Master Node ID: \\d.*"));
+            }
             until("the service", () -> host.run("clustat").out().matches("(?s).*Local, rgmanager.*started.*"));
         }
+    }
+
+    /** Stops a host's daemons in order. */
+    static void shutDown(Host host) throws Exception {
+        service(host, "rgmanager", "stop").well();
+        service(host, "cman", "stop").well();
+    }
+
+    /** Takes a host off the network, and its plug out of the switch's reach. */
+    void isolate(Host host) throws Exception {
+        Files.createFile(folder.resolve(host.name() + ".unreachable"));
+        host.run("ip", "link", "set", "eth0", "down").well();
+    }
+
+    /** Lets all processes of a host stand still. Its service goes on running. */
+    void hang(Host host, Host from) throws Exception {
+        from.run("sh", "-c", "kill -STOP $($0 processes $1) 2> /dev/null; true", folder.resolve("switch").toString(),
+                host.name()).well();
     }
 
     /** Cuts a host's power behind the cluster's back. */
@@ -113,6 +140,23 @@ record DiskCluster(Path folder, List<Host> hosts) {
     /** The status file, if it is configured as {@code /run/cluster/status}. */
     static String status(Host host) throws IOException {
         return Files.exists(host.inRun("status")) ? Files.readString(host.inRun("status")) : "";
+    }
+
+    /** Relocates the service, unless it runs there already. */
+    void place(Host host) throws Exception {
+        if (!runsService(host)) {
+            host.run("clusvcadm", "-r", "web", "-m", "10.77.0." + (hosts.indexOf(host) + 1)).well();
+        }
+    }
+
+    /** Ends the test: keeps the logs, and checks them and that the service never ran twice. */
+    void end(String name) throws IOException {
+        unlink();
+        keepLogs(name);
+        TwoOwners.assertNone(starts().stream().filter(together -> together.contains(" ")).toList());
+        for (var host : hosts) {
+            host.logsArePlain();
+        }
     }
 
     Host master() throws IOException {

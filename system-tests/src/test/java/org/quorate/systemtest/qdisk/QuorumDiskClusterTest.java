@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.systemtest.kit.Host;
 import org.quorate.systemtest.kit.NamespaceHosts;
 import org.quorate.systemtest.kit.Needs;
-import org.quorate.systemtest.kit.TwoOwners;
 
 /** Real daemons on a shared disk. Each test has several steps, as booting takes longest. Logs: {@code target/qdisk}. */
 @Tag("installed")
@@ -41,12 +40,7 @@ class QuorumDiskClusterTest {
             network.close();
         }
         if (cluster != null) {
-            cluster.unlink();
-            cluster.keepLogs(test.getTestMethod().orElseThrow().getName());
-            TwoOwners.assertNone(cluster.starts().stream().filter(hosts -> hosts.contains(" ")).toList());
-            for (var host : cluster.hosts()) {
-                host.logsArePlain();
-            }
+            cluster.end(test.getTestMethod().orElseThrow().getName());
         }
     }
 

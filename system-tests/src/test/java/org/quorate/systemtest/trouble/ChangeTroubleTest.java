@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.cman.core.quorum.Quorum;
 import org.quorate.systemtest.kit.Host;
 import org.quorate.systemtest.kit.NamespaceHosts;
 import org.quorate.systemtest.kit.Needs;
@@ -94,25 +95,44 @@ class ChangeTroubleTest {
     }
 
     @Test
-    void updateThatLosesQuorumNeedsForceAndCanBeUndone() throws Exception {
+    void updatesDoNotDissolveQuorum() throws Exception {
         three.run("cman_tool", "leave").well();
         await().atMost(LIMIT).until(() -> !three.lives("cmand"));
-        var more = write(file(2, "", 5));
-        assertThat(one.run("ccs_tool", "update", "--dry-run", more).out())
-                .contains("Quorum: 2 votes present, 2 needed; then 2 present, 3 needed; absent: 10.77.0.3",
-                        "Refused without --force: the cluster would lose its quorum");
-        var refused = one.run("ccs_tool", "update", more);
-        assertThat(refused.status()).isEqualTo(1);
-        assertThat(refused.err()).contains("run 'cman_tool expected -e 2' and then 'ccs_tool rollback 1'");
-        // Quorum goes with it, maybe before all have confirmed it: then the command cannot call it done.
-        one.run("ccs_tool", "update", "--force", more).plain();
-        assertThat(one.run("ccs_tool", "status").well().out()).contains("Version in force: 2");
-        await().atMost(LIMIT).untilAsserted(() ->
-                assertThat(one.run("ccs_tool", "rollback", "1").err()).contains("'cman_tool expected -e 2'"));
-        one.run("cman_tool", "expected", "-e", "2");
-        await().atMost(LIMIT).untilAsserted(() ->
-                assertThat(one.run("ccs_tool", "rollback", "1").status()).isZero());
-        assertThat(one.run("cman_tool", "status").well().out()).contains("Quorum: 2");
+        one.run("ccs_tool", "update", write(file(2, "", 5))).well();
+        assertThat(awaitStatus(one, "Config Version: 2")).contains("Expected votes: 3", "Quorum: 2  
+");
+
+        var outvoted = write(file(3, "", 5).replace("nodeid=\"3\"", "nodeid=\"3\" votes=\"4\""));
+        assertThat(one.run("ccs_tool", "update", "--dry-run", outvoted).out())
+                .contains("Quorum: 2 votes present, 2 needed; then 2 present, 4 needed; absent: 10.77.0.3",
+                        "Refused without --force: ", "no majority of the new votes");
+        assertThat(one.run("ccs_tool", "update", outvoted).status()).isEqualTo(1);
+        assertThat(one.run("ccs_tool", "update", "--force", outvoted).status()).isZero();
+        assertThat(awaitStatus(one, "Config Version: 3")).contains("Quorum: 2  
+");
+
+        join(three);
+        assertThat(awaitStatus(one, "Nodes: 3")).contains("Expected votes: 6", "Quorum: 4  
+");
+    }
+
+    @Test
+    void aNodeWithADamagedRecordHasNoVoteUntilItJoinsQuorateMembers() throws Exception {
+        var two = hosts.get(1);
+        for (var host : List.of(three, two)) {
+            host.run("cman_tool", "leave").well();
+            await().atMost(LIMIT).until(() -> !host.lives("cmand"));
+        }
+        var record = two.root().resolve("var/lib/cluster/cmand.votes");
+        Files.writeString(record, Files.readString(record).replace("votes 1 10.77.0.2", "votes 7 10.77.0.2"));
+
+        join(two);
+
+        assertThat(awaitStatus(one, "Nodes: 2")).contains("Activity blocked", "so no vote: 10.77.0.2");
+        assertThat(two.logs().lines().filter(line -> line.contains("cmand.votes is damaged"))).singleElement()
+                .asString().contains("no vote until it joins quorate members");
+        join(three);
+        awaitStatus(two, "Total votes: 3");
     }
 
     @Test
@@ -128,7 +148,7 @@ class ChangeTroubleTest {
         for (var host : others) {
             join(host);
         }
-        assertThat(awaitStatus(three, "majority by a cman_tool command")).contains("Activity blocked");
+        assertThat(awaitStatus(three, "Nodes: 2")).contains("Quorum: 4 Activity blocked");
 
         three.run("cman_tool", "expected", "-e", "2");
         three.run("cman_tool", "-t", "40", "-q", "wait").well();
@@ -149,7 +169,7 @@ class ChangeTroubleTest {
         join(two);
         join(three);
 
-        assertThat(awaitStatus(three, "majority by a cman_tool command")).contains("Activity blocked");
+        assertThat(awaitStatus(three, "Nodes: 2")).contains("Activity blocked");
         assertThat(awaitStatus(one, "Nodes: 1")).doesNotContain("Activity blocked");
     }
 

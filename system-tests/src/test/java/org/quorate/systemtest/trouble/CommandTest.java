@@ -122,7 +122,7 @@ class CommandTest {
         var before = Files.readString(one.conf());
         var refused = one.run("ccs_tool", "set", VOTES, "5").plain();
         assertThat(refused.status()).isEqualTo(1);
-        assertThat(refused.err()).contains("lose its quorum", "--force");
+        assertThat(refused.err()).contains("no majority of the new votes", "--force");
         assertThat(one.conf()).content().isEqualTo(before);
     }
 

@@ -31,7 +31,7 @@ class DaemonTroubleTest {
     @BeforeEach
     void aHost() throws Exception {
         network = NamespaceHosts.open(folder);
-        host = network.a().with(Host.good("trouble", 3)).withKey();
+        host = network.a().with(Host.firstAlone("trouble", 3)).withKey();
     }
 
     @AfterEach
@@ -140,23 +140,23 @@ class DaemonTroubleTest {
     }
 
     private void updates() throws Exception {
-        var file = Files.writeString(host.root().resolve("new.conf"), Host.good("trouble", 3));
+        var file = Files.writeString(host.root().resolve("new.conf"), Host.firstAlone("trouble", 3));
         for (int version : new int[] {3, 2}) {
-            Files.writeString(file, Host.good("trouble", version));
+            Files.writeString(file, Host.firstAlone("trouble", version));
             host.run("ccs_tool", "update", file.toString()).refusedInLines(4, 1,
                     "Proposed updated config file does not have greater version number.",
                     "Current config_version :: 3", "Proposed config_version:: " + version);
         }
-        Files.writeString(file, Host.good("other", 4));
+        Files.writeString(file, Host.firstAlone("other", 4));
         host.run("ccs_tool", "update", file.toString())
                 .refusedInLines(2, 1, "the new configuration is for cluster other, this is trouble");
         Files.writeString(file, "<cluster");
         assertThat(host.run("ccs_tool", "update", file.toString()).plain().err()).contains("Unable to parse " + file);
         assertThat(host.run("ccs_tool", "update", file + ".none").plain().err())
                 .contains("Unable to parse " + file + ".none");
-        Files.writeString(file, Host.good("trouble", 4));
+        Files.writeString(file, Host.firstAlone("trouble", 4));
         assertThat(host.run("ccs_tool", "update", file.toString()).well().out())
                 .contains("Config file updated from version 3 to 4");
-        assertThat(host.conf()).hasContent(Host.good("trouble", 4));
+        assertThat(host.conf()).hasContent(Host.firstAlone("trouble", 4));
     }
 }

@@ -61,7 +61,6 @@ class SwitchedOffTest {
                     <cluster name="network" config_version="1">
                       <cman two_node="1" expected_votes="1"/>
                       <totem token="%d"/>
-                      <fence_daemon clean_start="1"/>
                       <clusternodes>
                         <clusternode name="10.77.0.1" nodeid="1">
                           <fence><method name="1"><device name="switch"/></method></fence>
