@@ -68,6 +68,14 @@ public record Epoch(
         return quorate || takeover.underWay();
     }
 
+    /**
+     * Whether locks may be granted: only to members of a formed voting record, or others would not know whom to fence.
+     * Of all takeovers, only a race has no other member.
+     */
+    public boolean mayGrant() {
+        return quorate && (!takeover.underWay() || takeover.kind() == Takeover.Kind.RACE);
+    }
+
     /** The member with this id. */
     public Optional<Member> member(NodeId id) {
         return members.stream().filter(m -> m.id().equals(id)).findFirst();

@@ -25,7 +25,7 @@ final class Directory {
     private final Map<LockResource, List<NodeId>> deferred = new LinkedHashMap<>();
     /** Names whose directory node was lost; they get no new master until its victims are fenced. */
     private List<Region> regions = List.of();
-    /** Whether new masters may be assigned; true exactly in a quorate epoch. */
+    /** Whether new masters may be assigned; true exactly in an epoch that allows granting. */
     private boolean choosing;
 
     Directory(UnfencedNodes victims) {
@@ -58,8 +58,8 @@ final class Directory {
      * Whether resources get new masters. Without quorum they do not: another partition may have given the resource a
      * master meanwhile, and later nobody could tell which of the two it was.
      */
-    void choose(boolean quorate) {
-        choosing = quorate;
+    void choose(boolean mayGrant) {
+        choosing = mayGrant;
     }
 
     private boolean isFrozen(LockResource resource) {

@@ -43,7 +43,7 @@ final class Masters {
     private Collection<Map.Entry<LockResource, Mastered>> affected = resources.entrySet();
     /** The queue entries of the resources that are not in {@link #affected}. */
     private int unaffectedEntries;
-    /** Whether locks may be granted; true only in a quorate epoch whose recovery is finished. */
+    /** Whether locks may be granted; true only in an epoch that allows it, once recovery is finished. */
     private boolean granting;
 
     /**
@@ -189,10 +189,10 @@ final class Masters {
         }
     }
 
-    /** Recovery has ended; without quorum, all queues are closed. */
-    void resume(boolean quorate) {
-        granting = quorate;
-        if (!quorate) {
+    /** Recovery has ended. If the epoch allows no granting, all queues are closed. */
+    void resume(boolean mayGrant) {
+        granting = mayGrant;
+        if (!mayGrant) {
             closeAll();
         }
         entries = unaffectedEntries;

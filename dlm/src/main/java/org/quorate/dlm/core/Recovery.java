@@ -51,8 +51,8 @@ final class Recovery {
     private EpochMembers roster = EpochMembers.NONE;
     /** Whether another partition may have acted since the last recovery: what is frozen then awaits all victims. */
     private boolean more;
-    /** Whether quorum was missing at any time since the last quorate recovery; implies {@link #more}. */
-    private boolean wasInquorate;
+    /** Whether an epoch forbade granting since the last recovery that allowed it; implies {@link #more}. */
+    private boolean wasBarred;
     /** The Here messages of this epoch; only from members of {@link #roster}. */
     private final SortedMap<NodeId, PeerMessage.Here> here = new TreeMap<>();
     /** Each member's report so far; empty in OUT and OPEN. Never cleared in place: {@link #prepared} shares it. */
@@ -187,8 +187,8 @@ final class Recovery {
         accounted.entrySet().removeIf(known -> !known.getValue().equals(victims.failures().get(known.getKey())));
         // Without quorum, or with a newcomer who may have helped another partition to its quorum, others may have
         // gone on where we did not.
-        more |= !installed.quorate() || !installed.joined().isEmpty();
-        wasInquorate |= !installed.quorate();
+        more |= !installed.mayGrant() || !installed.joined().isEmpty();
+        wasBarred |= !installed.mayGrant();
         here.clear();
         told = new TreeMap<>();
         ready.clear();
@@ -196,7 +196,7 @@ final class Recovery {
         localLocks.interrupt();
         masters.pause();
         directory.forgetAskers();
-        directory.choose(installed.quorate());
+        directory.choose(installed.mayGrant());
         if (!roster.has(outbox.self())) {
             phase = Phase.OUT;
             return;
@@ -244,13 +244,13 @@ final class Recovery {
             act(prepared.orElseThrow());
             phase = Phase.OPEN;
             // While we cannot act, others perhaps can.
-            more = !epoch.quorate();
-            wasInquorate = more;
+            more = !epoch.mayGrant();
+            wasBarred = more;
             told = new TreeMap<>();
-            masters.resume(epoch.quorate());
+            masters.resume(epoch.mayGrant());
             localLocks.open();
             outbox.add(new LockEffect.Opened(epoch.number(), List.copyOf(roster.members().keySet()),
-                    epoch.quorate(), localLocks.all().size(), masters.names().size(),
+                    epoch.mayGrant(), localLocks.all().size(), masters.names().size(),
                     masters.frozen() + directory.frozen(), List.copyOf(victims.all())));
         }
     }
@@ -304,7 +304,7 @@ final class Recovery {
             return List.of();
         }
         // Without quorum, some victims are not known yet, and what waited for the others may have been forgotten.
-        boolean outdated = wasInquorate && !opened.equals(EpochMembers.NONE);
+        boolean outdated = wasBarred && !opened.equals(EpochMembers.NONE);
         if (common.isMixed() || common.basis().equals(BaseEpoch.NONE) || outdated) {
             return List.of(Region.everything(victims.all()));
         }

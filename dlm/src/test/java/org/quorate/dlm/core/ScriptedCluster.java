@@ -14,6 +14,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Takeover;
 import org.quorate.api.cman.Victim;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.DlmRequest;
@@ -58,6 +59,11 @@ final class ScriptedCluster {
 
     /** The same for some members. Those that join have restarted. */
     void beginEpoch(boolean quorate, List<Integer> nodes, List<Integer> joined, List<Integer> victims) {
+        beginEpoch(quorate, nodes, joined, victims, Takeover.Kind.NONE);
+    }
+
+    void beginEpoch(boolean quorate, List<Integer> nodes, List<Integer> joined, List<Integer> victims,
+            Takeover.Kind takeover) {
         epoch++;
         for (int node : joined) {
             daemons.put(node, new LockDaemon(new NodeId(node), USUAL));
@@ -68,7 +74,7 @@ final class ScriptedCluster {
                 new TreeMap<>(Map.of(EpochMembers.GROUP, starts.getOrDefault(node, 1L))), List.of(), 0)).toList();
         var next = new Epoch(epoch, members, quorate, 2, 3, joined.stream().map(NodeId::new).toList(), List.of(),
                 victims.stream().map(node -> new Victim(new NodeId(node), new NodeName("node" + node), epoch))
-                        .toList());
+                        .toList(), List.of(), new Takeover(takeover, false, List.of()));
         nodes.forEach(node -> handle(node, new LockEvent.EpochInstalled(next)));
     }
 

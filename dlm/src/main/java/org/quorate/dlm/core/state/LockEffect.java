@@ -65,13 +65,13 @@ public sealed interface LockEffect {
         }
     }
 
-    /** Everybody has told what it holds; locks are granted from now on if the epoch is quorate. */
-    record Opened(long epoch, List<NodeId> members, boolean quorate, int locks, int mastered, int frozen,
+    /** Everybody has told what it holds; locks are granted from now on if the epoch allows it. */
+    record Opened(long epoch, List<NodeId> members, boolean grants, int locks, int mastered, int frozen,
             List<NodeId> victims) implements LockEffect {
         @Override
         public String line() {
             return "epoch " + epoch + ": recovered the locks of nodes " + members + ", " + locks + " here, " + mastered
-                    + " resources mastered here; " + (!quorate ? "nothing is granted without quorum"
+                    + " resources mastered here; " + (!grants ? "nothing is granted without quorum, or in a takeover"
                     : frozen == 0 ? "granting"
                     : "granting, but " + frozen + " resources wait until nodes " + victims + " are fenced");
         }
