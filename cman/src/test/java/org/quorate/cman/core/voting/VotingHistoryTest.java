@@ -1,36 +1,17 @@
 package org.quorate.cman.core.voting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.cman.core.voting.Notation.history;
+import static org.quorate.cman.core.voting.Notation.record;
 
 import java.util.List;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 
-/** Rules 1 to 4. A record is written NUMBER:VOTES:MEMBERS, with a ? before it while it is pending. */
+/** Rules 1 to 4, with records in {@link Notation}. */
 class VotingHistoryTest {
-
-    /** The votes are a digit for each of a, b, c and the disk. */
-    private static VotingRecord record(String text) {
-        var parts = text.replace("?", "").split(":", -1);
-        var votes = new TreeMap<String, Integer>();
-        IntStream.range(0, 3).forEach(i -> votes.put("abc".substring(i, i + 1), parts[1].charAt(i) - '0'));
-        return new VotingRecord(Long.parseLong(parts[0]), new VoteTable(votes, parts[1].charAt(3) - '0', 0, "", 0),
-                parts[2].chars().mapToObj(name -> new Start(new NodeId(name), new NodeName("" + (char) name), 1))
-                        .toList(), List.of());
-    }
-
-    private static VotingHistory history(String text) {
-        var records = Stream.of(text.split(" ")).filter(one -> !one.equals("-"))
-                .collect(Collectors.partitioningBy(one -> one.startsWith("?"),
-                        Collectors.mapping(VotingHistoryTest::record, Collectors.toList())));
-        return new VotingHistory(records.get(false), records.get(true));
-    }
 
     /** A name, then * if the node has restarted and 0 if it has no file. */
     private static List<Voter> voters(String text) {
