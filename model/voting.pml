@@ -80,13 +80,16 @@ inline compact() {
     }
 }
 
-/* Rule 2. A majority of every merged record. A participant without a record has no vote. */
+/*
+ * Rule 2. A majority of every merged record. A participant without a record has no vote, except in one that was made
+ * with its present incarnation: it cannot have lost a later one.
+ */
 inline count_votes(set, result) {
     those = 0;
     EACH_PARTICIPANT(n) { WHEN(IN(set, n) && (node[n].history || WRONG(BLANK_NODE_VOTES)), those = those | BIT(n)) }
     result = merged != 0;
     EACH_RECORD(r) {
-        WHEN(IN(merged, r) && !MAJORITY_OF(r, those)
+        WHEN(IN(merged, r) && !MAJORITY_OF(r, those | (record[r].members & (set)))
             && !(WRONG(ONLY_FORMED_COUNTS) && !IN(marked, r))
             && !(WRONG(ONLY_LAST_COUNTS) && record[r].number < highest), result = false)
     }
