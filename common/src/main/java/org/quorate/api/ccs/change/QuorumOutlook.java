@@ -28,7 +28,7 @@ public record QuorumOutlook(int present, int needed, int presentThen, int needed
         int then = (diskPresent ? diskVotes(next) : 0) + epoch.members().stream().mapToInt(member ->
                 next.node(member.name().name()).map(NodeConfig::votes).orElse(member.votes())).sum();
         int missing = missingThen(epoch, now, next, names, diskPresent);
-        if (next.cman().lastNodeStanding() && names.size() > 2 && (then + missing) % 2 == 0) {
+        if (next.cman().lastNodeStanding() && diskVotes(next) == 0 && names.size() > 2 && (then + missing) % 2 == 0) {
             // The lowest id gets one more vote.
             then++;
         }
