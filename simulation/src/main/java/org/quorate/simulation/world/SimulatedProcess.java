@@ -19,6 +19,8 @@ public final class SimulatedProcess {
     private final List<Runnable> atEnd = new ArrayList<>();
     private final Deque<Runnable> coreBacklog = new ArrayDeque<>();
     private boolean coreHangs;
+    /** Whether it hesitates between the effects of one event. Its core takes no other event meanwhile. */
+    private boolean midway;
     private boolean alive = true;
     /** Whether it has something in hand, which takes its time on a slow machine. */
     private boolean busy;
@@ -98,9 +100,14 @@ public final class SimulatedProcess {
             if (!pause.isZero() && alive && !busy && i + 1 < effects.size()) {
                 var rest = effects.subList(i + 1, effects.size());
                 busy = true;
+                midway = true;
                 time.after(pause, () -> {
                     busy = false;
-                    backlog.addFirst(() -> each(rest, action));
+                    backlog.addFirst(() -> {
+                        midway = false;
+                        each(rest, action);
+                        runCore();
+                    });
                     work();
                 });
                 return;
@@ -110,17 +117,18 @@ public final class SimulatedProcess {
 
     /** Does what its core thread does, which may hang while the others go on. */
     public void core(Runnable action) {
-        if (coreHangs) {
-            coreBacklog.add(action);
-        } else {
-            action.run();
-        }
+        coreBacklog.add(action);
+        runCore();
     }
 
     /** Lets its core thread hang, as with a disk that does not answer, or go on with what has come meanwhile. */
     public void hangCore(boolean hangs) {
         coreHangs = hangs;
-        while (alive && !coreHangs && !coreBacklog.isEmpty()) {
+        runCore();
+    }
+
+    private void runCore() {
+        while (alive && !coreHangs && !midway && !coreBacklog.isEmpty()) {
             coreBacklog.remove().run();
         }
     }
