@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.configuration.LiveUpdates;
+import org.quorate.simulation.daemon.Cmand;
 import org.quorate.simulation.daemon.ServiceLocks;
 import org.quorate.simulation.draft.RandomConfiguration;
 import org.quorate.simulation.draft.Rearrangement;
@@ -216,8 +217,8 @@ public final class Scenario {
         var cuts = new CutOffByMore(twoNode, simulation.config().totem().token());
         var quorum = new OneQuorum();
         var one = new OneResourceOneNode();
-        return simulation.with(site -> cuts.watch(site.world())).with(site -> one.sharing(site::isShared))
-                .with(site -> quorum.watch(site.world()))
+        return simulation.with(site -> cuts.watch(site.world(), epoch -> Cmand.storedVotes(site.world(), epoch)))
+                .with(site -> one.sharing(site::isShared)).with(site -> quorum.watch(site.world()))
                 .always(cuts, one, new NoTwoOwners(), new NoTwoHolders(),
                         new FencedBeforeRecovered(ServiceLocks::resourceOf), new FencedByRight(), new AgreedEpochs(),
                         quorum, new MemberOrVictim(), new OneDiskMaster(), new NobodyResumed());

@@ -9,9 +9,12 @@ import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
 import org.quorate.cman.core.Membership;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Peer;
@@ -26,7 +29,9 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.network.GroupMember;
 import org.quorate.simulation.network.View;
 import org.quorate.simulation.world.LocalConnection;
+import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
+import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 
@@ -77,8 +82,7 @@ public final class Cmand implements GroupMember.Listener {
         var seen = (StoredCounters) machine.disk().getOrDefault(EPOCH, StoredCounters.NOTHING);
         core = new Membership(new LocalIdentity(peer, machine.id(), machine.name(), incarnation, config.name(),
                 config.cman().clusterId().value(), List.of(), List.of(), node.wallMillis(), seen,
-                (VotingHistory) machine.disk().getOrDefault(VOTES, VotingHistory.BLANK), node.rules()),
-                settings(config));
+                recordsOf(machine), node.rules()), settings(config));
         node.site().world().happened(new WorldEvent.CmandStarted(machine.id(), incarnation));
         process.whenEnded(() -> node.site().world().happened(new WorldEvent.CmandEnded(machine.id())));
         machine.runDirectory().put(Rejoin.WANTED, true);
@@ -93,6 +97,17 @@ public final class Cmand implements GroupMember.Listener {
 
     private Settings settings(ClusterConfig config) {
         return Settings.of(config, config.node(node.machine().name().name()).orElseThrow());
+    }
+
+    /** The votes of the latest record in the files of these members; without one, those that each node shows. */
+    public static ToIntFunction<Member> storedVotes(World world, Epoch epoch) {
+        return VotingHistory.merge(epoch.members().stream().map(member -> recordsOf(world.machine(member.id())))
+                        .toList()).last()
+                .<ToIntFunction<Member>>map(record -> member -> record.votes().of(member.name())).orElse(Member::votes);
+    }
+
+    private static VotingHistory recordsOf(Machine machine) {
+        return (VotingHistory) machine.disk().getOrDefault(VOTES, VotingHistory.BLANK);
     }
 
     public SimulatedProcess process() {

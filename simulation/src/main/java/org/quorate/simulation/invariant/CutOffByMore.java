@@ -6,14 +6,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.Takeover;
 import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 
-/** No node begins to fence one whose partition has more votes than its own, unless an administrator orders it. */
+/**
+ * No node begins to fence one whose partition has more votes than its own, unless an administrator orders it. Both are
+ * counted by the votes that the fencing side has stored, as the other may believe in older ones or have asked for more.
+ */
 public final class CutOffByMore implements Invariant {
     private static final Duration LAUNCH = Duration.ofMillis(1);
 
@@ -38,13 +44,18 @@ public final class CutOffByMore implements Invariant {
         untilKnown = token.multipliedBy(2);
     }
 
-    /** Learns of all fencing that begins there. */
-    public void watch(World where) {
+    /**
+     * Learns of all fencing that begins there.
+     *
+     * @param stored the votes of any node, as the members of an epoch have stored them
+     */
+    public void watch(World where, Function<Epoch, ToIntFunction<Member>> stored) {
         world = where;
         world.whenFencing((by, victim) -> {
             var decidedIn = epochAtLaunch(by);
-            int its = votesWith(present.getOrDefault(victim, Epoch.NONE), false);
-            int ours = votesWith(decidedIn, true) + OneQuorum.diskVotes(decidedIn);
+            ToIntFunction<Member> votes = twoNode ? _ -> 1 : stored.apply(decidedIn);
+            int its = votesWith(present.getOrDefault(victim, Epoch.NONE), votes, false);
+            int ours = votesWith(decidedIn, votes, true) + OneQuorum.diskVotes(decidedIn);
             if (ours < its && !isJoining(victim, by) && !isOrdered(decidedIn)) {
                 broken = Optional.of("node " + by + ", together with " + ours + " votes, cuts off node " + victim
                         + ", which is together with " + its);
@@ -95,11 +106,11 @@ public final class CutOffByMore implements Invariant {
     }
 
     /** The votes of all that are in this epoch, or also were until lately. */
-    private int votesWith(Epoch epoch, boolean lately) {
+    private int votesWith(Epoch epoch, ToIntFunction<Member> votes, boolean lately) {
         return epoch.members().stream()
                 .filter(member -> isSame(present.getOrDefault(member.id(), Epoch.NONE), epoch)
                         || lately && hasJustLeft(member.id(), epoch))
-                .mapToInt(member -> twoNode ? 1 : member.votes()).sum();
+                .mapToInt(votes).sum();
     }
 
     private boolean hasJustLeft(NodeId member, Epoch epoch) {

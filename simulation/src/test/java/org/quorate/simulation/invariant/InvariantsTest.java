@@ -222,7 +222,7 @@ class InvariantsTest {
     private static Optional<String> cutOffAfter(Duration time, int by, int victim, WorldEvent... course) {
         var world = new World(1, _ -> { });
         var rule = new CutOffByMore(false, Duration.ofSeconds(1));
-        rule.watch(world);
+        rule.watch(world, _ -> Member::votes);
         assertThat(judge(rule, course)).isEmpty();
         world.time().runUntil(Moment.START.plus(time));
         world.fencing(new NodeId(by), new NodeId(victim));
