@@ -13,7 +13,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.cman.core.quorum.Quorum;
 import org.quorate.systemtest.kit.Host;
 import org.quorate.systemtest.kit.NamespaceHosts;
 import org.quorate.systemtest.kit.Needs;
@@ -99,8 +98,7 @@ class ChangeTroubleTest {
         three.run("cman_tool", "leave").well();
         await().atMost(LIMIT).until(() -> !three.lives("cmand"));
         one.run("ccs_tool", "update", write(file(2, "", 5))).well();
-        assertThat(awaitStatus(one, "Config Version: 2")).contains("Expected votes: 3", "Quorum: 2  
-");
+        assertThat(awaitStatus(one, "Config Version: 2")).contains("Expected votes: 3", "Quorum: 2  \n");
 
         var outvoted = write(file(3, "", 5).replace("nodeid=\"3\"", "nodeid=\"3\" votes=\"4\""));
         assertThat(one.run("ccs_tool", "update", "--dry-run", outvoted).out())
@@ -108,12 +106,10 @@ class ChangeTroubleTest {
                         "Refused without --force: ", "no majority of the new votes");
         assertThat(one.run("ccs_tool", "update", outvoted).status()).isEqualTo(1);
         assertThat(one.run("ccs_tool", "update", "--force", outvoted).status()).isZero();
-        assertThat(awaitStatus(one, "Config Version: 3")).contains("Quorum: 2  
-");
+        assertThat(awaitStatus(one, "Config Version: 3")).contains("Quorum: 2  \n");
 
         join(three);
-        assertThat(awaitStatus(one, "Nodes: 3")).contains("Expected votes: 6", "Quorum: 4  
-");
+        assertThat(awaitStatus(one, "Nodes: 3")).contains("Expected votes: 6", "Quorum: 4  \n");
     }
 
     @Test
