@@ -2,6 +2,7 @@ package org.quorate.simulation.daemon;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -11,6 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmEvent;
 import org.quorate.api.dlm.DlmReply;
@@ -39,6 +41,9 @@ final class Dlmd {
     private final SortedMap<NodeId, ArrayDeque<PeerEnvelope>> outgoing = new TreeMap<>();
     /** The peers to which the last attempt did not get through. */
     private final SortedSet<NodeId> blocked = new TreeSet<>();
+    /** The messages of nodes that are no members. Their senders repeat them for as long as they live. */
+    private final List<PeerEnvelope> refused = new ArrayList<>();
+    private Epoch installed = Epoch.NONE;
     private long lastClient;
     private boolean holdsState;
 
@@ -57,8 +62,7 @@ final class Dlmd {
         this.node = node;
         this.process = process;
         core = new LockDaemon(node.machine().id(), tuning(node));
-        node.site().lockPeers().listen(node.machine().id(), process,
-                envelope -> on(new LockEvent.Heard(envelope.from(), envelope.epoch(), envelope.message())));
+        node.site().lockPeers().listen(node.machine().id(), process, this::receive);
         cman = node.cmand().orElseThrow().connect(process, this::heard, () -> {
             node.say("dlmd", "lost cmand");
             process.end();
@@ -99,7 +103,7 @@ final class Dlmd {
 
     private void heard(CmanEvent event) {
         switch (event) {
-            case CmanEvent.EpochInstalled(var epoch) -> on(new LockEvent.EpochInstalled(epoch));
+            case CmanEvent.EpochInstalled(var epoch) -> install(epoch);
             case CmanEvent.NodeFenced fenced -> on(new LockEvent.NodeFenced(fenced.node(), fenced.through()));
             case CmanEvent.ShutdownAsked(var attempt, _) ->
                     cman.tell(new CmanRequest.AnswerShutdown(attempt, !holdsState));
@@ -107,6 +111,24 @@ final class Dlmd {
                     on(new LockEvent.Told(epoch, from, (GroupMessage) node.site().unpack(payload)));
             case CmanEvent.Delivered _, CmanEvent.ConfigurationActive _ -> { }
         }
+    }
+
+    /** As the real dlmd, it listens only to members. */
+    private void receive(PeerEnvelope envelope) {
+        if (installed.has(envelope.from())) {
+            on(new LockEvent.Heard(envelope.from(), envelope.epoch(), envelope.message()));
+        } else {
+            refused.add(envelope);
+        }
+    }
+
+    private void install(Epoch epoch) {
+        installed = epoch;
+        var repeated = refused.stream().filter(envelope -> envelope.sender().isAlive()).toList();
+        refused.clear();
+        // The core keeps them until it has the epoch.
+        repeated.forEach(this::receive);
+        on(new LockEvent.EpochInstalled(epoch));
     }
 
     private void on(LockEvent event) {
@@ -142,7 +164,7 @@ final class Dlmd {
         switch (effect) {
             case LockEffect.SendTo(var to, var epoch, var message) -> {
                 outgoing.computeIfAbsent(to, _ -> new ArrayDeque<>())
-                        .add(new PeerEnvelope(node.machine().id(), epoch, message));
+                        .add(new PeerEnvelope(node.machine().id(), process, epoch, message));
                 flush(to);
             }
             case LockEffect.Answer(var client, var request, var reply) -> {

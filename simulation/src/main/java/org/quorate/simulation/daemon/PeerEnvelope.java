@@ -2,6 +2,7 @@ package org.quorate.simulation.daemon;
 
 import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.simulation.world.SimulatedProcess;
 
 /** A message between lock daemons on its way. */
-record PeerEnvelope(NodeId from, long epoch, PeerMessage message) {}
+record PeerEnvelope(NodeId from, SimulatedProcess sender, long epoch, PeerMessage message) {}
