@@ -60,7 +60,7 @@ class DlmdTest {
         var key = Files.write(root.resolve("authkey"), ClusterKey.generate());
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("r--------"));
         sockets = PeerSockets.keyed(ClusterKey.read(key));
-        port = ThreeDaemons.freePort();
+        port = FreePort.find();
         for (int node = 1; node <= 3; node++) {
             boot(node);
         }

@@ -43,7 +43,7 @@ class HistoryTest {
     @Test
     void grantsAndValuesStayConsistentUnderKillsAndPauses() throws Exception {
         Files.createFile(history());
-        int port = ThreeDaemons.freePort();
+        int port = FreePort.find();
         for (int node = 1; node <= 3; node++) {
             daemons.add(startDaemon(node, port));
         }

@@ -2,8 +2,6 @@ package org.quorate.dlm;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -22,7 +20,7 @@ final class ThreeDaemons implements Closeable {
 
     ThreeDaemons(Path directory) throws IOException, StartFailure {
         this.directory = directory;
-        int port = freePort();
+        int port = FreePort.find();
         for (int node = 1; node <= 3; node++) {
             daemons.put(node, open(cluster.boot(node, directory), port));
         }
@@ -38,14 +36,6 @@ final class ThreeDaemons implements Closeable {
     private static Closeable open(Paths paths, int port) throws StartFailure {
         return Dlmd.open(paths, "c", Tuning.of(Duration.ofMinutes(1)), Transport.available(), PeerSockets.open(), port,
                 _ -> { });
-    }
-
-    /** A port that is free on the addresses of all nodes. The probe does not listen. */
-    static int freePort() throws IOException {
-        try (var free = new Socket()) {
-            free.bind(new InetSocketAddress(0));
-            return free.getLocalPort();
-        }
     }
 
     Path root(int node) {

@@ -37,6 +37,7 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.dlm.LockMode;
+import org.quorate.dlm.FreePort;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LinkState;
@@ -77,12 +78,6 @@ class PeersTest {
 
     private static Hello node(NodeId id) {
         return new Hello(Hello.PROTOCOL, "c", "node" + id, "dlmd");
-    }
-
-    private static int freePort(String address) throws IOException {
-        try (var free = new ServerSocket(0, 1, InetAddress.ofLiteral(address))) {
-            return free.getLocalPort();
-        }
     }
 
     /** Carries bytes to a port, and breaks each connection after so many of them. */
@@ -144,8 +139,8 @@ class PeersTest {
 
     @Test
     void aLineThatBreaksAgainAndAgainLosesAndDoublesNothing() throws Exception {
-        int lineAt = freePort("127.0.0.32");
-        int realAt = freePort("127.0.0.32");
+        int lineAt = FreePort.find();
+        int realAt = FreePort.find();
         var heard = new LinkedBlockingQueue<LockEvent.Heard>();
         var sockets = PeerSockets.open();
         var one = member(ONE, "127.0.0.31");
@@ -175,7 +170,7 @@ class PeersTest {
 
     @Test
     void ignoresANodeUntilItIsAMember() throws Exception {
-        int port = freePort("127.0.0.32");
+        int port = FreePort.find();
         var heard = new LinkedBlockingQueue<LockEvent.Heard>();
         var one = member(ONE, "127.0.0.31");
         var two = member(TWO, "127.0.0.32");
@@ -200,7 +195,7 @@ class PeersTest {
     @CsvSource({"nobody, REFUSED", "full queue, NO_ANSWER", "mute, HANDSHAKING", "other key, HANDSHAKING CLOSED",
         "same key, HANDSHAKING CONNECTED"})
     void reportsHowFarAConnectionComes(String listener, String expected, @TempDir Path directory) throws Exception {
-        var far = new InetSocketAddress("127.0.0.32", freePort("127.0.0.32"));
+        var far = new InetSocketAddress("127.0.0.32", FreePort.find());
         var ours = keyed(directory.resolve("ours"));
         try (Closeable _ = switch (listener) {
                     case "nobody" -> () -> { };
@@ -229,7 +224,7 @@ class PeersTest {
     @Test
     void acceptsOnlyPeersWithTheClusterKey(@TempDir Path directory) throws Exception {
         var ours = keyed(directory.resolve("ours"));
-        var address = new InetSocketAddress("127.0.0.32", freePort("127.0.0.32"));
+        var address = new InetSocketAddress("127.0.0.32", FreePort.find());
         try (var _ = peers(ours, address, node(TWO), _ -> { })) {
             assertThat(greet(ours, address)).isEqualTo(node(TWO));
             for (var stranger : List.of(keyed(directory.resolve("other")), PeerSockets.open())) {
