@@ -42,7 +42,7 @@ class ManyNodesTest {
     private static final int NODES = Integer.getInteger("quorate.nodes", 128);
     private static final int ROUNDS = Integer.getInteger("quorate.rounds", 3);
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    /** Much more than it takes: what it takes is printed, and a busy machine is no fault. */
+    /** Of processor time, as a busy machine is no fault. ccsd itself limits the wall-clock time, which is printed. */
     private static final Duration AT_MOST = Duration.ofSeconds(15);
 
     @TempDir
@@ -71,13 +71,18 @@ class ManyNodesTest {
             var millis = new ArrayList<Long>();
             for (int round = 0; round < ROUNDS; round++) {
                 long began = System.nanoTime();
+                var used = processorTime();
                 assertThat(client.update(file(round + 2).getBytes(UTF_8)).nodes()).hasSize(NODES);
                 millis.add(Duration.ofNanos(System.nanoTime() - began).toMillis());
+                assertThat(processorTime().minus(used)).isLessThan(AT_MOST);
             }
             System.out.println("update of " + NODES + " nodes, ms: " + millis);
-            assertThat(millis).allMatch(one -> one < AT_MOST.toMillis());
             assertThat(root(NODES).clusterConf()).hasContent(file(ROUNDS + 1));
         }
+    }
+
+    private static Duration processorTime() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
     }
 
     private void start(int node, OrderedGroup cman, PeerSockets sockets) throws Exception {
