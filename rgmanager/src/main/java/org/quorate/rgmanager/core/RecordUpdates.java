@@ -170,7 +170,7 @@ final class RecordUpdates {
 
     /** A node's failures are settled: what waited for that goes on. */
     void fenced(int node, long through) {
-        boolean awaited = context.members().isVictim(node);
+        boolean awaited = context.members().awaitsFencing(node);
         context.members().settled(node, through);
         if (context.members().isVictim(node)) {
             return;

@@ -37,14 +37,14 @@ final class SimulatedMembership {
 
     void newEpoch() {
         long number = ++epochs;
-        world.nodes().stream().filter(n -> n.up && n.cutOff).forEach(n -> installSoon(n, number, false));
-        members().forEach(n -> installSoon(n, number, quorate()));
+        world.nodes().stream().filter(n -> n.up && n.cutOff).forEach(n -> installSoon(n, number, false, List.of()));
+        members().forEach(n -> installSoon(n, number, quorate(), List.of()));
         if (quorate()) {
             world.locks.grantAll();
         }
     }
 
-    private void installSoon(Node node, long number, boolean quorate) {
+    private void installSoon(Node node, long number, boolean quorate, List<ServicesEvent> news) {
         var epoch = epoch(node, number, quorate);
         long life = node.life;
         time.at(time.soon(15), () -> {
@@ -52,6 +52,7 @@ final class SimulatedMembership {
             if (awaited && number == epochs) {
                 node.epoch = epoch;
                 node.tell(new ServicesEvent.EpochInstalled(epoch));
+                news.forEach(node::tell);
                 var held = List.copyOf(node.heldBack);
                 node.heldBack.clear();
                 held.stream().filter(t -> t.epoch() == number).forEach(node::tell);
@@ -101,6 +102,12 @@ final class SimulatedMembership {
     void settle(Node node) {
         long through = epochs;
         world.locks.giveAwayWhatIsHeldBy(node);
-        members().forEach(m -> time.at(time.soon(10), () -> m.tell(new ServicesEvent.NodeFenced(node.id, through))));
+        var fenced = new ServicesEvent.NodeFenced(node.id, through);
+        if (world.fencingMakesAnEpoch) {
+            long number = ++epochs;
+            members().forEach(member -> installSoon(member, number, quorate(), List.of(fenced)));
+        } else {
+            members().forEach(member -> time.at(time.soon(10), () -> member.tell(fenced)));
+        }
     }
 }

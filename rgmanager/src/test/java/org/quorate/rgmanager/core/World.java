@@ -50,6 +50,8 @@ public final class World {
     BiConsumer<Integer, String> known = (node, line) -> { };
     /** Whether the members hear of each fencing before its victim is back. */
     public boolean fencingIsAlwaysTold;
+    /** Whether an epoch without the victim comes before that word, as it does with voting records. */
+    public boolean fencingMakesAnEpoch;
     boolean scriptsAreIdle;
     /** What a migration answers instead of 0; the VM stays where it is then. */
     int migration;

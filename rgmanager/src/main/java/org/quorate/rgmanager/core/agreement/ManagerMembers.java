@@ -25,6 +25,8 @@ public final class ManagerMembers {
     private final SortedSet<Integer> exiting = new TreeSet<>();
     /** Members that get no services; the same for all members that agree, and empty where one of them is too old. */
     private final SortedSet<Integer> maintained = new TreeSet<>();
+    /** Victims of the epoch before. cmand reports a fencing after the first epoch that lacks its victim. */
+    private List<Integer> formerVictims = List.of();
     /** The current epoch as cmand installed it; NONE before the first. */
     private Epoch epoch = Epoch.NONE;
 
@@ -35,6 +37,7 @@ public final class ManagerMembers {
 
     /** A new epoch is in force. */
     public void install(Epoch installed) {
+        formerVictims = victims();
         epoch = installed;
         settled.clear();
         exiting.removeIf(node -> !takesPart(node));
@@ -147,6 +150,11 @@ public final class ManagerMembers {
     /** Whether a node may still run something, though it is no member. */
     public boolean isVictim(int node) {
         return epoch.victims().stream().map(Victim::id).anyMatch(v -> v.number() == node) && !settled.contains(node);
+    }
+
+    /** Whether news of this node's settlement means that it was fenced, and not that it has returned. */
+    public boolean awaitsFencing(int node) {
+        return isVictim(node) || formerVictims.contains(node) && !isMember(node);
     }
 
     /** Whether a node is no member and ran nothing already when the epoch began; the same for all members. */

@@ -7,7 +7,6 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
@@ -39,9 +38,10 @@ class NoticesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "central_processing=\"1\""})
-    void notifiesOfAFailoverOnceAndInOrder(String attributes) {
+    @CsvSource({"'', false", "'', true", "central_processing=\"1\", false", "central_processing=\"1\", true"})
+    void notifiesOfAFailoverOnceAndInOrder(String attributes, boolean fencingMakesAnEpoch) {
         begin(attributes, "<notify program='/bin/told'/>");
+        world.fencingMakesAnEpoch = fencingMakesAnEpoch;
         assertThat(world.notices).containsOnlyOnce("n1 joined", "n2 joined", "n3 joined",
                 "service:web is started on n2");
         world.notices.clear();
