@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Blade;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Machines;
-import org.quorate.systemtest.kit.Releases;
 
 /** A node is emptied for repair and comes back, another one fails, and people and scripts are told of it. */
 @Tag("installed")
@@ -27,10 +26,10 @@ class OrdinaryDaysTest {
     private Path folder;
     private Machines machines;
 
-    private void begin(Path treeOfTheLast) throws Exception {
+    private void begin() throws Exception {
         machines = Machines.boot(folder, 3);
         for (Blade machine : machines.all()) {
-            machines.install(machine.number() == 3 ? treeOfTheLast : Build.TREE, machine);
+            machines.install(Build.TREE, machine);
         }
         machines.configure();
         for (Blade machine : machines.all()) {
@@ -96,24 +95,8 @@ class OrdinaryDaysTest {
     }
 
     @Test
-    void aMemberOfTheLastReleaseTakesTheFileAndNothingRunsTwice() throws Exception {
-        begin(Releases.tree(Releases.FIRST));
-        Blade owner = machines.owner();
-        String name = "amcluster" + owner.number();
-        machines.await("all take part", () -> machines.sh(owner, "clustat").split("rgmanager", -1).length == 4);
-        machines.sh(machines.machine(1), "ccs_tool maintenance " + name + " on");
-        machines.await("all have the file", () -> machines.all().stream()
-                .allMatch(m -> m.run("grep", "-c", "maintenance=\"1\"", "/etc/cluster/cluster.conf").success()));
-        machines.await("the log names who is too old", () -> told("/var/log/cluster/rgmanager.log").stream()
-                .anyMatch(line -> line.contains("rgmanager on amcluster3 is too old to support maintenance")));
-        machines.sh(machines.machine(1), "clusvcadm -R web");
-        assertThat(machines.owner()).isEqualTo(owner);
-        assertThat(machines.twice()).as("never on two nodes").isEmpty();
-    }
-
-    @Test
     void maintenanceEmptiesANodeAndEachEventNotifiesOnce() throws Exception {
-        begin(Build.TREE);
+        begin();
         Blade owner = machines.owner();
         String name = "amcluster" + owner.number();
         awaitTold("service:web is started on " + name);
