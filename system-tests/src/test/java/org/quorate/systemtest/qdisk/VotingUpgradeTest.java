@@ -87,8 +87,8 @@ class VotingUpgradeTest {
         DiskCluster.use(host, tree);
         cluster.boot(List.of(host));
 
-        assertThat(host.run("sh", "-c", "cat /proc/$0/cmdline", host.pid("cmand").orElseThrow()).out())
-                .contains(tree.equals(Build.TREE) ? Version.NUMBER : "0.2.0");
+        assertThat(host.logs()).contains("cmand " + (tree.equals(Build.TREE) ? Version.NUMBER : "0.2.0")
+                + " started, pid " + host.pid("cmand").orElseThrow());
         assertThat(cluster.starts()).hasSize(starts);
         assertThat(inquorateEpochs(others)).isEqualTo(lostQuorum);
     }
