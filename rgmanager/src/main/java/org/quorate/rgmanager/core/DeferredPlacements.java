@@ -96,6 +96,13 @@ final class DeferredPlacements {
         lookedAt(dependents(other).toList());
     }
 
+    /** A service has ended with its node, and nobody starts it. Dependents that are busy here are passed over. */
+    void stopDependents(ServiceName ended) {
+        var busy = workers.busy();
+        dependents(ended).filter(service -> !busy.contains(service))
+                .forEach(service -> stopIfLeftAlone(service, ended + " has ended with its node"));
+    }
+
     private Stream<ServiceName> dependents(ServiceName other) {
         return context.services().stream().filter(s -> context.policy(s).depend().filter(other::equals).isPresent());
     }

@@ -207,7 +207,7 @@ public final class EpochSync {
         if (complete.isNews() || !concluded.isEmpty()) {
             deferred.holdBack();
             if (!context.central()) {
-                evaluate(complete, assignments);
+                evaluate(complete, assignments, concluded.stream().map(ReportExchange.Conclusion::service).toList());
             }
         }
         tellOfMembers(complete.managers());
@@ -252,7 +252,7 @@ public final class EpochSync {
         new Decisions(context).conclude(service, what, why, complete.wallSeconds());
     }
 
-    private void evaluate(ReportExchange complete, Assignments assignments) {
+    private void evaluate(ReportExchange complete, Assignments assignments, List<ServiceName> ended) {
         var newcomers = new ArrayList<>(complete.managers().keySet());
         newcomers.removeIf(m -> complete.managers().get(m).equals(known.get(m)));
         context.say(Weight.DETAIL, "epoch " + context.members().epoch() + ": managers on nodes "
@@ -265,7 +265,10 @@ public final class EpochSync {
         deferred.passOverBusy(newcomers);
         var busy = complete.busy();
         var atRest = context.services().stream().filter(s -> !busy.contains(s)).toList();
-        workers.assign(assignments.places(atRest, "members changed", complete.historians()));
+        var places = assignments.places(atRest, "members changed", complete.historians());
+        workers.assign(places);
+        ended.stream().filter(service -> places.stream().noneMatch(one -> one.service().equals(service)))
+                .forEach(deferred::stopDependents);
         workers.assign(assignments.moves(newcomers));
     }
 
