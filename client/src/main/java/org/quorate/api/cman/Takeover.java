@@ -24,8 +24,8 @@ public record Takeover(Kind kind, boolean stayOff, List<NodeId> off) {
         /** There is none. */
         NONE,
         /**
-         * The absent nodes may be running the cluster, so the epoch is not quorate. A victim is fenced once its device
-         * says that it is off; with {@code two_node}, also after a long wait.
+         * The absent nodes may be running the cluster, so the epoch is not quorate. The victims are fenced once their
+         * devices say that all are off; with {@code two_node}, also after a long wait.
          */
         WAITING,
         /** The members have enough votes, but none of them knows who has run since its last start. */

@@ -61,7 +61,11 @@ final class StrangerWait {
     }
 
     boolean isQueryDue(Moment now) {
-        return asked == 0 && !now.isBefore(next);
+        return !now.isBefore(next);
+    }
+
+    boolean isAsking() {
+        return asked != 0;
     }
 
     void ask(long attempt) {

@@ -161,6 +161,15 @@ final class VictimProgress {
         return due(policy).filter(due -> !now.isBefore(due)).isPresent();
     }
 
+    /** Whether it is due, and not by an "off" that a running query may take back. */
+    boolean isDueAndCurrent(FencePolicy policy, Moment now) {
+        return isDue(policy, now) && !(calledOff && stranger.filter(StrangerWait::isAsking).isPresent());
+    }
+
+    boolean isHurried() {
+        return hurried;
+    }
+
     /** Somebody joined while it waits: count the delay anew; true unless it has been tried before. */
     boolean putOff(Reason reason, Moment now) {
         if (stage != Stage.WAITING || retryAt.isPresent()) {

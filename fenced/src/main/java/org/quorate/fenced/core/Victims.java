@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.Takeover.Kind;
@@ -156,26 +157,43 @@ final class Victims {
 
     /** Claims every victim whose moment has come. */
     void advance(DomainView view, Claims claims, Moment now, List<FenceEffect> todo) {
+        // Without quorum, one node that is off proves nothing: the others may run the cluster, and its device may err.
+        boolean allDue = !view.waitsForOff() || waiting().allMatch(one -> one.isDueAndCurrent(view.policy(), now));
         for (var progress : progressByVictim.values()) {
             assert view.inDomain() && view.epoch().mayFence() : "fencing without quorum or outside the fence domain";
             assert view.epoch().isVictim(progress.node()) : "fencing node " + progress.node() + ", which is no victim";
             if (progress.stage != Stage.WAITING) {
                 continue;
             }
-            progress.stranger.filter(wait -> view.mayFence() && wait.isQueryDue(now)).ifPresent(wait -> {
-                long attempt = attempts.getAsLong();
-                wait.ask(attempt);
-                todo.add(new AskPower(attempt, progress.node(), progress.victim.name()));
-            });
             if (progress.standsIn && view.mayClaim()) {
                 progress.standsIn = false;
                 claim(view, claims, progress, todo);
             } else if (!view.isMaster()) {
                 defer(view, progress, view.master(), todo);
-            } else if (view.mayFence() && progress.isDue(view.policy(), now)) {
+            } else if (view.mayFence() && progress.isDue(view.policy(), now) && (allDue || progress.isHurried())) {
                 claim(view, claims, progress, todo);
             }
         }
+        if (view.mayFence()) {
+            askPower(now, todo);
+        }
+    }
+
+    /** Asks the devices of all strangers in one round, so that their answers tell of the same moment. */
+    private void askPower(Moment now, List<FenceEffect> todo) {
+        var waits = waiting().flatMap(progress -> progress.stranger.stream()).toList();
+        if (waits.stream().anyMatch(StrangerWait::isAsking) || waits.stream().noneMatch(one -> one.isQueryDue(now))) {
+            return;
+        }
+        waiting().forEach(progress -> progress.stranger.ifPresent(wait -> {
+            long attempt = attempts.getAsLong();
+            wait.ask(attempt);
+            todo.add(new AskPower(attempt, progress.node(), progress.victim.name()));
+        }));
+    }
+
+    private Stream<VictimProgress> waiting() {
+        return progressByVictim.values().stream().filter(progress -> progress.stage == Stage.WAITING);
     }
 
     private void claim(DomainView view, Claims claims, VictimProgress progress, List<FenceEffect> todo) {

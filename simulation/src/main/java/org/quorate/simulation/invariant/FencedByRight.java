@@ -9,9 +9,11 @@ import org.quorate.simulation.world.WorldEvent;
 
 /**
  * A node reported as fenced has lost power since it failed, and was fenced by a node that was quorate without it,
- * or was taking over.
- * An administrator's {@code fence_node} needs no quorum: cutting power is always safe, and only the automatic choice of
- * a victim needs a majority.
+ * or was taking over. A takeover replaces quorum by fencing all others; {@link CutOffByMore} checks that it is not the
+ * smaller side that does so.
+ *
+ * <p>An administrator's {@code fence_node} needs no quorum: cutting power is always safe, and only the automatic
+ * choice of a victim needs a majority.
  */
 public final class FencedByRight implements Invariant {
     /** The start of each cmand that its machine's power has ended last. */

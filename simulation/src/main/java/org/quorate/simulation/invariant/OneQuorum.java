@@ -53,7 +53,7 @@ public final class OneQuorum implements Invariant {
     }
 
     private boolean givesWay(NodeId node, Epoch its, Epoch successor) {
-        // A takeover gives nothing away before its victims are off.
+        // A takeover recovers none of its victims' locks before they are off.
         return successor.takeover().underWay()
                 && successor.victims().stream().map(Victim::name).toList().containsAll(its.names())
                 || sleptThroughItsLease(node, its, successor);
