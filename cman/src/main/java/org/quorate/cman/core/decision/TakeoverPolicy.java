@@ -40,9 +40,15 @@ final class TakeoverPolicy {
                 && partition.expected() / 2 >= partition.settings().sum() / 2;
     }
 
-    /** Whether overridden nodes must stay off, because they could start again as a cluster of their own. */
+    /**
+     * Whether overridden nodes must stay off, because they could start again as a cluster of their own. They would then
+     * undo the order by fencing the members; with {@code clean_start}, they would not even fence them.
+     */
     static boolean overrideLeavesOff(Partition partition) {
-        return partition.settings().cleanStart() && !partition.isTwoNode();
+        var settings = partition.settings();
+        int absent = settings.nodes().stream().filter(node -> !partition.names().contains(node.name()))
+                .mapToInt(node -> node.votes()).sum();
+        return !partition.isTwoNode() && (settings.cleanStart() || 2 * absent > settings.sum());
     }
 
     static boolean waitsForAll(Partition partition) {

@@ -38,6 +38,23 @@ class PolicyTest {
         assertThat(new Exchange(file, members, records).decide().takeover().kind()).as(because).isEqualTo(kind);
     }
 
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # file              | members | records      | stay off | because
+          1110              | a!      | 1:1110:abc   | true     | two of three would start, and fence the third
+          1200              | a!      | 1:1200:ab    | true     | so would one with most votes
+          11110             | a! b    | 1:11110:abcd | false    | half of the votes can only join
+          110               | a!      | 1:110:ab     | false    | so can one of two
+          11110 clean_start | a! b    | 1:11110:abcd | true     | nodes that start clean fence nobody
+        """)
+    void anOverrideLeavesOffWhatCouldStartWithoutTheMembers(String file, String members, String records,
+            boolean stayOff, String because) {
+        var takeover = new Exchange(file, members, records).decide().progress();
+
+        assertThat(takeover.kind()).isEqualTo(Takeover.Kind.ORDERED);
+        assertThat(takeover.stayOff()).as(because).isEqualTo(stayOff);
+    }
+
     @ParameterizedTest(name = "{6}")
     @CsvSource(delimiter = '|', textBlock = """
         # file                     | members | records       | news     | votes | quorum | because
