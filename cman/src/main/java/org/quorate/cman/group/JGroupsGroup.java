@@ -40,9 +40,12 @@ import org.slf4j.LoggerFactory;
 public final class JGroupsGroup implements GroupTransport {
     private static final Logger LOG = LoggerFactory.getLogger(JGroupsGroup.class);
 
-    /** How often partitions that hear each other again are looked for. */
+    /**
+     * How often partitions that hear each other again are looked for. JGroups finds them within 3.1 times the larger
+     * interval: up to 1.5 until a node announces its view, and 1.6 until the next comparison.
+     */
     private static final long LEAST_MERGE_MILLIS = 500;
-    private static final long MOST_MERGE_MILLIS = 2000;
+    private static final long MOST_MERGE_MILLIS = 1000;
     private static final long MERGE_MILLIS_A_NODE = 125;
 
     /**
