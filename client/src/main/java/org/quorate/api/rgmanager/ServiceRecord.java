@@ -53,6 +53,11 @@ public record ServiceRecord(
         return state == one;
     }
 
+    /** The node on which resources of it may run: its owner, or the last one if it has failed; 0 for none. */
+    public int holder() {
+        return state == ServiceState.FAILED ? lastOwner : owner;
+    }
+
     /** In another state, since a moment. */
     public ServiceRecord in(ServiceState now, long since) {
         return new ServiceRecord(name, owner, lastOwner, now, restarts, since, frozen, partial);

@@ -210,9 +210,6 @@ final class RequestRouter {
         } else if (act.request() == ENABLE && act.target() != 0 && act.target() != context.self()) {
             // Not by our worker: while that waited, the other member could not ask us to start it here after all.
             forward(client, act.target(), act, 1);
-        } else if (act.request() == DISABLE && failedElsewhere(act.service())) {
-            // RHCS stops it here then. What could not be stopped there is there, and is tried again there.
-            forward(client, context.record(act.service()).lastOwner(), act, 1);
         } else {
             // Nobody has said where: not here, while this node is in maintenance.
             boolean elsewhere = act.request() == ENABLE && act.target() == 0 && context.isMaintained(context.self());
@@ -251,17 +248,12 @@ final class RequestRouter {
                 + (known.isEmpty() ? "no services at all" : String.join(", ", known));
     }
 
-    private boolean failedElsewhere(ServiceName service) {
-        var record = context.record(service);
-        return record.is(FAILED) && record.lastOwner() != context.self() && context.isOnline(record.lastOwner());
-    }
-
     private void forward(long client, int member, RgRequest.Act act, int timesLeft) {
         peerCalls.ask(member, act.request(), act.service(), act.target(), act.domain(),
                 asked(act.request()), answer -> {
-            int owner = context.record(act.service()).owner();
-            if (answer.result() == ServiceResult.NOT_HERE && timesLeft > 1 && context.isOnline(owner)) {
-                forward(client, owner, act, timesLeft - 1);
+            int holder = context.record(act.service()).holder();
+            if (answer.result() == ServiceResult.NOT_HERE && timesLeft > 1 && context.isOnline(holder)) {
+                forward(client, holder, act, timesLeft - 1);
             } else {
                 reply(client, act, answer);
             }
@@ -295,10 +287,10 @@ final class RequestRouter {
         switch (job.origin()) {
             case Job.Origin.Self(), Job.Origin.Dependency(), Job.Origin.Change() -> sayUnlessWell(service, job, answer);
             case Job.Origin.Client(long client) -> {
-                int owner = context.record(service).owner();
+                int holder = context.record(service).holder();
                 var act = new RgRequest.Act(job.request(), service, job.target(), job.domain());
-                if (answer.result() == ServiceResult.NOT_HERE && context.isOnline(owner)) {
-                    forward(client, owner, act, FORWARDS);
+                if (answer.result() == ServiceResult.NOT_HERE && context.isOnline(holder)) {
+                    forward(client, holder, act, FORWARDS);
                 } else {
                     reply(client, act, answer);
                 }

@@ -63,6 +63,20 @@ class FailedStopTest {
     }
 
     @Test
+    void aSecondDisableOnAnotherNodeDoesNotOvertakeTheStop() {
+        world.durations.put("stop ip:10.0.0.1", Duration.ofSeconds(5));
+        world.ask(world.node(owner), new RgRequest.Act(ServiceRequest.DISABLE, JOB, 0, false));
+        world.runUntil(world.now().plus(Duration.ofSeconds(1)));
+        assertThat(record().state()).isEqualTo(ServiceState.STOPPING);
+
+        var second = act(another(), ServiceRequest.DISABLE, 0, false);
+
+        assertThat(second.why()).contains("stays failed");
+        assertThat(record().state()).isEqualTo(ServiceState.FAILED);
+        assertThat(record().lastOwner()).isEqualTo(owner);
+    }
+
+    @Test
     void onceItCanBeStoppedDisablingItIsEnough() {
         world.stopFailures = 0;
         assertThat(act(another(), ServiceRequest.DISABLE, 0, false).result()).isEqualTo(ServiceResult.SUCCESS);

@@ -122,11 +122,7 @@ final class ServiceOperations {
     }
 
     private int whoStops(ServiceRecord record) {
-        if (cluster.isOnline(record.owner())) {
-            return record.owner();
-        }
-        // What could not be stopped there is there.
-        return record.is(FAILED) && cluster.isOnline(record.lastOwner()) ? record.lastOwner() : cluster.self();
+        return cluster.isOnline(record.holder()) ? record.holder() : cluster.self();
     }
 
     /** Has something done by whoever runs a service: migrate, freeze, unfreeze, convalesce. */

@@ -46,12 +46,11 @@ public interface ClusterState {
     long wallSeconds();
 
     /**
-     * Whether disabling a failed service ends it though its agents fail to stop it once more. In RHCS it always does.
-     *
-     * @param vouched whether who asks has said that nothing of it runs
+     * Whether a failed service stays with the node that could not stop it, until a stop succeeds there or somebody
+     * vouches that nothing runs. In RHCS, any node can disable it.
      */
-    default boolean givesUp(boolean vouched) {
-        return true;
+    default boolean guardsRemains() {
+        return false;
     }
 
     /** Whether a node's manager takes part. */

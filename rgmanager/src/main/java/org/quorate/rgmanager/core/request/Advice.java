@@ -97,7 +97,9 @@ public sealed interface Advice {
         return switch (cluster.presence(where)) {
             case VICTIM -> new Refuse(ServiceResult.FENCING, reasons.notFenced(where));
             case SILENT -> new Refuse(ServiceResult.TRY_AGAIN, reasons.unattended(where));
-            case ONLINE, GONE -> new Go();
+            case ONLINE -> where == cluster.self() || !cluster.guardsRemains() ? new Go()
+                    : new Refuse(ServiceResult.NOT_HERE, reasons.failed(record));
+            case GONE -> new Go();
         };
     }
 

@@ -97,9 +97,16 @@ final class Stopping {
         // What was just written as recovering may look stopped already; its tree is stopped again all the same,
         // unless another member has started it since.
         return new RequestStep.Write(
-                r -> when(before == RECOVERING && r.is(wanted(asked)) || mayGo(r, asked), context.in(r, meanwhile)),
+                r -> when(before == RECOVERING && r.is(wanted(asked)) || mayGo(r, asked),
+                        context.in(withOwner(r), meanwhile)),
                 false, () -> new RequestStep.Operate(Operation.STOP, stopped -> finish(asked, before, stopped, then)),
                 () -> stop(asked, then));
+    }
+
+    /** A failed service gets its owner back for the stop, or another node could stop nothing and call it disabled. */
+    private ServiceRecord withOwner(ServiceRecord record) {
+        boolean here = context.cluster().guardsRemains() && record.holder() == context.self();
+        return here ? record.ownedBy(context.self()) : record;
     }
 
     private RequestStep finish(ServiceRequest asked, ServiceState before, RequestStep.Outcome stopped,
@@ -112,7 +119,7 @@ final class Stopping {
         }
         var failed = notStopped(stopped);
         boolean again = asked == DISABLE && (before == FAILED || before == DISABLED);
-        if (again && before == FAILED && !context.cluster().givesUp(vouched)) {
+        if (again && before == FAILED && context.cluster().guardsRemains() && !vouched) {
             var stays = Answer.because(ServiceResult.WARNING, context.reasons().staysFailed(stopped.why()));
             return new RequestStep.Because(stays.why(), () -> context.stopEnded(FAILED, () -> then.apply(stays)));
         }

@@ -185,8 +185,8 @@ public final class CoreContext implements MasterView {
     }
 
     @Override
-    public boolean givesUp(boolean vouched) {
-        return vouched;
+    public boolean guardsRemains() {
+        return true;
     }
 
     @Override

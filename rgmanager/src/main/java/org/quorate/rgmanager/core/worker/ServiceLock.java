@@ -1,7 +1,5 @@
 package org.quorate.rgmanager.core.worker;
 
-import static org.quorate.api.rgmanager.ServiceState.FAILED;
-
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect;
@@ -91,8 +89,7 @@ public final class ServiceLock {
      */
     void dropIfNotMine() {
         var record = context.record(service);
-        boolean remains = record.is(FAILED) && record.lastOwner() == context.self();
-        if ((held || asked) && context.agreed() && record.owner() != context.self() && !remains) {
+        if ((held || asked) && context.agreed() && record.holder() != context.self()) {
             drop("it is " + record.state().text() + (record.owner() == 0 ? ""
                     : " on " + context.nameOf(record.owner())));
         }

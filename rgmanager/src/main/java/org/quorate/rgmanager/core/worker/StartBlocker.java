@@ -67,7 +67,7 @@ public final class StartBlocker {
 
     private Optional<String> whyNot(Part part, ServiceName other) {
         var record = context.record(other);
-        int node = record.is(FAILED) ? record.lastOwner() : record.owner();
+        int node = record.holder();
         if (node == 0) {
             return Optional.empty();
         }
