@@ -21,8 +21,10 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.state.UnstableNodes;
+import org.quorate.rgmanager.core.tracking.Watchlist;
 import org.quorate.rgmanager.core.worker.Assignments;
 import org.quorate.rgmanager.core.worker.Job;
+import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
 
 /**
@@ -47,11 +49,14 @@ final class DeferredPlacements {
     private final SortedSet<ServiceName> leftStopped = new TreeSet<>();
     /** Services that were placed and whose record is unchanged since; a new configuration places them again. */
     private final SortedSet<ServiceName> given = new TreeSet<>();
+    private final Watchlist atRest;
 
     DeferredPlacements(CoreContext context, Workers workers, EventMaster events) {
         this.context = context;
         this.workers = workers;
         this.events = events;
+        atRest = context.changes().watch("passed over", service -> passedOver.containsKey(service)
+                && !context.reconfiguring(service) && workers.find(service).map(Worker::isIdle).orElse(true));
     }
 
     /** What is busy here could not be looked at when these members came; all else was. */
@@ -82,29 +87,26 @@ final class DeferredPlacements {
             return;
         }
         passOverBusy(List.of(node));
-        var busy = workers.busy();
         var assignments = new Assignments(context);
         workers.assign(assignments.places(context.services(), why).stream()
-                .filter(one -> !busy.contains(one.service())).toList());
+                .filter(one -> !workers.isBusy(one.service())).toList());
         workers.assign(assignments.moves(List.of(node)));
     }
 
     /** A service came or went, and what depends on it could not be looked at if it is busy here; all else was. */
     void passOverDependents(ServiceName other) {
-        var busy = workers.busy();
-        dependents(other).filter(busy::contains).forEach(service -> passOver(service, List.of()));
+        dependents(other).filter(workers::isBusy).forEach(service -> passOver(service, List.of()));
         lookedAt(dependents(other).toList());
     }
 
     /** A service has ended with its node, and nobody starts it. Dependents that are busy here are passed over. */
     void stopDependents(ServiceName ended) {
-        var busy = workers.busy();
-        dependents(ended).filter(service -> !busy.contains(service))
+        dependents(ended).filter(service -> !workers.isBusy(service))
                 .forEach(service -> stopIfLeftAlone(service, ended + " has ended with its node"));
     }
 
     private Stream<ServiceName> dependents(ServiceName other) {
-        return context.services().stream().filter(s -> context.policy(s).depend().filter(other::equals).isPresent());
+        return context.configuration().dependents(other).stream();
     }
 
     /** What nobody runs of these services was given to somebody, or to nobody. */
@@ -188,11 +190,12 @@ final class DeferredPlacements {
         }
         // All members plan the same: not less for what is busy here, and before anything of it is begun.
         var places = new Assignments(context).places(free, why);
-        var busy = workers.busy();
+        var busy = new TreeSet<>(free.stream().filter(workers::isBusy).toList());
         workers.assign(places.stream().filter(one -> !busy.contains(one.service())).toList());
         lookedAt(free);
+        var freed = new TreeSet<>(free);
         var toRunOn = services.stream().filter(s -> !context.record(s).frozen()).filter(leftStopped::remove)
-                .filter(s -> !free.contains(s)).toList();
+                .filter(s -> !freed.contains(s)).toList();
         workers.entrust(Assignments.alone(context).starts(toRunOn, why));
         for (var service : free) {
             if (busy.contains(service)) {
@@ -213,13 +216,13 @@ final class DeferredPlacements {
 
     private void passOver(ServiceName service, Collection<Integer> newcomers) {
         passedOver.computeIfAbsent(service, _ -> new TreeSet<>()).addAll(newcomers);
+        atRest.add(service);
     }
 
     /** Something happened: perhaps what was passed over is at rest now. */
     void look() {
         if (context.agreed()) {
-            passedOver.keySet().stream().filter(s -> !context.reconfiguring(s) && workers.of(s).isIdle()).toList()
-                    .forEach(s -> look(s, passedOver.remove(s)));
+            atRest.take().forEach(service -> look(service, passedOver.remove(service)));
         }
     }
 

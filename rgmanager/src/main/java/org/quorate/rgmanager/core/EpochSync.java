@@ -267,8 +267,8 @@ public final class EpochSync {
         var atRest = context.services().stream().filter(s -> !busy.contains(s)).toList();
         var places = assignments.places(atRest, "members changed", complete.historians());
         workers.assign(places);
-        ended.stream().filter(service -> places.stream().noneMatch(one -> one.service().equals(service)))
-                .forEach(deferred::stopDependents);
+        var placed = new TreeSet<>(places.stream().map(Assignments.Assignment::service).toList());
+        ended.stream().filter(service -> !placed.contains(service)).forEach(deferred::stopDependents);
         workers.assign(assignments.moves(newcomers));
     }
 

@@ -15,6 +15,7 @@ import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
+import org.quorate.rgmanager.core.tracking.Watchlist;
 
 /**
  * The end of the state failed, once the node that could not stop the service is fenced. A clean leave proves nothing:
@@ -24,6 +25,7 @@ final class FailedServiceRecovery {
     private final CoreContext context;
     /** The failed services whose last owner this member has seen fail, with the write that it has sent for each. */
     private final SortedMap<ServiceName, Sent> lost = new TreeMap<>();
+    private final Watchlist changed;
 
     /** A write is lost with its epoch, and void if another one replaced that version first. */
     private record Sent(long epoch, long version) {
@@ -32,10 +34,13 @@ final class FailedServiceRecovery {
 
     FailedServiceRecovery(CoreContext context) {
         this.context = context;
+        changed = context.changes().watch("failed services", service -> isLost(service) != lost.containsKey(service)
+                || lost.containsKey(service) && isToRecover(service));
     }
 
     /** A node may be fenced, or back from a reboot, before the managers agree again. */
     void installed(Epoch epoch) {
+        // The agreement that follows touches all services.
         if (epoch.quorate()) {
             failed(node -> epoch.victims().stream().anyMatch(victim -> victim.id().number() == node)
                     || epoch.left().stream().anyMatch(gone -> gone.id().number() == node && !gone.clean()));
@@ -54,19 +59,38 @@ final class FailedServiceRecovery {
         if (!context.agreed()) {
             return;
         }
-        lost.keySet().removeIf(service -> !context.record(service).is(FAILED));
-        failed(node -> context.members().isVictim(node) || context.members().settled().contains(node));
-        context.records().where(one -> lost.containsKey(one.record().name())).forEach(this::recover);
+        for (var service : changed.take()) {
+            if (!isLost(service)) {
+                lost.remove(service);
+                continue;
+            }
+            lost.putIfAbsent(service, Sent.NOTHING);
+            if (isToRecover(service)) {
+                recover(context.records().find(service).orElseThrow());
+            }
+        }
+    }
+
+    private boolean isLost(ServiceName service) {
+        var record = context.record(service);
+        return record.is(FAILED) && (lost.containsKey(service) || context.members().isVictim(record.lastOwner())
+                || context.members().settled().contains(record.lastOwner()));
+    }
+
+    private boolean isToRecover(ServiceName service) {
+        return !context.members().isVictim(context.record(service).lastOwner())
+                && context.records().note(service).intent() != Intent.UNKNOWN
+                && !writeOf(service).equals(lost.get(service));
+    }
+
+    private Sent writeOf(ServiceName service) {
+        return new Sent(context.members().epoch(), context.records().version(service));
     }
 
     private void recover(VersionedRecord written) {
         var record = written.record();
         var intent = written.note().intent();
-        var sent = new Sent(context.members().epoch(), written.version());
-        if (context.members().isVictim(record.lastOwner()) || intent == Intent.UNKNOWN
-                || sent.equals(lost.put(record.name(), sent))) {
-            return;
-        }
+        lost.put(record.name(), writeOf(record.name()));
         boolean byPolicy = intent == Intent.RUN && context.policy(record.name()).waitsAfterFailure();
         var next = record.in(byPolicy || intent == Intent.DISABLE ? DISABLED : STOPPED, context.wallSeconds());
         String why = context.nameOf(record.lastOwner()) + ", where it failed, is fenced"

@@ -15,8 +15,10 @@ import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.tracking.Watchlist;
 import org.quorate.rgmanager.core.worker.Assignments;
 import org.quorate.rgmanager.core.worker.Job;
+import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
 
 /**
@@ -34,6 +36,8 @@ final class Maintenance {
     private final SortedMap<ServiceName, ServiceRequest> sent = new TreeMap<>();
     /** What the others have heard of this node last, or will. */
     private boolean told;
+    private final Watchlist gone;
+    private final Watchlist toLeave;
 
     Maintenance(CoreContext context, Workers workers, DeferredPlacements deferred, EventMaster events,
             BooleanSupplier evacuating) {
@@ -42,6 +46,9 @@ final class Maintenance {
         this.workers = workers;
         this.deferred = deferred;
         this.events = events;
+        gone = context.changes().watch("sent away",
+                service -> sent.containsKey(service) && context.record(service).owner() != context.self());
+        toLeave = context.changes().watch("maintenance", service -> isToLeave(service) && context.victims().isEmpty());
     }
 
     /** All members have reported. */
@@ -82,16 +89,14 @@ final class Maintenance {
     }
 
     private void sendAway() {
-        sent.keySet().removeIf(service -> context.record(service).owner() != context.self());
-        var leaving = context.services().stream().filter(this::isToLeave).toList();
-        if (leaving.isEmpty()) {
-            return;
-        }
+        gone.take().forEach(sent::remove);
         if (!context.victims().isEmpty()) {
-            leaving.forEach(service -> new Decisions(context).tellOnce(service, "postpone the move",
-                    new RefusalReasons(service, context).couldNotRestart()));
+            context.configuration().inOrder(toLeave.takeAll().stream().filter(this::isToLeave)).forEach(service ->
+                    new Decisions(context).tellOnce(service, "postpone the move",
+                            new RefusalReasons(service, context).couldNotRestart()));
             return;
         }
+        var leaving = context.configuration().inOrder(toLeave.take().stream());
         String why = context.nameOf(context.self())
                 + (evacuating.getAsBoolean() ? " is to be fenced" : " is in maintenance");
         for (var one : Assignments.alone(context).departures(leaving, why)) {
@@ -107,7 +112,8 @@ final class Maintenance {
     private boolean isToLeave(ServiceName service) {
         var record = context.record(service);
         return record.owner() == context.self() && record.is(STARTED) && !record.frozen()
-                && !context.reconfiguring(service) && workers.of(service).isIdle()
+                && context.configuration().has(service) && !context.reconfiguring(service)
+                && workers.find(service).map(Worker::isIdle).orElse(true)
                 && sent.getOrDefault(service, MIGRATE) == MIGRATE;
     }
 }

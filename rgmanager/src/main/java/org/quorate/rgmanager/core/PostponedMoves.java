@@ -1,6 +1,5 @@
 package org.quorate.rgmanager.core;
 
-import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -11,6 +10,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
+import org.quorate.rgmanager.core.tracking.Watchlist;
 import org.quorate.rgmanager.core.worker.Assignments;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Workers;
@@ -21,10 +21,13 @@ final class PostponedMoves {
     private final Workers workers;
     /** Services that run here, each with the members that it was to move to. */
     private final SortedMap<ServiceName, SortedSet<Integer>> targets = new TreeMap<>();
+    private final Watchlist changed;
 
     PostponedMoves(CoreContext context, Workers workers) {
         this.context = context;
         this.workers = workers;
+        changed = context.changes().watch("postponed moves",
+                service -> targets.containsKey(service) && (hasLeft(service) || mayMove(service)));
     }
 
     /** A job has ended. A client's request is not kept: the client has been told to try again. */
@@ -32,23 +35,29 @@ final class PostponedMoves {
         if (job.request() == ServiceRequest.RELOCATE && job.origin() instanceof Job.Origin.Self && job.target() != 0
                 && answer.result() == ServiceResult.FENCING) {
             targets.computeIfAbsent(service, _ -> new TreeSet<>()).add(job.target());
+            changed.add(service);
             new Decisions(context).tellOnce(service, "postpone the move", answer.why());
         }
     }
 
     void look() {
-        if (targets.isEmpty() || !context.agreed()) {
+        if (!context.agreed()) {
             return;
         }
-        targets.keySet().removeIf(service -> context.record(service).owner() != context.self());
-        if (!context.victims().isEmpty() || context.locked()) {
-            return;
-        }
-        for (var service : List.copyOf(targets.keySet())) {
-            if (workers.of(service).isIdle() && !context.reconfiguring(service)) {
-                var online = targets.remove(service).stream().filter(context.online()::contains).toList();
+        for (var service : changed.take()) {
+            var online = targets.remove(service).stream().filter(context.online()::contains).toList();
+            if (!hasLeft(service)) {
                 workers.assign(Assignments.alone(context).move(service, online).stream().toList());
             }
         }
+    }
+
+    private boolean hasLeft(ServiceName service) {
+        return context.record(service).owner() != context.self();
+    }
+
+    private boolean mayMove(ServiceName service) {
+        return context.victims().isEmpty() && !context.locked() && workers.of(service).isIdle()
+                && !context.reconfiguring(service);
     }
 }

@@ -20,6 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
@@ -32,6 +33,7 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.tracking.Watchlist;
 import org.quorate.rgmanager.core.worker.Assignments;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
@@ -46,6 +48,8 @@ import org.quorate.time.Moment;
 final class Reconfiguration {
     /** A change that has waited this long says for what. */
     private static final Duration SLOW = Duration.ofSeconds(5);
+    /** A report names so many services, and goes into the history of so many. */
+    private static final int FEW = 10;
 
     private final CoreContext context;
     private final Workers workers;
@@ -82,6 +86,7 @@ final class Reconfiguration {
     private boolean followUp;
     /** The epoch of the last follow-up; its writes are repeated in a new one, as they may be lost. */
     private long writtenIn;
+    private final Watchlist revived;
 
     private enum Phase { NONE, DOWN, UP }
 
@@ -97,6 +102,7 @@ final class Reconfiguration {
         this.inUse = inUse;
         this.context = context;
         this.workers = workers;
+        revived = context.changes().watch("revived", service -> disabled.containsKey(service) && !isToRevive(service));
     }
 
     /** Another configuration is in force; of several the last counts. */
@@ -129,22 +135,31 @@ final class Reconfiguration {
     }
 
     /** The services that the change waits for. */
-    private List<ServiceName> obstacles() {
-        return phase != Phase.NONE ? List.copyOf(awaited.keySet()) : held().stream()
-                .filter(service -> workers.find(service).filter(worker -> !worker.isAtRest()).isPresent()).toList();
+    private Stream<ServiceName> obstacles() {
+        return phase != Phase.NONE ? awaited.keySet().stream() : held().stream().filter(this::isInTheWay);
     }
 
-    /** Says what a slow change waits for, in the log and in the history of each service that it changes. */
+    private boolean isInTheWay(ServiceName service) {
+        return workers.find(service).filter(worker -> !worker.isAtRest()).isPresent();
+    }
+
+    /** Says what a slow change waits for: in the history of each service that it holds, or once if they are many. */
     void reportWaits() {
         if (scope.isEmpty() || waitingSince.until(context.now()).compareTo(SLOW) < 0) {
             return;
         }
         String what = "postpone version " + (phase == Phase.NONE ? wanted.orElseThrow() : next).version() + " on "
                 + context.nameOf(context.self());
-        String why = "it waits for the agents of "
-                + obstacles().stream().map(ServiceName::text).collect(Collectors.joining(", "));
-        if (!reported.equals(what + why)) {
-            reported = what + why;
+        var obstacles = obstacles().map(ServiceName::text).toList();
+        String why = "it waits for the agents of " + obstacles.stream().limit(FEW).collect(Collectors.joining(", "))
+                + (obstacles.size() > FEW ? " and " + (obstacles.size() - FEW) + " more services" : "");
+        if (reported.equals(what + why)) {
+            return;
+        }
+        reported = what + why;
+        if (held().size() > FEW) {
+            context.say(Weight.EVENT, held().size() + " services: " + what + ": " + why);
+        } else {
             held().forEach(service -> new Decisions(context).tell(service, what, why));
         }
     }
@@ -158,7 +173,7 @@ final class Reconfiguration {
     /** Something happened: perhaps nothing is under way any more that a change would disturb. */
     void look() {
         follow();
-        if (phase == Phase.NONE && scope.isPresent() && obstacles().isEmpty()) {
+        if (phase == Phase.NONE && scope.isPresent() && obstacles().findAny().isEmpty()) {
             down();
         }
     }
@@ -248,6 +263,7 @@ final class Reconfiguration {
         }
         if (job.request() == DISABLE && result == ServiceResult.SUCCESS) {
             disabled.put(service, new Disabler(context.self(), joining(context.self())));
+            revived.add(service);
         }
         if (job.request() == CONDITIONAL_STOP && result != ServiceResult.SUCCESS) {
             // What is not stopped by the configuration that knows it would never be.
@@ -339,9 +355,9 @@ final class Reconfiguration {
         if (phase != Phase.NONE || !context.agreed()) {
             return;
         }
-        var back = disabled.keySet().stream().filter(service -> !isToRevive(service)).toList();
+        var back = revived.take();
         var comeBackHere = back.stream().filter(this::isRevivedHere).toList();
-        disabled.keySet().removeAll(back);
+        back.forEach(disabled::remove);
         // What was written in an epoch that ended may have been heard by nobody, or by others only.
         boolean anew = writtenIn != context.members().epoch();
         writtenIn = context.members().epoch();

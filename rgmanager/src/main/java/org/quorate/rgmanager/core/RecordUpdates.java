@@ -5,6 +5,7 @@ import static org.quorate.api.rgmanager.ServiceState.STARTING;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.rgmanager.ServiceName;
@@ -14,12 +15,14 @@ import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.policy.Evaluation;
 import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.Notices;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.StateChangeLog;
+import org.quorate.rgmanager.core.tracking.ServiceIndex;
 import org.quorate.rgmanager.core.worker.Assignments;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
@@ -40,6 +43,13 @@ final class RecordUpdates {
     private int rememberedVersion;
     /** Services that run by an older edition, with that edition, as in the last Remember effect. */
     private SortedMap<ServiceName, Integer> rememberedKept = new TreeMap<>();
+    /** The revisions of {@link #owned} and {@link #kept} that were last compared with what is remembered, or -1. */
+    private long ownedRevision = -1;
+    /** See {@link #ownedRevision}. */
+    private long keptRevision = -1;
+    private final ServiceIndex<VersionedRecord> owned;
+    private final ServiceIndex<Integer> kept;
+    private final ServiceIndex<ServiceName> leftAlone;
 
     RecordUpdates(CoreContext context, Workers workers, Reconfiguration reconfiguration, DeferredPlacements deferred,
             EventMaster events) {
@@ -50,6 +60,10 @@ final class RecordUpdates {
         this.workers = workers;
         stateLog = new StateChangeLog(context);
         notices = new Notices(context);
+        owned = new ServiceIndex<>(context.changes(), "owned",
+                service -> context.records().find(service).filter(one -> one.record().owner() == context.self()));
+        kept = new ServiceIndex<>(context.changes(), "kept", this::keptEdition);
+        leftAlone = ServiceIndex.where(context.changes(), "left alone", new Evaluation(context)::isLeftAlone);
     }
 
     /** A member writes, perhaps this one; all members hear it at the same place among all messages. */
@@ -116,53 +130,67 @@ final class RecordUpdates {
             workers.entrust(Assignments.alone(context)
                     .places(List.of(record.name()), "it is new in the configuration"));
         }
-        workers.assign(new Assignments(context).dependents(record));
+        workers.assign(new Assignments(context).dependents(record, leftAlone.entries().keySet()));
         deferred.passOverDependents(record.name());
     }
 
     /** This is written down as running here. */
     void wasRemembered(List<VersionedRecord> running) {
         remembered = List.copyOf(running);
+        ownedRevision = -1;
     }
 
     /** Has written down what runs here, if that is something else now. */
     void remember() {
-        var mine = context.records().all().stream().filter(v -> v.record().owner() == context.self()).toList();
         int version = context.configuration().edition();
-        var kept = kept();
-        if (!mine.equals(remembered) || version != rememberedVersion || !kept.equals(rememberedKept)) {
-            remembered = mine;
+        boolean otherOwned = takeOwned();
+        if (takeKept() || otherOwned || version != rememberedVersion) {
             rememberedVersion = version;
-            rememberedKept = kept;
-            context.put(new ServicesEffect.Remember(mine, version, kept));
+            context.put(new ServicesEffect.Remember(remembered, version, rememberedKept));
         }
     }
 
     /** Has written down by what the rest runs; what runs stays written down until it is known to be stopped. */
     void rememberKept() {
-        var kept = kept();
-        if (!kept.equals(rememberedKept)) {
-            rememberedKept = kept;
-            context.put(new ServicesEffect.Remember(remembered, rememberedVersion, kept));
+        if (takeKept()) {
+            context.put(new ServicesEffect.Remember(remembered, rememberedVersion, rememberedKept));
         }
     }
 
-    /** What is being started runs by the configuration in use, whatever was left of it before. */
-    private SortedMap<ServiceName, Integer> kept() {
-        var kept = new TreeMap<ServiceName, Integer>();
-        for (var service : workers.services()) {
-            var record = context.record(service);
-            if (record.owner() != context.self() || !record.is(STARTING)) {
-                workers.of(service).keptConfiguration().ifPresent(by -> kept.put(service, by.edition()));
-            }
+    /** Brings {@link #remembered} up to date; returns whether it has changed. */
+    private boolean takeOwned() {
+        if (ownedRevision == owned.revision()) {
+            return false;
         }
-        return kept;
+        ownedRevision = owned.revision();
+        var before = remembered;
+        remembered = List.copyOf(owned.entries().values());
+        return !remembered.equals(before);
+    }
+
+    /** The same for {@link #rememberedKept}. */
+    private boolean takeKept() {
+        if (keptRevision == kept.revision()) {
+            return false;
+        }
+        keptRevision = kept.revision();
+        var before = rememberedKept;
+        rememberedKept = new TreeMap<>(kept.entries());
+        return !rememberedKept.equals(before);
+    }
+
+    /** What is being started runs by the configuration in use, whatever was left of it before. */
+    private Optional<Integer> keptEdition(ServiceName service) {
+        var record = context.record(service);
+        return workers.find(service).filter(_ -> record.owner() != context.self() || !record.is(STARTING))
+                .flatMap(Worker::keptConfiguration).map(ServiceConfiguration::edition);
     }
 
     /** Starts are locked or unlocked by somebody. */
     void lockStarts(boolean locked) {
         if (context.records().locked() != locked) {
             context.records().lock(locked);
+            context.changes().touchAll();
             context.say(Weight.EVENT, locked ? "Resource groups locked" : "Resource groups unlocked");
             deferred.release();
         }
@@ -172,6 +200,7 @@ final class RecordUpdates {
     void fenced(int node, long through) {
         boolean awaited = context.members().awaitsFencing(node);
         context.members().settled(node, through);
+        context.changes().touchAll();
         if (context.members().isVictim(node)) {
             return;
         }
@@ -185,6 +214,11 @@ final class RecordUpdates {
         }
     }
 
+    private boolean isTakenOver(ServiceName service) {
+        return !context.records().locked() && !context.central()
+                && !new Assignments(context).starts(List.of(service), "").isEmpty();
+    }
+
     /** What a fenced node ran and nobody is to take over is stopped, and one of the members says so. */
     void markDown(int node) {
         boolean first = context.online().stream().findFirst().filter(n -> n == context.self()).isPresent();
@@ -193,9 +227,7 @@ final class RecordUpdates {
         }
         for (var written : context.records().all()) {
             var record = written.record();
-            boolean takenOver = !context.records().locked() && !context.central()
-                    && !new Assignments(context).starts(List.of(record.name()), "").isEmpty();
-            if (Evaluation.wentDown(record, node) && !takenOver) {
+            if (Evaluation.wentDown(record, node) && !isTakenOver(record.name())) {
                 var stopped = Evaluation.stopped(record, context.wallSeconds());
                 context.tell(new GroupMessage.Write(stopped, written.version() + 1, true, false,
                         new Decisions(context).of(record, stopped, ServiceRequest.STOP,

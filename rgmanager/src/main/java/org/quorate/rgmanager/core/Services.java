@@ -2,6 +2,7 @@ package org.quorate.rgmanager.core;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
@@ -114,6 +115,7 @@ public final class Services {
             case ServicesEvent.CheckDue(var service) -> workers.of(service).checkDue();
             case ServicesEvent.LockLate(var service, long number) -> workers.of(service).lockLate(number);
             case ServicesEvent.StartDue(var service) -> workers.of(service).startDue();
+            case ServicesEvent.RetryDue(var service) -> retries.due(service);
             case ServicesEvent.RecoveryDue() -> { /* handled below, as after every event */ }
             case ServicesEvent.FailbackDue(var node) -> deferred.failbackDue(node);
             case ServicesEvent.WatchDue() -> watch();
@@ -125,8 +127,8 @@ public final class Services {
             case ServicesEvent.EventStepDue(long number) -> events.stepDue(number);
             case ServicesEvent.StopLate(long number) -> emergency.late(number);
         }
-        while (context.parts().takeChanged()) {
-            workers.each(Worker::lookAtLock);
+        for (var woken = context.parts().takeWoken(); !woken.isEmpty(); woken = context.parts().takeWoken()) {
+            woken.forEach(service -> workers.find(service).ifPresent(Worker::lookAtLock));
         }
         router.look();
         reconfiguration.look();
@@ -145,6 +147,14 @@ public final class Services {
             records.rememberKept();
         }
         return context.takeEffects();
+    }
+
+    /**
+     * What a look at all services finds to do that {@link #on}, which looks only at the changed ones, has missed: a
+     * line each. Always empty. It is too slow to be an assertion, so tests and the simulator call it between events.
+     */
+    public List<String> overlooked() {
+        return Stream.concat(context.changes().overlooked().stream(), workers.overlooked().stream()).toList();
     }
 
     private void begin(ServicesEvent.Began began) {
@@ -217,7 +227,7 @@ public final class Services {
         context.calls().ended(ended.service());
         workers.of(ended.service()).agentEnded(ended);
         // It may have been what another service's walk waits for.
-        workers.each(Worker::resume);
+        context.calls().takeHeldUp().forEach(service -> workers.of(service).resume());
     }
 
     private void remember() {

@@ -4,6 +4,7 @@ import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.RecoveryNote;
@@ -11,7 +12,9 @@ import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.tracking.Watchlist;
 import org.quorate.rgmanager.core.worker.Assignments;
+import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
 
 /**
@@ -26,11 +29,13 @@ final class StartRetries {
     private final CoreContext context;
     private final Workers workers;
     private final EventMaster events;
+    private final Watchlist changed;
 
     StartRetries(CoreContext context, Workers workers, EventMaster events) {
         this.context = context;
         this.workers = workers;
         this.events = events;
+        changed = context.changes().watch("retries", this::hasWork);
     }
 
     /** The delay after so many rounds in which every start failed. */
@@ -47,9 +52,29 @@ final class StartRetries {
         if (!context.agreed()) {
             return;
         }
-        var waiting = context.records().where(this::isToBeTried);
-        context.retries().keep(waiting.stream().map(one -> one.record().name()).collect(Collectors.toSet()));
-        waiting.forEach(this::look);
+        changed.take().forEach(service ->
+                toBeTried(service).ifPresentOrElse(this::look, () -> context.retries().cancel(service)));
+    }
+
+    /** A service's delay may have passed. */
+    void due(ServiceName service) {
+        context.retries().advance(service, context.now());
+        changed.add(service);
+    }
+
+    private boolean hasWork(ServiceName service) {
+        return toBeTried(service).map(one -> context.retries().due(service, one.version()).isEmpty() || mayStart(one))
+                .orElseGet(() -> context.retries().has(service));
+    }
+
+    private Optional<VersionedRecord> toBeTried(ServiceName service) {
+        return context.records().find(service).filter(this::isToBeTried);
+    }
+
+    private boolean mayStart(VersionedRecord written) {
+        var service = written.record().name();
+        return context.retries().isReached(service) && !written.record().frozen() && !context.locked()
+                && !context.reconfiguring(service) && workers.find(service).map(Worker::isIdle).orElse(true);
     }
 
     private boolean isToBeTried(VersionedRecord written) {
@@ -68,9 +93,7 @@ final class StartRetries {
                         + " s: " + why(written.note()));
             }
         }
-        boolean due = !context.now().isBefore(context.retries().due(service, written.version()).orElseThrow());
-        if (due && !written.record().frozen() && !context.locked() && !context.reconfiguring(service)
-                && workers.of(service).isIdle()) {
+        if (mayStart(written)) {
             // If no member can take it now, nothing is written that would plan the next attempt.
             plan(written, delay(Math.max(rounds, 1)));
             start(service, why(written.note()));
@@ -79,7 +102,8 @@ final class StartRetries {
 
     private void plan(VersionedRecord written, Duration delay) {
         context.retries().plan(written.record().name(), written.version(), context.now().plus(delay));
-        context.wake(delay, new ServicesEvent.RecoveryDue());
+        context.retries().advance(written.record().name(), context.now());
+        context.wake(delay, new ServicesEvent.RetryDue(written.record().name()));
     }
 
     private void start(ServiceName service, String why) {

@@ -4,6 +4,7 @@ import static org.quorate.api.rgmanager.ServiceRequest.INIT;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -51,7 +52,7 @@ final class StartupRecovery {
     /** It becomes known. */
     void begin(ServicesEvent.Began left) {
         known = true;
-        var orphans = left.orphans();
+        var orphans = new LinkedHashSet<>(left.orphans());
         context.parts().found(left.parts());
         new TreeMap<>(left.kept()).forEach((service, by) -> workers.of(service).keepConfiguration(by));
         var adopted = new TreeSet<ServiceName>();
@@ -70,11 +71,12 @@ final class StartupRecovery {
                 .sorted(Comparator.comparingInt(o -> left.kept().getOrDefault(o, context.configuration()).version()))
                 .toList();
         running.forEach(this::holdOrphan);
-        orphans.stream().filter(o -> !running.contains(o)).forEach(this::holdOrphan);
+        var first = new TreeSet<>(running);
+        orphans.stream().filter(o -> !first.contains(o)).forEach(this::holdOrphan);
         left.arrivals().forEach(vm -> expect(vm, orphans.contains(vm)));
         toClean.removeAll(adopted);
         // One that may have run is stopped even so: the walk skips the resources that another service has.
-        var owned = left.remembered().stream().map(written -> written.record().name()).toList();
+        var owned = new TreeSet<>(left.remembered().stream().map(written -> written.record().name()).toList());
         toClean.removeIf(service -> context.parts().isTaken(service, context.configuration())
                 && !owned.contains(service) && !context.parts().hasAny(service));
         if (toClean.isEmpty()) {

@@ -18,6 +18,7 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.tracking.Watchlist;
 import org.quorate.rgmanager.core.tree.ResourceState;
 import org.quorate.rgmanager.core.worker.Workers;
 import org.quorate.time.Moment;
@@ -48,12 +49,18 @@ final class StopFailureFencing {
     private Moment deadline = Moment.START;
     /** The epoch in which the request was last sent; 0 if it has to be sent. */
     private long askedIn;
+    private final Watchlist changed;
+    private final Watchlist staying;
 
     private enum Stage { IDLE, EVACUATING, ASKING }
 
     StopFailureFencing(CoreContext context, Workers workers) {
         this.context = context;
         this.workers = workers;
+        changed = context.changes().watch("failed stops", service -> judged.contains(service) ? !isFailedHere(service)
+                : isFailedHere(service) && !context.reconfiguring(service));
+        staying = context.changes().watch("evacuation",
+                service -> context.record(service).owner() == context.self() && !context.record(service).frozen());
     }
 
     /** Whether this node is about to be fenced: it gives its services away, and its manager must not exit. */
@@ -82,12 +89,10 @@ final class StopFailureFencing {
         if (!context.agreed()) {
             return;
         }
-        var failed = context.records().where(one -> one.record().is(FAILED)
-                && one.record().lastOwner() == context.self()).stream().map(one -> one.record().name()).toList();
-        judged.retainAll(failed);
-        causes.retainAll(failed);
+        var services = changed.take();
+        services.stream().filter(judged::remove).forEach(causes::remove);
         // An update may remove the service, or change its setting.
-        failed.stream().filter(service -> !context.reconfiguring(service) && judged.add(service))
+        services.stream().filter(service -> isFailedHere(service) && judged.add(service))
                 .filter(this::callsForFencing).forEach(this::judge);
         boolean late = !context.now().isBefore(deadline);
         if (stage == Stage.EVACUATING && (late || isEvacuated())) {
@@ -105,6 +110,10 @@ final class StopFailureFencing {
         if (causes.isEmpty()) {
             stage = Stage.IDLE;
         }
+    }
+
+    private boolean isFailedHere(ServiceName service) {
+        return context.record(service).is(FAILED) && context.record(service).lastOwner() == context.self();
     }
 
     /** A failed migration makes a service failed too, and so does a failed stop on a node that did not run it. */
@@ -135,8 +144,7 @@ final class StopFailureFencing {
     }
 
     private boolean isEvacuated() {
-        return workers.busy().isEmpty() && context.records()
-                .where(one -> one.record().owner() == context.self() && !one.record().frozen()).isEmpty();
+        return !staying.hasAny() && workers.busy().isEmpty();
     }
 
     private void ask(ServiceName service) {

@@ -1,5 +1,7 @@
 package org.quorate.rgmanager.core;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +58,12 @@ public final class Node {
 
     void tell(ServicesEvent event) {
         if (manager.isPresent() && !hangs) {
-            for (var effect : manager.get().on(event, time.now())) {
+            var core = manager.get();
+            var effects = world.core.apply(() -> core.on(event, time.now()));
+            if (world.audited) {
+                assertThat(core.overlooked()).as("overlooked after %s", event).isEmpty();
+            }
+            for (var effect : effects) {
                 world.carryOut(this, effect);
             }
         }

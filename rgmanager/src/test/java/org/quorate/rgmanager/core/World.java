@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.quorate.api.rgmanager.RgReply;
@@ -36,6 +37,11 @@ public final class World {
     final List<String> story;
     final List<ServicesEffect.RunTheAgent> calls = new ArrayList<>();
     final Map<Long, RgReply> answers = new LinkedHashMap<>();
+
+    /** Makes each call into a core, so that a test can measure it. */
+    Function<Supplier<List<ServicesEffect>>, List<ServicesEffect>> core = Supplier::get;
+    /** Whether each event is followed by a look at all services, which must find nothing left to do. */
+    boolean audited = true;
 
     double agentFailures;
     double stopFailures;

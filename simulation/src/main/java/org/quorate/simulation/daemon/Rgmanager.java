@@ -159,7 +159,9 @@ public final class Rgmanager {
         if (!process.isAlive()) {
             return;
         }
-        process.each(core.on(event, node.now()), effect -> {
+        var effects = core.on(event, node.now());
+        assert core.overlooked().isEmpty() : node.machine() + " has overlooked " + core.overlooked();
+        process.each(effects, effect -> {
             node.say("rgmanager", effect.line());
             carryOut(effect);
         });

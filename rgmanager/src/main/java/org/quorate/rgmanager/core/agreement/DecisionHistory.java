@@ -63,7 +63,8 @@ public final class DecisionHistory {
 
     /** Only these services are there still. */
     public void keep(Collection<ServiceName> services) {
-        decisions.keySet().retainAll(services);
-        numbers.keySet().retainAll(services);
+        var kept = new TreeSet<>(services);
+        decisions.keySet().retainAll(kept);
+        numbers.keySet().retainAll(kept);
     }
 }

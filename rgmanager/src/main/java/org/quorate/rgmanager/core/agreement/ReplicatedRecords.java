@@ -2,8 +2,10 @@ package org.quorate.rgmanager.core.agreement;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -13,6 +15,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 /** The records of all services. Equal on all members that have heard the same. */
 public final class ReplicatedRecords {
     private final IntToLongFunction startOf;
+    private final Consumer<ServiceName> changed;
     /** The record of each service ever written; a write counts only if it has the next version. */
     private final SortedMap<ServiceName, VersionedRecord> records = new TreeMap<>();
     /** Whether starts are locked in the whole cluster; changes together with {@link #lockings}. */
@@ -24,8 +27,10 @@ public final class ReplicatedRecords {
      * Nothing is written yet.
      *
      * @param startOf which start of a node is a member in the present epoch, 0 for none; the same for all members
+     * @param changed is told of each service whose record is replaced or forgotten
      */
-    public ReplicatedRecords(IntToLongFunction startOf) {
+    public ReplicatedRecords(IntToLongFunction startOf, Consumer<ServiceName> changed) {
+        this.changed = changed;
         this.startOf = startOf;
     }
 
@@ -44,6 +49,11 @@ public final class ReplicatedRecords {
     /** All that was written, by name. */
     public List<VersionedRecord> all() {
         return List.copyOf(records.values());
+    }
+
+    /** What was written of a service, if anything. */
+    public Optional<VersionedRecord> find(ServiceName service) {
+        return Optional.ofNullable(records.get(service));
     }
 
     /** The same, as far as it meets a condition. */
@@ -65,14 +75,16 @@ public final class ReplicatedRecords {
         }
         records.put(record.name(), new VersionedRecord(record, write.version(), startOfOwner(record),
                 note(record.name()).after(record(record.name()), write)));
+        changed.accept(record.name());
         return true;
     }
 
     /** Writes what all members conclude alike at the same point. */
     public void conclude(ServiceName service, UnaryOperator<ServiceRecord> change) {
-        var changed = change.apply(record(service));
-        records.put(service, new VersionedRecord(changed, version(service) + 1, startOfOwner(changed),
-                note(service).in(changed)));
+        var next = change.apply(record(service));
+        records.put(service, new VersionedRecord(next, version(service) + 1, startOfOwner(next),
+                note(service).in(next)));
+        changed.accept(service);
     }
 
     /** The start of the owner's node, as of before when that is no member at present. */
@@ -91,6 +103,7 @@ public final class ReplicatedRecords {
     /** Learns what somebody else has seen. */
     public void merge(VersionedRecord seen) {
         records.merge(seen.record().name(), seen, (a, b) -> VersionedRecord.BY_AGE.compare(a, b) < 0 ? b : a);
+        changed.accept(seen.record().name());
     }
 
     /** Whether starts are locked. */
@@ -123,6 +136,7 @@ public final class ReplicatedRecords {
 
     /** Forgets everything: without quorum nothing is known. */
     public void forget() {
+        records.keySet().forEach(changed);
         records.clear();
         locked = false;
         lockings = 0;

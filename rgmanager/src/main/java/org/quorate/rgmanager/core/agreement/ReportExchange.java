@@ -128,8 +128,12 @@ public final class ReportExchange {
      */
     public SortedMap<ServiceName, Integer> historians() {
         var historians = new TreeMap<ServiceName, Integer>();
+        var known = new TreeMap<ServiceName, SortedMap<Integer, Long>>();
+        reports.forEach((node, report) -> report.decided().forEach(one ->
+                known.computeIfAbsent(one.service(), _ -> new TreeMap<>()).put(node, one.number())));
         numbers().forEach((service, last) -> {
-            var knowing = managers.keySet().stream().filter(m -> number(m, service) == last).toList();
+            var knowing = managers.keySet().stream().filter(m -> last.equals(known.get(service).getOrDefault(m, 0L)))
+                    .toList();
             if (knowing.size() < managers.size()) {
                 historians.put(service, knowing.getFirst());
             }
@@ -142,11 +146,6 @@ public final class ReportExchange {
         var numbers = new TreeMap<ServiceName, Long>();
         reports.values().forEach(r -> r.decided().forEach(d -> numbers.merge(d.service(), d.number(), Math::max)));
         return numbers;
-    }
-
-    private long number(int manager, ServiceName service) {
-        return reports.get(manager).decided().stream().filter(d -> d.service().equals(service))
-                .mapToLong(GroupMessage.Decided::number).findFirst().orElse(0);
     }
 
     /** Nodes that are in maintenance by their own cluster.conf. */
@@ -162,9 +161,10 @@ public final class ReportExchange {
     /** A manager that has just started knows best what runs on its node. */
     private static void believe(int node, Report report, ReplicatedRecords records, long wallSeconds,
             List<Conclusion> lines) {
+        var running = new TreeSet<>(report.running());
         for (var written : records.all()) {
             var record = written.record();
-            if (record.owner() == node && !report.running().contains(record.name())) {
+            if (record.owner() == node && !running.contains(record.name())) {
                 lines.add(new Conclusion(record.name(), "stopped", "it does not run on node " + node
                         + " any more"));
                 records.conclude(record.name(), r -> stopped(r, wallSeconds));

@@ -160,9 +160,9 @@ public final class BuiltInRules {
     /** What depends on the service, and what needs a node for itself that may be free now. */
     private EventStep follow(CentralEvent.Service event, IntFunction<EventStep> then) {
         var name = event.record().name();
-        var dependents = cluster.services().stream()
-                .filter(s -> cluster.policy(s).depend().filter(name::equals).isPresent()).toList();
-        return each(dependents, (s, next) -> depend(s, event, next), _ -> each(cluster.services(), (s, next) ->
+        var dependents = cluster.configuration().dependents(name);
+        var exclusives = cluster.configuration().exclusives();
+        return each(dependents, (s, next) -> depend(s, event, next), _ -> each(exclusives, (s, next) ->
                 wantsRoom(s, name) ? place(s, code -> {
                     if (code < 0) {
                         foundNoRoom.add(s);

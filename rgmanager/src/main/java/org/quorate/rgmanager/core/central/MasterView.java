@@ -23,7 +23,7 @@ public interface MasterView extends ClusterState {
 
     /** Whether there is such a service. */
     default boolean has(ServiceName service) {
-        return services().contains(service);
+        return configuration().has(service);
     }
 
     /** Node id of the member whose manager is to end, or any that takes no part: nothing is to be put there. */

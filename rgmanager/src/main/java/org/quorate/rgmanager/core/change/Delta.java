@@ -1,8 +1,12 @@
 package org.quorate.rgmanager.core.change;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.Resource;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
@@ -55,7 +59,7 @@ public final class Delta {
     }
 
     private static void markResources(ResourceList old, ResourceList now) {
-        List<Resource> partners = new ArrayList<>();
+        Set<Resource> partners = new LinkedHashSet<>();
         for (Resource before : old.all()) {
             Optional<Resource> after = now.refer(before.type(), before.name());
             after.ifPresent(partners::add);
@@ -80,11 +84,13 @@ public final class Delta {
 
     /** The order of siblings plays no part. */
     private void markTrees(List<TreeNode> old, List<TreeNode> now) {
-        List<TreeNode> found = new ArrayList<>();
+        Set<TreeNode> found = new LinkedHashSet<>();
+        var candidates = now.stream().collect(Collectors.groupingBy(Delta::fixedName, TreeMap::new,
+                Collectors.toList()));
         for (TreeNode before : old) {
             boolean stays = false;
             if (!before.resource().isMarked(Mark.NEEDSTOP)) {
-                for (TreeNode after : now) {
+                for (TreeNode after : candidates.getOrDefault(fixedName(before), List.of())) {
                     stays |= meet(before, after, found);
                 }
             }
@@ -95,8 +101,15 @@ public final class Delta {
         now.stream().filter(after -> !found.contains(after)).forEach(after -> after.mark(Mark.NEEDSTART));
     }
 
+    /** The same for all nodes that can {@link #meet}: the type, and the name unless that can be reconfigured. */
+    private static String fixedName(TreeNode node) {
+        Resource resource = node.resource();
+        var first = resource.attributes().getFirst().rule();
+        return first.primary() && !first.reconfig() ? resource.fullName() : resource.type();
+    }
+
     /** Whether the two are uses of what is common to both configurations. */
-    private boolean meet(TreeNode before, TreeNode after, List<TreeNode> found) {
+    private boolean meet(TreeNode before, TreeNode after, Set<TreeNode> found) {
         Comparison comparison = Comparison.of(before.resource(), after.resource());
         boolean fresh = after.resource().isMarked(Mark.NEEDSTART) && !after.resource().isMarked(Mark.RECONFIG);
         if (fresh || comparison == Comparison.OTHER_TYPE || comparison == Comparison.DIFFERENT) {

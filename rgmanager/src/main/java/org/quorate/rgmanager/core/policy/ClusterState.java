@@ -36,6 +36,16 @@ public interface ClusterState {
         return record(service);
     }
 
+    /** How many services run or start on a member, by their records. */
+    default long writtenLoad(int node) {
+        return services().stream().filter(service -> MemberChoice.runner(record(service)) == node).count();
+    }
+
+    /** The same by {@link #expected}. */
+    default long expectedLoad(int node) {
+        return services().stream().filter(service -> MemberChoice.runner(expected(service)) == node).count();
+    }
+
     /** What cluster.conf says. */
     ServiceConfiguration configuration();
 

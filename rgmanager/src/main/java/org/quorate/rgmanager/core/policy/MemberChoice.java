@@ -6,6 +6,7 @@ import static org.quorate.api.rgmanager.ServiceState.STARTING;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntToLongFunction;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -17,20 +18,22 @@ import org.quorate.rgmanager.core.domain.Score;
 public final class MemberChoice {
     private final ClusterState cluster;
     private final Function<ServiceName, ServiceRecord> records;
+    private final IntToLongFunction loads;
 
     /** Chooses by what these surroundings say, and by what this member has asked to be written. */
     public MemberChoice(ClusterState cluster) {
-        this(cluster, cluster::expected);
+        this(cluster, cluster::expected, cluster::expectedLoad);
     }
 
-    private MemberChoice(ClusterState cluster, Function<ServiceName, ServiceRecord> records) {
+    private MemberChoice(ClusterState cluster, Function<ServiceName, ServiceRecord> records, IntToLongFunction loads) {
         this.cluster = cluster;
         this.records = records;
+        this.loads = loads;
     }
 
     /** Chooses by what is written alone: all members choose the same. */
     public static MemberChoice ofAll(ClusterState cluster) {
-        return new MemberChoice(cluster, cluster::record);
+        return new MemberChoice(cluster, cluster::record, cluster::writtenLoad);
     }
 
     /**
@@ -53,11 +56,14 @@ public final class MemberChoice {
 
     /** What a member runs that leaves no room for a service; empty if there is room. */
     public Optional<String> againstRoom(ServiceName service, int node) {
-        var exclusive = runBy(node).filter(s -> !s.equals(service) && cluster.policy(s).exclusive()).findFirst();
+        var exclusive = exclusivesOn(node).filter(s -> !s.equals(service)).findFirst();
         if (exclusive.isPresent()) {
             return Optional.of(exclusive.get() + ", which is exclusive, runs on " + cluster.nameOf(node));
         }
-        return runBy(node).filter(s -> !s.equals(service) && cluster.policy(service).exclusive()).findFirst()
+        if (!cluster.policy(service).exclusive()) {
+            return Optional.empty();
+        }
+        return cluster.services().stream().filter(s -> !s.equals(service) && runsOn(s, node)).findFirst()
                 .map(s -> service + " is exclusive, and " + s + " runs on " + cluster.nameOf(node));
     }
 
@@ -72,19 +78,25 @@ public final class MemberChoice {
     }
 
     private boolean runsExclusive(int node) {
-        return runBy(node).anyMatch(service -> cluster.policy(service).exclusive());
+        return exclusivesOn(node).findAny().isPresent();
     }
 
-    private Stream<ServiceName> runBy(int node) {
-        return cluster.services().stream().filter(s -> {
-            var record = records.apply(s);
-            return record.owner() == node && record.is(STARTED, STARTING);
-        });
+    private Stream<ServiceName> exclusivesOn(int node) {
+        return cluster.configuration().exclusives().stream().filter(service -> runsOn(service, node));
+    }
+
+    private boolean runsOn(ServiceName service, int node) {
+        return node != 0 && runner(records.apply(service)) == node;
+    }
+
+    /** The node id of the member that a service counts for; 0 unless it runs or starts. */
+    public static int runner(ServiceRecord record) {
+        return record.is(STARTED, STARTING) ? record.owner() : 0;
     }
 
     /** How many services a member runs. */
     public long load(int node) {
-        return runBy(node).count();
+        return loads.applyAsLong(node);
     }
 
     /** Whether what a service depends on runs. */

@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core.policy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
@@ -49,6 +51,14 @@ public final class ServiceConfiguration {
     private final Map<ServiceName, SortedSet<Part>> parts = new LinkedHashMap<>();
     /** By the path of a tree's node: what that is, without what is below it. */
     private final Map<String, SortedSet<Part>> partsOfNodes = new LinkedHashMap<>();
+    /** The position of each service in {@link #services}; fixed after construction. */
+    private final Map<ServiceName, Integer> positions = new LinkedHashMap<>();
+    /** By service, those that depend on it, in document order; fixed after construction. */
+    private final Map<ServiceName, List<ServiceName>> dependents = new LinkedHashMap<>();
+    /** How many services have each part; fixed after construction. */
+    private final Map<Part, Integer> partUsers = new LinkedHashMap<>();
+    private final List<ServiceName> services;
+    private final List<ServiceName> exclusives;
     private final CheckSlots slots;
     private final EventTriggers triggers;
     private final Recipients recipients;
@@ -61,6 +71,9 @@ public final class ServiceConfiguration {
         domains = FailoverDomains.read(cluster);
         cluster.nodes().forEach(node -> nodes.put(node.id(), node.name()));
         resources.tree().roots().forEach(this::addRoot);
+        services = List.copyOf(roots.keySet());
+        services.forEach(this::index);
+        exclusives = services.stream().filter(service -> policy(service).exclusive()).toList();
         triggers = EventTriggers.read(cluster);
         recipients = Recipients.read(cluster);
         var limit = cluster.rm().statusChildMax();
@@ -74,6 +87,12 @@ public final class ServiceConfiguration {
         var all = new TreeSet<Part>();
         addParts(root, all);
         parts.put(name, Collections.unmodifiableSortedSet(all));
+    }
+
+    private void index(ServiceName service) {
+        positions.put(service, positions.size());
+        policy(service).depend().ifPresent(on -> dependents.computeIfAbsent(on, _ -> new ArrayList<>()).add(service));
+        parts(service).forEach(part -> partUsers.merge(part, 1, Integer::sum));
     }
 
     private void addParts(TreeNode node, SortedSet<Part> all) {
@@ -140,7 +159,22 @@ public final class ServiceConfiguration {
 
     /** All services in the order of the tree. */
     public List<ServiceName> services() {
-        return List.copyOf(roots.keySet());
+        return services;
+    }
+
+    /** Those of these services that it has, each once, in the order of the tree. */
+    public List<ServiceName> inOrder(Stream<ServiceName> some) {
+        return some.filter(this::has).distinct().sorted(Comparator.comparing(positions::get)).toList();
+    }
+
+    /** The services that depend on this one, in the order of the tree. */
+    public List<ServiceName> dependents(ServiceName service) {
+        return Collections.unmodifiableList(dependents.getOrDefault(service, List.of()));
+    }
+
+    /** The services that want a member for themselves, in the order of the tree. */
+    public List<ServiceName> exclusives() {
+        return exclusives;
     }
 
     /** Whether there is such a service. */
@@ -179,7 +213,7 @@ public final class ServiceConfiguration {
 
     /** Whether several services have a part, so that it may run on as many nodes: it was written so. */
     public boolean isShared(Part part) {
-        return parts.values().stream().filter(all -> all.contains(part)).count() > 1;
+        return partUsers.getOrDefault(part, 0) > 1;
     }
 
     /** What is said of a service as a whole. */

@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core.rule;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.config.xml.Element;
 
 /**
@@ -35,10 +36,20 @@ public record ConfigPath(String path, List<Element> elements) {
                 elements.stream().flatMap(e -> e.children(name).skip(position - 1L).limit(1)).toList());
     }
 
+    /** {@link #child} for every position that has one. */
+    public List<ConfigPath> eachChild(String name) {
+        var named = elements.stream().map(e -> e.all(name)).toList();
+        return IntStream.rangeClosed(1, named.stream().mapToInt(List::size).max().orElse(0))
+                .mapToObj(n -> new ConfigPath(path + "/" + name + "[" + n + "]", at(named.stream(), n))).toList();
+    }
+
+    private static List<Element> at(Stream<List<Element>> siblings, int position) {
+        return siblings.filter(all -> position <= all.size()).map(all -> all.get(position - 1)).toList();
+    }
+
     /** The children of a name from the first position on, up to the one that lacks an attribute. */
     public List<ConfigPath> childrenUpTo(String name, String attribute) {
-        return IntStream.iterate(1, n -> n + 1).mapToObj(n -> child(name, n))
-                .takeWhile(child -> child.attribute(attribute).isPresent()).toList();
+        return eachChild(name).stream().takeWhile(child -> child.attribute(attribute).isPresent()).toList();
     }
 
     /** Those of the elements that have an attribute of this value. */
@@ -50,7 +61,7 @@ public record ConfigPath(String path, List<Element> elements) {
     /** The child at a position, counted from 1, whatever its name. */
     public ConfigPath anyChild(int position) {
         return new ConfigPath(path + "/child::*[" + position + "]",
-                elements.stream().flatMap(e -> e.children().stream().skip(position - 1L).limit(1)).toList());
+                at(elements.stream().map(Element::children), position));
     }
 
     /** Whether anything is there. */

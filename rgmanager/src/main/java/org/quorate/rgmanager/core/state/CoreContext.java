@@ -20,9 +20,12 @@ import org.quorate.rgmanager.core.agreement.ManagerMembers;
 import org.quorate.rgmanager.core.agreement.ReplicatedRecords;
 import org.quorate.rgmanager.core.central.MasterView;
 import org.quorate.rgmanager.core.part.Part;
+import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.tracking.NodeLoads;
+import org.quorate.rgmanager.core.tracking.ServiceChanges;
 import org.quorate.time.Moment;
 
 /** The state that all parts of the core share, and the effects of the current event. */
@@ -33,6 +36,9 @@ public final class CoreContext implements MasterView {
     private final ManagerMembers members;
     /** By part the services that have had it; for explanations, and nothing else. */
     private final SortedMap<Part, SortedSet<ServiceName>> formerUsers = new TreeMap<>();
+    private final ServiceChanges changes = new ServiceChanges();
+    private final NodeLoads writtenLoads = new NodeLoads(changes, "written load", s -> runner(record(s)));
+    private final NodeLoads expectedLoads = new NodeLoads(changes, "expected load", s -> runner(expected(s)));
     private final UnstableNodes unstable = new UnstableNodes();
     private final PartLocks parts = new PartLocks(this);
     private final RunningAgents calls = new RunningAgents(this);
@@ -62,8 +68,32 @@ public final class CoreContext implements MasterView {
         this.began = began;
         this.beganWallSeconds = beganWallSeconds;
         members = new ManagerMembers(self);
-        records = new ReplicatedRecords(members::startOf);
+        records = new ReplicatedRecords(members::startOf, this::recordChanged);
         now = began;
+        configuration.services().forEach(changes::touch);
+    }
+
+    private void recordChanged(ServiceName service) {
+        changes.touch(service);
+        configuration.dependents(service).forEach(changes::touch);
+    }
+
+    private int runner(ServiceRecord record) {
+        return configuration.has(record.name()) ? MemberChoice.runner(record) : 0;
+    }
+
+    public ServiceChanges changes() {
+        return changes;
+    }
+
+    @Override
+    public long writtenLoad(int node) {
+        return writtenLoads.of(node);
+    }
+
+    @Override
+    public long expectedLoad(int node) {
+        return expectedLoads.of(node);
     }
 
     /** An event is in hand since now. */
@@ -111,6 +141,8 @@ public final class CoreContext implements MasterView {
                     formerUsers.computeIfAbsent(part, _ -> new TreeSet<>()).add(service));
         }
         configuration = next;
+        changes.touchAll();
+        next.services().forEach(changes::touch);
         parts.configured();
     }
 
@@ -152,6 +184,7 @@ public final class CoreContext implements MasterView {
 
     public void agreed(boolean is) {
         agreed = is;
+        changes.touchAll();
     }
 
     /** Whether any service waits for a change of configuration. */
@@ -166,7 +199,9 @@ public final class CoreContext implements MasterView {
 
     /** From now on exactly these services wait for a change of configuration. */
     public void hold(Collection<ServiceName> services) {
+        held.forEach(changes::touch);
         held = new TreeSet<>(services);
+        held.forEach(changes::touch);
     }
 
     /** This member's manager is to end: it starts nothing any more. */

@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.core.state;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,8 +27,12 @@ public final class PartLocks {
     private final SortedMap<Part, Entry> entries = new TreeMap<>();
     /** Number of the last asking: an answer to an earlier one of the same lock is not for the present one. */
     private long numbers;
-    /** Whether a lock came or went since the last {@link #takeChanged}: somebody here may have waited for that. */
-    private boolean changed;
+    /** By service, the parts that it uses or waits for, and maybe some whose request was refused. */
+    private final SortedMap<ServiceName, SortedSet<Part>> claims = new TreeMap<>();
+    /** Services that waited for a lock that has come or gone since the last {@link #takeWoken}. */
+    private final SortedSet<ServiceName> woken = new TreeSet<>();
+    /** Services whose request was refused; they are woken when any lock comes or goes. */
+    private final SortedSet<ServiceName> refused = new TreeSet<>();
 
     /** One lock. */
     private static final class Entry {
@@ -77,6 +82,7 @@ public final class PartLocks {
      * comes first: of the others, some only waited for what that has.
      */
     public void adopt(ServiceName service, ServiceConfiguration by) {
+        claimsOf(service).addAll(by.parts(service));
         by.parts(service).stream().map(entries::get).filter(entry -> entry != null && entry.held)
                 .filter(entry -> entry.shared || entry.users.isEmpty()).forEach(entry -> entry.users.add(service));
     }
@@ -87,6 +93,7 @@ public final class PartLocks {
      * @param unknown those of which nobody knows what they are made of: they have what nobody else has
      */
     public void finishAdoption(Collection<ServiceName> unknown) {
+        unknown.forEach(service -> claimsOf(service).addAll(entries.keySet()));
         entries.values().stream().filter(entry -> entry.found).forEach(entry -> {
             entry.found = false;
             if (entry.users.isEmpty()) {
@@ -94,7 +101,17 @@ public final class PartLocks {
                 entry.users.addAll(unknown);
             }
         });
-        tidy("no service here uses it");
+        tidy(List.copyOf(entries.keySet()), "no service here uses it");
+    }
+
+    private SortedSet<Part> claimsOf(ServiceName service) {
+        return claims.computeIfAbsent(service, _ -> new TreeSet<>());
+    }
+
+    /** The parts with an entry that may name this service. */
+    private List<Part> claimed(ServiceName service) {
+        return claims.getOrDefault(service, Collections.emptySortedSet()).stream().filter(entries::containsKey)
+                .toList();
     }
 
     /**
@@ -113,6 +130,7 @@ public final class PartLocks {
     }
 
     private boolean take(ServiceName service, Part part, boolean shared) {
+        claimsOf(service).add(part);
         var entry = entries.get(part);
         if (entry == null) {
             var asked = new Entry(++numbers, shared);
@@ -161,7 +179,8 @@ public final class PartLocks {
                 share(part, entry);
             }
         });
-        changed = true;
+        woken.addAll(claims.keySet());
+        woken.addAll(context.configuration().services());
     }
 
     /**
@@ -171,35 +190,44 @@ public final class PartLocks {
      */
     public void reduce(ServiceName service, Collection<Part> inUse) {
         var parts = context.configuration().parts(service);
-        entries.forEach((part, entry) -> {
-            if (parts.contains(part)) {
-                return;
-            }
-            entry.waiting.remove(service);
+        var lost = claimed(service).stream().filter(part -> !parts.contains(part)).toList();
+        for (var part : lost) {
+            var entry = entries.get(part);
             if (entry.users.contains(service) && inUse.contains(part)) {
                 entry.stuck.add(service);
             }
-            if (!entry.stuck.contains(service)) {
-                changed |= entry.users.remove(service);
-            }
-        });
-        tidy(service + " no longer uses it");
+        }
+        giveUp(service, lost, service + " no longer uses it");
     }
 
     /** Nothing of a service runs here. */
     public void release(ServiceName service) {
-        entries.values().forEach(entry -> {
-            entry.waiting.remove(service);
-            if (!entry.stuck.contains(service)) {
-                // Another service of this node may wait for it.
-                changed |= entry.users.remove(service);
-            }
-        });
-        tidy(service + " does not run here");
+        giveUp(service, claimed(service), service + " does not run here");
     }
 
-    private void tidy(String why) {
-        for (var part : List.copyOf(entries.keySet())) {
+    private void giveUp(ServiceName service, List<Part> parts, String why) {
+        for (var part : parts) {
+            var entry = entries.get(part);
+            entry.waiting.remove(service);
+            if (!entry.stuck.contains(service)) {
+                claimsOf(service).remove(part);
+                if (entry.users.remove(service)) {
+                    wake(entry);
+                }
+            }
+        }
+        claims.remove(service, Collections.emptySortedSet());
+        tidy(parts, why);
+    }
+
+    private void wake(Entry entry) {
+        woken.addAll(entry.waiting);
+        woken.addAll(refused);
+        refused.clear();
+    }
+
+    private void tidy(List<Part> parts, String why) {
+        for (var part : parts) {
             var entry = entries.get(part);
             if (entry.users.isEmpty() && entry.waiting.isEmpty() && !entry.found) {
                 drop(part, why);
@@ -208,8 +236,7 @@ public final class PartLocks {
     }
 
     private void drop(Part part, String why) {
-        entries.remove(part);
-        changed = true;
+        wake(entries.remove(part));
         context.put(new ServicesEffect.DropPart(part, why));
     }
 
@@ -217,14 +244,15 @@ public final class PartLocks {
     public void granted(Part part, long number) {
         asked(part, number).ifPresent(entry -> {
             entry.held = true;
-            changed = true;
+            wake(entry);
         });
     }
 
     /** The lock of a part is not to be had; it is asked for again when somebody looks the next time. */
     public void refused(Part part, long number, String why) {
-        asked(part, number).ifPresent(_ -> {
+        asked(part, number).ifPresent(entry -> {
             entries.remove(part);
+            refused.addAll(entry.waiting);
             context.say(Weight.WARNING, "cannot acquire the lock of " + part + ": " + why);
         });
     }
@@ -233,11 +261,17 @@ public final class PartLocks {
         return Optional.ofNullable(entries.get(part)).filter(entry -> !entry.held && entry.number == number);
     }
 
-    /** Whether a lock came or went since this was last asked. */
-    public boolean takeChanged() {
-        boolean was = changed;
-        changed = false;
-        return was;
+    /** The services that may go on, because a lock came or went since this was last asked. */
+    public List<ServiceName> takeWoken() {
+        var taken = List.copyOf(woken);
+        woken.clear();
+        return taken;
+    }
+
+    /** Whether a service waits for a lock that this node holds and nobody uses. */
+    public boolean awaitsUnused(ServiceName service) {
+        return entries.values().stream()
+                .anyMatch(entry -> entry.held && entry.users.isEmpty() && entry.waiting.contains(service));
     }
 
     /** Whether a service has all these. */
@@ -252,13 +286,12 @@ public final class PartLocks {
 
     /** Whether a service has the lock of any resource. */
     public boolean hasAny(ServiceName service) {
-        return entries.values().stream().anyMatch(entry -> entry.users.contains(service));
+        return claimed(service).stream().anyMatch(part -> entries.get(part).users.contains(service));
     }
 
     /** What a service waits for. */
     public Optional<Part> awaited(ServiceName service) {
-        return entries.entrySet().stream().filter(one -> one.getValue().waiting.contains(service))
-                .map(SortedMap.Entry::getKey).findFirst();
+        return claimed(service).stream().filter(part -> entries.get(part).waiting.contains(service)).findFirst();
     }
 
     /** Whether another service of this node has something that this one has by a configuration. */

@@ -1,10 +1,11 @@
 package org.quorate.rgmanager.core.state;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -35,7 +36,7 @@ public final class PeerCalls {
     /** The latest replies, at most {@link #REMEMBERED}, so that a repeated call is not executed twice. */
     private final Map<Key, GroupMessage.Reply> answered = new LinkedHashMap<>();
     /** Incoming calls being executed; none is in {@link #answered}. */
-    private final List<Key> inHand = new ArrayList<>();
+    private final Set<Key> inHand = new LinkedHashSet<>();
     /** The id of the latest call; only grows. */
     private long last;
 
@@ -132,11 +133,7 @@ public final class PeerCalls {
             context.tell(before);
             return false;
         }
-        if (inHand.contains(key)) {
-            return false;
-        }
-        inHand.add(key);
-        return true;
+        return inHand.add(key);
     }
 
     /** Whether the manager that asked still takes part. */

@@ -1,6 +1,5 @@
 package org.quorate.rgmanager.core.state;
 
-import java.util.Collection;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,7 +12,7 @@ public final class RetrySchedule {
     private final SortedMap<ServiceName, Attempt> attempts = new TreeMap<>();
 
     /** An attempt that is planned for the record with this version; any write makes it void. */
-    private record Attempt(long version, Moment due) {}
+    private record Attempt(long version, Moment due, boolean reached) {}
 
     /** When a service is tried again, if that was planned for this version of its record. */
     public Optional<Moment> due(ServiceName service, long version) {
@@ -21,11 +20,23 @@ public final class RetrySchedule {
     }
 
     public void plan(ServiceName service, long version, Moment due) {
-        attempts.put(service, new Attempt(version, due));
+        attempts.put(service, new Attempt(version, due, false));
     }
 
-    /** Only these services still wait for an attempt. */
-    public void keep(Collection<ServiceName> services) {
-        attempts.keySet().retainAll(services);
+    /** Marks a service's attempt as reached, if its moment has come. */
+    public void advance(ServiceName service, Moment now) {
+        attempts.computeIfPresent(service, (_, one) -> new Attempt(one.version(), one.due(), !now.isBefore(one.due())));
+    }
+
+    public boolean isReached(ServiceName service) {
+        return has(service) && attempts.get(service).reached();
+    }
+
+    public boolean has(ServiceName service) {
+        return attempts.containsKey(service);
+    }
+
+    public void cancel(ServiceName service) {
+        attempts.remove(service);
     }
 }

@@ -1,9 +1,12 @@
 package org.quorate.rgmanager.core.state;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
@@ -20,6 +23,9 @@ public final class RunningAgents {
     /** By service, the call whose AgentEnded has not arrived. */
     private final SortedMap<ServiceName, Call> running = new TreeMap<>();
 
+    /** Services whose walk waits for a resource that another walk operates, and maybe some that no longer do. */
+    private final SortedSet<ServiceName> heldUp = new TreeSet<>();
+
     private record Call(RunAgent agent, Moment since, Duration reportAt) {}
 
     RunningAgents(CoreContext context) {
@@ -34,6 +40,22 @@ public final class RunningAgents {
 
     public void ended(ServiceName service) {
         running.remove(service);
+    }
+
+    /** A service's walk cannot go on before another agent has ended. */
+    public void holdUp(ServiceName service) {
+        heldUp.add(service);
+    }
+
+    public boolean isHeldUp(ServiceName service) {
+        return heldUp.contains(service);
+    }
+
+    /** The services whose walks are to be resumed, now that an agent has ended. */
+    public List<ServiceName> takeHeldUp() {
+        var taken = List.copyOf(heldUp);
+        heldUp.clear();
+        return taken;
     }
 
     /** The call that a service has been waiting for noticeably long, in words. */

@@ -123,6 +123,9 @@ public sealed interface ServicesEvent {
     /** A start was put off since its VM may have been sent to a member that cannot be asked. */
     record StartDue(ServiceName service) implements ServicesEvent {}
 
+    /** The delay before another attempt to start a service has passed. */
+    record RetryDue(ServiceName service) implements ServicesEvent {}
+
     /** A delay in the recovery of some service has passed; whoever waits for it knows by the time. */
     record RecoveryDue() implements ServicesEvent {}
 

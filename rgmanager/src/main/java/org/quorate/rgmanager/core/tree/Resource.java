@@ -115,7 +115,7 @@ public final class Resource {
                         + rootOf(uses.getFirst()).resource().fullName() + " refers to it already; define another one"));
     }
 
-    private static TreeNode rootOf(TreeNode node) {
+    static TreeNode rootOf(TreeNode node) {
         return node.parent().map(Resource::rootOf).orElse(node);
     }
 

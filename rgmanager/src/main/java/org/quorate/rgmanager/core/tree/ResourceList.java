@@ -3,12 +3,13 @@ package org.quorate.rgmanager.core.tree;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.quorate.agents.OcfName;
 import org.quorate.rgmanager.core.rule.AgentApi;
 import org.quorate.rgmanager.core.rule.ConfigPath;
@@ -21,6 +22,10 @@ public final class ResourceList {
     private final List<Resource> resources = new ArrayList<>();
     /** Which resource has a value, by type, attribute and value that is not inherited: no later one may have it too. */
     private final SortedMap<String, Integer> taken = new TreeMap<>();
+    /** By the value of their primary attribute, in the order of {@link #resources}. */
+    private final Map<String, List<Resource>> byPrimary = new LinkedHashMap<>();
+    /** The same by the values of attributes that are both unique and required. */
+    private final Map<String, List<Resource>> byUnique = new LinkedHashMap<>();
 
     /** In the order in which they were stored. */
     public List<Resource> all() {
@@ -34,10 +39,12 @@ public final class ResourceList {
     }
 
     private void read(ResourceRules rules, String type, ConfigPath block, List<Diagnostic> messages) {
-        Optional<Resource> entry = entry(rules, block.child(type, 1), messages);
-        for (int n = 2; entry.isPresent(); n++) {
+        for (ConfigPath place : block.eachChild(type)) {
+            Optional<Resource> entry = entry(rules, place, messages);
+            if (entry.isEmpty()) {
+                return;
+            }
             store(entry.get(), messages);
-            entry = entry(rules, block.child(type, n), messages);
         }
     }
 
@@ -69,6 +76,8 @@ public final class ResourceList {
                 .ifPresent(values -> refuse(resource, values, messages));
         int position = resources.size();
         resources.add(resource);
+        index(byPrimary, resource, a -> a.rule().primary());
+        index(byUnique, resource, a -> a.rule().unique() && a.rule().required());
         resource.attributes().stream().filter(a -> !a.inherited())
                 .forEach(a -> taken.putIfAbsent(key(resource, a), position));
         together.forEach(values -> taken.putIfAbsent(key(resource, values), position));
@@ -101,17 +110,20 @@ public final class ResourceList {
 
     /** The resource of a type whose primary attribute has this value. */
     public Optional<Resource> find(String type, String name) {
-        return ofType(type).filter(r -> r.attributes().stream()
-                .anyMatch(a -> a.rule().primary() && a.value().equals(name))).findFirst();
+        return first(byPrimary, type, name);
     }
 
     /** What {@code ref} means: a primary value, else that of any attribute which is both unique and required. */
     public Optional<Resource> refer(String type, String text) {
-        return find(type, text).or(() -> ofType(type).filter(r -> r.attributes().stream()
-                .anyMatch(a -> a.rule().unique() && a.rule().required() && a.value().equals(text))).findFirst());
+        return find(type, text).or(() -> first(byUnique, type, text));
     }
 
-    private Stream<Resource> ofType(String type) {
-        return resources.stream().filter(r -> r.type().equalsIgnoreCase(type));
+    private static void index(Map<String, List<Resource>> index, Resource resource, Predicate<ResourceAttribute> by) {
+        resource.attributes().stream().filter(by)
+                .forEach(a -> index.computeIfAbsent(a.value(), _ -> new ArrayList<>()).add(resource));
+    }
+
+    private static Optional<Resource> first(Map<String, List<Resource>> index, String type, String value) {
+        return index.getOrDefault(value, List.of()).stream().filter(r -> r.type().equalsIgnoreCase(type)).findFirst();
     }
 }

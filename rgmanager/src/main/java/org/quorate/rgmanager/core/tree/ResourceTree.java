@@ -2,13 +2,17 @@ package org.quorate.rgmanager.core.tree;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The uses of resources: each root is a service, and what is below a node needs it. */
 public final class ResourceTree {
     /** The services in document order; fixed once the tree is built. */
     private final List<TreeNode> roots = new ArrayList<>();
+    /** The first root of each type and name; fixed once the tree is built. */
+    private final Map<String, TreeNode> byName = new LinkedHashMap<>();
 
     /** In document order. */
     public List<TreeNode> roots() {
@@ -17,12 +21,17 @@ public final class ResourceTree {
 
     void add(TreeNode root) {
         roots.add(root);
+        byName.putIfAbsent(root.resource().fullName(), root);
+    }
+
+    /** The roots at or below which a resource is used, in document order. */
+    public List<TreeNode> rootsUsing(Resource resource) {
+        return resource.uses().stream().map(Resource::rootOf).distinct().toList();
     }
 
     /** The root of a type and name. */
     public Optional<TreeNode> root(String type, String name) {
-        return roots.stream()
-                .filter(r -> r.resource().type().equals(type) && r.resource().name().equals(name)).findFirst();
+        return Optional.ofNullable(byName.get(type + ":" + name));
     }
 
     /**

@@ -38,7 +38,7 @@ public final class TreeWalk {
                 onTheWay.add(above.get());
             }
         }
-        open.push(new Siblings(ChildOrder.of(tree.roots(), operation), operation, false,
+        open.push(new Siblings(ChildOrder.of(tree.rootsUsing(resource), operation), operation, false,
                 (result, _) -> new VisitStep.Done(result)));
         next = this::visitNext;
     }

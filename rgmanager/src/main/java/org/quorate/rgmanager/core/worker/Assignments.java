@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
@@ -109,8 +111,8 @@ public final class Assignments {
             SortedMap<ServiceName, Integer> historians) {
         var assigned = starts(services, why);
         int first = context.online().stream().findFirst().orElse(0);
-        services.stream().filter(s -> isWanting(context.record(s)))
-                .filter(s -> assigned.stream().noneMatch(a -> a.service().equals(s)))
+        var placed = new TreeSet<>(assigned.stream().map(Assignment::service).toList());
+        services.stream().filter(s -> isWanting(context.record(s)) && !placed.contains(s))
                 .filter(s -> historians.getOrDefault(s, first) == context.self())
                 .forEach(s -> new Decisions(context).tellOnce(s, "not started", whyNowhere(s, why)));
         return assigned;
@@ -147,8 +149,9 @@ public final class Assignments {
 
     private boolean hasRoom(ServiceName service, int member) {
         var others = plannedFor(member);
-        return others.isEmpty() || !context.policy(service).exclusive()
-                && others.stream().noneMatch(other -> context.policy(other).exclusive());
+        // An exclusive service is planned only as the first, and then stays the only one.
+        return others.isEmpty()
+                || !context.policy(service).exclusive() && !context.policy(others.getFirst()).exclusive();
     }
 
     private List<ServiceName> plannedFor(int member) {
@@ -202,11 +205,16 @@ public final class Assignments {
         return best;
     }
 
-    /** What follows for services that depend on one that came or went. */
-    public List<Assignment> dependents(ServiceRecord other) {
+    /**
+     * What follows for services that depend on one that came or went.
+     *
+     * @param leftAlone all that run here without their dependency, whichever that is
+     */
+    public List<Assignment> dependents(ServiceRecord other, Collection<ServiceName> leftAlone) {
+        var concerned = Stream.concat(context.configuration().dependents(other.name()).stream(), leftAlone.stream());
         var following = new ArrayList<ServiceName>();
         var assigned = new ArrayList<Assignment>();
-        for (var service : context.services()) {
+        for (var service : context.configuration().inOrder(concerned)) {
             switch (evaluation.onService(service, other)) {
                 case Verdict.Queue(var request, int target) when request == ServiceRequest.STOP ->
                         assigned.add(new Assignment(service, request, context.self(), target,

@@ -81,9 +81,12 @@ final class RunPermission {
      * nothing that it owned. What it is made of is asked for as soon as nothing else is in the way.
      */
     boolean mayOwn() {
+        return mayTakeParts() && takeParts();
+    }
+
+    boolean mayTakeParts() {
         return lock.isHeld() && !context.reconfiguring(service) && context.quorate()
-                && context.presence(context.record(service).owner()) != Presence.VICTIM && !mayBeWithAVictim()
-                && takeParts();
+                && context.presence(context.record(service).owner()) != Presence.VICTIM && !mayBeWithAVictim();
     }
 
     /**

@@ -86,6 +86,7 @@ final class StepRunner {
 
     void waitFor(WaitCondition next) {
         waiting = next;
+        context.changes().touch(service);
     }
 
     boolean isFree() {
@@ -110,14 +111,21 @@ final class StepRunner {
      */
     void keepConfiguration() {
         configuration().flatMap(c -> c.root(service)).ifPresent(TreeNode::unmark);
-        kept = true;
+        keep(true);
     }
 
     /** What runs was started by this configuration, before this manager. */
     void keepConfiguration(ServiceConfiguration by) {
         lastKnown = Optional.of(by);
         by.root(service).ifPresent(by.resources().tree()::adopt);
-        kept = true;
+        keep(true);
+    }
+
+    private void keep(boolean is) {
+        if (is || kept) {
+            context.changes().touch(service);
+        }
+        kept = is;
     }
 
     /** What it is operated by, if that is another configuration than the one in use. */
@@ -127,7 +135,7 @@ final class StepRunner {
 
     /** Nothing runs: what is started next is started by the configuration in use. */
     void stopped() {
-        kept = false;
+        keep(false);
         context.configuration().root(service).ifPresent(context.configuration().resources().tree()::release);
     }
 
@@ -162,7 +170,7 @@ final class StepRunner {
     private Optional<RequestStep> take(RequestStep step) {
         return switch (step) {
             case Answer answer -> {
-                waiting = new WaitCondition.BetweenJobs();
+                waitFor(new WaitCondition.BetweenJobs());
                 answered.accept(answer);
                 yield Optional.empty();
             }
@@ -182,7 +190,7 @@ final class StepRunner {
                     permission.unconfigured().map(own.otherwise());
             case RequestStep.Own own -> {
                 permission.ask();
-                waiting = new WaitCondition.Lock(own);
+                waitFor(new WaitCondition.Lock(own));
                 yield permission.mayOwn() ? Optional.of(own.then().get()) : await();
             }
             case RequestStep.Write write -> write(write);
@@ -207,7 +215,7 @@ final class StepRunner {
                 yield Optional.empty();
             }
             case RequestStep.Pause pause -> {
-                waiting = new WaitCondition.Pause(++numbers, pause);
+                waitFor(new WaitCondition.Pause(++numbers, pause));
                 context.wake(pause.length(), new ServicesEvent.PauseOver(service, numbers));
                 yield Optional.empty();
             }
@@ -225,7 +233,7 @@ final class StepRunner {
 
     private Optional<RequestStep> write(RequestStep.Write write) {
         if (!context.agreed()) {
-            waiting = new WaitCondition.Synced(write);
+            waitFor(new WaitCondition.Synced(write));
             return Optional.empty();
         }
         var changed = write.change().apply(record());
@@ -233,7 +241,7 @@ final class StepRunner {
             return Optional.of(write.otherwise().get());
         }
         long version = context.records().version(service) + 1;
-        waiting = new WaitCondition.Written(write, changed.get(), version);
+        waitFor(new WaitCondition.Written(write, changed.get(), version));
         context.tell(new GroupMessage.Write(changed.get(), version, write.event(), forChange,
                 decisions.of(record(), changed.get(), request, cause), intent));
         return Optional.empty();
@@ -250,14 +258,14 @@ final class StepRunner {
             return Optional.of(then.apply(Outcome.NOTHING));
         }
         var run = TreeRun.of(service, operation, configuration.get(), context);
-        waiting = new WaitCondition.Tree(run, then);
+        waitFor(new WaitCondition.Tree(run, then));
         return run.goOn().map(then);
     }
 
     private Optional<RequestStep> migrate(RequestStep.Migrate migration) {
         var agent = context.configuration().root(service)
                 .flatMap(r -> RunAgent.of(r, "migrate", 0, context.nameOf(migration.target())));
-        waiting = new WaitCondition.Agent(migration.then());
+        waitFor(new WaitCondition.Agent(migration.then()));
         if (agent.isEmpty()) {
             return Optional.of(migration.then().apply(1));
         }
@@ -280,7 +288,7 @@ final class StepRunner {
                 return alone;
             });
         }
-        waiting = new WaitCondition.Alone(arrival.tryIt(), alone);
+        waitFor(new WaitCondition.Alone(arrival.tryIt(), alone));
         return Optional.empty();
     }
 
@@ -324,7 +332,7 @@ final class StepRunner {
             expecting = Optional.of(ask.target());
         }
         long number = ++numbers;
-        waiting = new WaitCondition.Reply(number);
+        waitFor(new WaitCondition.Reply(number));
         peerCalls.ask(ask.target(), request, service, 0, false, cause, answer -> {
             if (waiting instanceof WaitCondition.Reply(long awaited) && awaited == number) {
                 go(ask.then().apply(ask.isStart() ? sure(answer) : answer));

@@ -148,6 +148,7 @@ final class TreeRun {
                 case Wait(var resource) -> {
                     context.say(Weight.DETAIL, service + " waits for " + resource + ", which another service operates");
                     heldUp = true;
+                    context.calls().holdUp(service);
                     return Optional.empty();
                 }
                 case Finished(var result) -> {

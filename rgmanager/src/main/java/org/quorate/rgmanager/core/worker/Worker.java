@@ -464,6 +464,19 @@ public final class Worker {
         }
     }
 
+    /** Whether it waits though nothing is in its way, or though nobody is going to resume its walk. */
+    boolean isForgotten() {
+        return switch (runner.waiting()) {
+            case WaitCondition.Lock _ ->
+                    context.agreed() && permission.mayTakeParts() && context.parts().awaitsUnused(service);
+            case WaitCondition.Tree(var run, _) -> run.isHeldUp() && !context.calls().isHeldUp(service);
+            case WaitCondition.AllStopped(var run) -> run.isHeldUp() && !context.calls().isHeldUp(service);
+            case WaitCondition.Nothing _, WaitCondition.Synced _, WaitCondition.Alone _, WaitCondition.Written _,
+                    WaitCondition.Agent _, WaitCondition.Reply _, WaitCondition.Pause _,
+                    WaitCondition.AgentToDiscard _, WaitCondition.BetweenJobs _ -> false;
+        };
+    }
+
     /** Another walk has made way. */
     public void resume() {
         runner.resume();
@@ -478,6 +491,7 @@ public final class Worker {
     public void emergency(String why) {
         queue.clear().forEach(j -> endings.ended(service, j, new Answer(ServiceResult.NO_QUORUM, 0, why)));
         arrival().refuse(why);
+        context.changes().touch(service);
         emergency.begin(why);
         endCheckSoon();
     }

@@ -10,6 +10,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.tracking.Watchlist;
 
 /** The workers of all services, and the jobs that they are given. */
 public final class Workers {
@@ -18,11 +19,15 @@ public final class Workers {
     private final Worker.Endings endings;
     /** One worker for each service, created on first use and never removed. */
     private final SortedMap<ServiceName, Worker> workers = new TreeMap<>();
+    private final Watchlist working;
+    private final Watchlist stopping;
 
     public Workers(CoreContext context, PeerCalls peerCalls, Worker.Endings endings) {
         this.context = context;
         this.peerCalls = peerCalls;
         this.endings = endings;
+        working = context.changes().watch("working", service -> find(service).filter(w -> !w.isIdle()).isPresent());
+        stopping = context.changes().watch("emergency", s -> find(s).filter(Worker::inEmergency).isPresent());
         context.proposals(service -> find(service).flatMap(Worker::proposed));
         context.stopsWaitIn(service -> find(service).filter(Worker::isStopWaiting).isPresent());
     }
@@ -52,12 +57,21 @@ public final class Workers {
         return workers.keySet().stream().filter(s -> workers.get(s).isBusy()).toList();
     }
 
+    public boolean isBusy(ServiceName service) {
+        return find(service).filter(Worker::isBusy).isPresent();
+    }
+
     public boolean isIdle() {
-        return workers.values().stream().allMatch(Worker::isIdle);
+        return !working.hasAny();
+    }
+
+    /** The services whose workers wait for something that has happened already, a line each. */
+    public List<String> overlooked() {
+        return workers.values().stream().filter(Worker::isForgotten).map(Worker::description).toList();
     }
 
     public boolean inEmergency() {
-        return workers.values().stream().anyMatch(Worker::inEmergency);
+        return stopping.hasAny();
     }
 
     /** Whether anything may run here. */

@@ -28,7 +28,7 @@ class RecoveryNoteTest {
         var stripped = Cbor.read(Cbor.write(Cbor.read(Cbor.write(NOTED), OldRecord.class)), VersionedRecord.class);
         assertThat(stripped).isEqualTo(new VersionedRecord(STOPPING, 4, 1));
 
-        var records = new ReplicatedRecords(_ -> 1);
+        var records = new ReplicatedRecords(_ -> 1, _ -> { });
         List.of(stripped, Cbor.read(Cbor.write(NOTED), VersionedRecord.class), stripped).forEach(records::merge);
 
         assertThat(records.all()).containsExactly(NOTED);
@@ -38,7 +38,7 @@ class RecoveryNoteTest {
     void olderMembersStopHasAnUnknownIntent() throws Exception {
         var sent = new GroupMessage.Write(STOPPING, 1, false, false, List.of(), Intent.FENCE);
         var old = Cbor.read(Cbor.write(sent), OldWrite.class);
-        var records = new ReplicatedRecords(_ -> 1);
+        var records = new ReplicatedRecords(_ -> 1, _ -> { });
 
         records.write(Cbor.read(Cbor.write(old), GroupMessage.Write.class));
 

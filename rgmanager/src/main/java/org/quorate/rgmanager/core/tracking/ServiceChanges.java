@@ -1,0 +1,47 @@
+package org.quorate.rgmanager.core.tracking;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.quorate.api.rgmanager.ServiceName;
+
+/**
+ * The source of all {@link Watchlist}s. A service is touched when its record, its worker's state or the record of its
+ * dependency changes. All are touched by the rare events that concern all: an agreement, a fencing, a configuration,
+ * and locking or unlocking starts.
+ */
+public final class ServiceChanges {
+    /** Every service that was ever touched; only grows. */
+    private final SortedSet<ServiceName> known = new TreeSet<>();
+    /** Fixed once the core is built. */
+    private final List<Watchlist> watchlists = new ArrayList<>();
+
+    /**
+     * A list that has all known services, and gets each one again when it is touched.
+     *
+     * @param name    of the reader, for {@link #overlooked}
+     * @param hasWork whether the reader has something to do for a service; must change nothing
+     */
+    public Watchlist watch(String name, Predicate<ServiceName> hasWork) {
+        var watchlist = new Watchlist(name, hasWork);
+        watchlist.addAll(known);
+        watchlists.add(watchlist);
+        return watchlist;
+    }
+
+    public void touch(ServiceName service) {
+        known.add(service);
+        watchlists.forEach(watchlist -> watchlist.add(service));
+    }
+
+    public void touchAll() {
+        watchlists.forEach(watchlist -> watchlist.addAll(known));
+    }
+
+    /** Looks at all services for work that is on no list, a line each. Any line means that a touch is missing. */
+    public List<String> overlooked() {
+        return watchlists.stream().flatMap(watchlist -> watchlist.overlooked(known)).toList();
+    }
+}

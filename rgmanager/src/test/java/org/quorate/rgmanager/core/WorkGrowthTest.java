@@ -1,0 +1,32 @@
+package org.quorate.rgmanager.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.function.Supplier;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
+
+/** The core's work grows with the services that an event touches, and not with their square. */
+class WorkGrowthTest {
+    /** Ten for the services, and a half more for the depth of sorted maps. A square makes it nearly 100. */
+    private static final double MOST_GROWTH = 15;
+
+    private final StepCounter loader = new StepCounter();
+
+    @Test
+    void tenTimesTheServicesTakeAboutTenTimesTheSteps() throws ReflectiveOperationException {
+        var few = steps(100);
+        var many = steps(1000);
+
+        SoftAssertions.assertSoftly(all -> few.forEach((stage, steps) ->
+                all.assertThat((double) many.get(stage) / steps).as("%s: %d steps, then %d", stage, steps,
+                        many.get(stage)).isBetween(5.0, MOST_GROWTH)));
+    }
+
+    @SuppressWarnings("unchecked")
+    private Map<String, Long> steps(int services) throws ReflectiveOperationException {
+        var life = loader.loadClass(ManyServices.class.getName()).getConstructor(int.class).newInstance(services);
+        return ((Supplier<Map<String, Long>>) life).get();
+    }
+}
