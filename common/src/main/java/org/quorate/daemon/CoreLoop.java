@@ -45,7 +45,7 @@ public final class CoreLoop<E, F> implements Closeable {
     private long timersSet;
     private boolean closed;
 
-    private record Due<E>(Moment when, long order, E event) {}
+    private record Due<E>(Moment when, long order, E event, boolean queued) {}
 
     /**
      * Makes a loop that does nothing until {@link #start}.
@@ -84,9 +84,18 @@ public final class CoreLoop<E, F> implements Closeable {
 
     /** Drops an event into the event queue when the moment has come. */
     public void wakeAt(Moment when, E event) {
+        setTimer(when, event, false);
+    }
+
+    /** The same, but the event goes behind those that wait then: a time-out must not overtake the awaited answer. */
+    public void queueAt(Moment when, E event) {
+        setTimer(when, event, true);
+    }
+
+    private void setTimer(Moment when, E event, boolean queued) {
         lock.lock();
         try {
-            timers.add(new Due<>(when, timersSet++, event));
+            timers.add(new Due<>(when, timersSet++, event, queued));
             changed.signal();
         } finally {
             lock.unlock();
@@ -119,7 +128,12 @@ public final class CoreLoop<E, F> implements Closeable {
                 var due = timers.peek();
                 var now = clock.now();
                 if (due != null && !now.isBefore(due.when())) {
-                    return timers.remove().event();
+                    timers.remove();
+                    if (!due.queued()) {
+                        return due.event();
+                    }
+                    eventQueue.add(due.event());
+                    continue;
                 }
                 if (!eventQueue.isEmpty()) {
                     room.signal();

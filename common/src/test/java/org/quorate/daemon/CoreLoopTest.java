@@ -40,6 +40,18 @@ class CoreLoopTest {
     }
 
     @Test
+    void aQueuedTimerDoesNotOvertakeEventsThatWait() throws Exception {
+        try (var loop = new CoreLoop<String, String>("test", (event, now) -> List.of(event), effects::add,
+                Clock.MONOTONIC)) {
+            loop.queueAt(Clock.MONOTONIC.now(), "time-out");
+            loop.tell("answer");
+            loop.wakeAt(Clock.MONOTONIC.now(), "timer");
+            loop.start();
+            assertThat(List.of(next(), next(), next())).containsExactly("timer", "answer", "time-out");
+        }
+    }
+
+    @Test
     void closingEndsAfterTheEventInHandAndSendersDoNotHang() throws Exception {
         var closer = new AtomicReference<Runnable>();
         var loop = new CoreLoop<String, String>("test", (event, now) -> List.of(event), action -> {

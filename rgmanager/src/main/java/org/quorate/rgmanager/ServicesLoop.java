@@ -118,6 +118,7 @@ final class ServicesLoop implements Closeable {
             }
             case ServicesEffect.Answer(long client, var reply) -> localRequests.answer(client, reply);
             case ServicesEffect.Publish(var record) -> localRequests.publish(record);
+            case ServicesEffect.WakeAt(var when, ServicesEvent.ReportsLate late) -> loop.queueAt(when, late);
             case ServicesEffect.WakeAt(var when, var event) -> loop.wakeAt(when, event);
             case ServicesEffect.Say _ -> { /* it is logged */ }
             case ServicesEffect.RunScript run -> links.scripts().start(run, new EventScripts.Listener() {

@@ -60,6 +60,7 @@ public record ClusterValidation(Optional<ClusterConfig> config, List<Problem> pr
             }
         }
         Section rm = cluster.child("rm").lenient();
+        SizeRules.check(rm);
         DomainRules.check(rm.child("failoverdomains"), config);
         EventRules.check(rm, config);
         ResourceTreeRules.check(rm, config, types);

@@ -270,6 +270,17 @@ class ClusterValidationTest {
         }
     }
 
+    @ParameterizedTest(name = "{0} services")
+    @CsvSource({"1000,''", "1001,warning many-services", "5000,warning many-services", "5001,error too-many-services"})
+    void judgesTheNumberOfServicesButLoadsAny(int count, String told) {
+        String rm = IntStream.range(0, count).mapToObj(i -> (i % 2 == 0 ? "<service" : "<vm") + " name='s" + i + "'/>")
+                .collect(Collectors.joining("", "<rm>", "</rm>"));
+        byte[] bytes = ("<cluster name='c' config_version='1'>" + NODES + rm + "</cluster>").getBytes(UTF_8);
+
+        assertThat(codes(validate(NODES + rm))).isEqualTo(told);
+        assertThat(ClusterReading.of(ClusterFile.parse(bytes)).accepted()).isTrue();
+    }
+
     @Test
     void aLargeFileIsValidatedInTwoSeconds() {
         String padding = "<!-- " + "x".repeat(1_500) + " -->";

@@ -91,7 +91,7 @@ final class Maintenance {
     private void sendAway() {
         gone.take().forEach(sent::remove);
         if (!context.victims().isEmpty()) {
-            context.configuration().inOrder(toLeave.takeAll().stream().filter(this::isToLeave)).forEach(service ->
+            context.configuration().inOrder(toLeave.take(this::isToLeave).stream()).forEach(service ->
                     new Decisions(context).tellOnce(service, "postpone the move",
                             new RefusalReasons(service, context).couldNotRestart()));
             return;

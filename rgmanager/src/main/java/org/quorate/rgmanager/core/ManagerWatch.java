@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.core;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -12,6 +13,9 @@ import org.quorate.rgmanager.core.state.ServicesEffect;
 /**
  * Finds managers that hang while no member comes or goes, and has their nodes fenced: nobody checks or recovers their
  * services. Each manager probes the one with the next node id, and those whose answer it awaits.
+ *
+ * <p>A manager that is behind with its events answers late, but does not hang. Any message from it counts as an answer,
+ * and it sends one with each look as long as it works off the messages of others.
  */
 final class ManagerWatch {
     /** The time between two looks. */
@@ -23,13 +27,15 @@ final class ManagerWatch {
     private final SortedMap<Integer, Probe> probes = new TreeMap<>();
     /** The epoch of the last look. In a new one, {@link EpochSync} has heard from every manager. */
     private long epoch;
+    /** Whether any message of the group has been handled since the last look. */
+    private boolean progressed;
 
     private static final class Probe {
-        /** The id of its call. */
+        /** The id of its latest call. */
         private long id;
-        /** Whether it came back through the group. Until then, the group is at fault and not the one asked. */
+        /** Whether that call came back. Until then, the group or this manager is slow, not the one asked. */
         private boolean delivered;
-        /** Looks since it was delivered. They are counted, not timed, so that a pause here blames nobody else. */
+        /** Looks without a sign of life. They are counted, not timed, so that a pause here blames nobody else. */
         private int missed;
     }
 
@@ -46,8 +52,19 @@ final class ManagerWatch {
         }
         if (context.agreed()) {
             probes.forEach(this::judge);
-            watched().stream().filter(node -> !probes.containsKey(node)).forEach(this::probe);
+            for (int node : watched()) {
+                if (progressed || !probes.containsKey(node)) {
+                    probe(node);
+                }
+            }
         }
+        progressed = false;
+    }
+
+    /** A message of a manager, perhaps this one, is being handled. */
+    void heard(int from) {
+        progressed = true;
+        Optional.ofNullable(probes.get(from)).ifPresent(probe -> probe.missed = 0);
     }
 
     /** A call of this manager has been delivered to the group. */
@@ -60,13 +77,14 @@ final class ManagerWatch {
         var later = managers.tailMap(context.self() + 1);
         var watched = new TreeSet<>(peerCalls.awaited());
         watched.add((later.isEmpty() ? managers : later).firstKey());
+        watched.addAll(probes.keySet());
         watched.remove(context.self());
         return watched;
     }
 
     private void probe(int node) {
-        var probe = new Probe();
-        probes.put(node, probe);
+        var probe = probes.computeIfAbsent(node, _ -> new Probe());
+        probe.delivered = false;
         probe.id = peerCalls.probe(node, () -> probes.remove(node, probe));
     }
 

@@ -116,7 +116,7 @@ public final class Services {
             case ServicesEvent.LockLate(var service, long number) -> workers.of(service).lockLate(number);
             case ServicesEvent.StartDue(var service) -> workers.of(service).startDue();
             case ServicesEvent.RetryDue(var service) -> retries.due(service);
-            case ServicesEvent.RecoveryDue() -> { /* handled below, as after every event */ }
+            case ServicesEvent.RecoveryDue(), ServicesEvent.AgentsDue() -> { /* handled below, as after every event */ }
             case ServicesEvent.FailbackDue(var node) -> deferred.failbackDue(node);
             case ServicesEvent.WatchDue() -> watch();
             case ServicesEvent.CheckInTheWay(var service) -> workers.of(service).checkInTheWay();
@@ -146,6 +146,7 @@ public final class Services {
             // What was stopped is not to be operated by its old configuration again.
             records.rememberKept();
         }
+        context.calls().dispatch();
         return context.takeEffects();
     }
 
@@ -190,6 +191,7 @@ public final class Services {
     }
 
     private void told(long epoch, int from, GroupMessage message) {
+        managers.heard(from);
         if (!agreement.hears(epoch)) {
             return;
         }

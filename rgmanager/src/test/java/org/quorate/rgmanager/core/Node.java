@@ -27,6 +27,10 @@ public final class Node {
     boolean cutOff;
     /** Its manager is there and does nothing any more. */
     boolean hangs;
+    /** How long its manager takes for each message of the group; timers overtake those that wait. */
+    Duration perMessage = Duration.ZERO;
+    /** When its manager will have handled the messages that wait. */
+    private Moment busyUntil = Moment.START;
     /** It failed, and nobody is told yet that it is off. */
     boolean victim;
     boolean wantsReboot;
@@ -54,6 +58,16 @@ public final class Node {
         this.id = id;
         this.world = world;
         this.time = time;
+    }
+
+    /** Delivers a message of the group, behind those that wait. */
+    void deliver(ServicesEvent.Told told) {
+        if (perMessage.isZero()) {
+            tell(told);
+        } else {
+            busyUntil = (busyUntil.isBefore(time.now()) ? time.now() : busyUntil).plus(perMessage);
+            at(busyUntil, () -> tell(told));
+        }
     }
 
     void tell(ServicesEvent event) {

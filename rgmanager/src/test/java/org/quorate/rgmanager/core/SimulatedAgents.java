@@ -39,7 +39,9 @@ final class SimulatedAgents {
         boolean installed = told(world.exitCodes, node, run).orElse(0) != AgentExit.NOT_INSTALLED;
         if (run.agent().operation().equals("start") && installed) {
             mustBeAlone(node, service);
-            mustBeAlone(node, run);
+            if (world.audited) {
+                mustBeAlone(node, run);
+            }
             running(node, service).add(run.agent().node());
         }
         if (run.agent().operation().equals("migrate")) {

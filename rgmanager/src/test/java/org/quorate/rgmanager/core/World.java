@@ -40,7 +40,7 @@ public final class World {
 
     /** Makes each call into a core, so that a test can measure it. */
     Function<Supplier<List<ServicesEffect>>, List<ServicesEffect>> core = Supplier::get;
-    /** Whether each event is followed by a look at all services, which must find nothing left to do. */
+    /** Whether the checks that look at all services are made after each event and before each start. */
     boolean audited = true;
 
     double agentFailures;
@@ -236,7 +236,7 @@ public final class World {
                 if (to.epoch.number() < epoch) {
                     to.heldBack.add(told);
                 } else if (to.epoch.number() == epoch && to.joining != 0) {
-                    to.tell(told);
+                    to.deliver(told);
                 }
             });
         }

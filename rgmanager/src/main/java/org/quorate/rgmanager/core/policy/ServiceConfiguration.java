@@ -57,7 +57,9 @@ public final class ServiceConfiguration {
     private final Map<ServiceName, List<ServiceName>> dependents = new LinkedHashMap<>();
     /** How many services have each part; fixed after construction. */
     private final Map<Part, Integer> partUsers = new LinkedHashMap<>();
+    /** The keys of {@link #roots}; immutable. */
     private final List<ServiceName> services;
+    /** Those of {@link #services} that are exclusive; immutable. */
     private final List<ServiceName> exclusives;
     private final CheckSlots slots;
     private final EventTriggers triggers;

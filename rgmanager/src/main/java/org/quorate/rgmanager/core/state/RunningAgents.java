@@ -12,7 +12,10 @@ import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.time.Moment;
 
-/** The agent calls that run on this node, at most one for each service. Reports those that take long. */
+/**
+ * The agent calls of this node, at most one for each service. They wait in the {@link AgentQueue}, so their time limit
+ * begins when they run. Reports those that take long.
+ */
 public final class RunningAgents {
     /** A call is reported when it has run this long, and again each time its age has doubled. */
     private static final Duration SLOW = Duration.ofSeconds(30);
@@ -26,20 +29,56 @@ public final class RunningAgents {
     /** Services whose walk waits for a resource that another walk operates, and maybe some that no longer do. */
     private final SortedSet<ServiceName> heldUp = new TreeSet<>();
 
+    private final AgentQueue queue = new AgentQueue();
+    /** The latest ticket; only grows. */
+    private long tickets;
+    /** The moment of the latest AgentsDue timer; none is set before it has passed. */
+    private Moment wakeUp = Moment.START;
+
     private record Call(RunAgent agent, Moment since, Duration reportAt) {}
 
     RunningAgents(CoreContext context) {
         this.context = context;
     }
 
-    /** Has an agent run. */
-    public void begin(ServiceName service, RunAgent agent) {
-        running.put(service, new Call(agent, context.now(), SLOW));
-        context.put(new ServicesEffect.RunTheAgent(service, agent));
+    /** A number for the calls of one walk. Of equal priority, lower numbers run first. */
+    public long ticket() {
+        return ++tickets;
+    }
+
+    /** Has an agent run: now, or when it is its turn. */
+    public void begin(ServiceName service, RunAgent agent, AgentPriority priority, long ticket) {
+        queue.add(new AgentQueue.Waiting(service, agent, priority, ticket));
+    }
+
+    /** Runs the calls whose turn it is. It ends each event, when all that compete are known. */
+    public void dispatch() {
+        for (var next = queue.next(context.now()); next.isPresent(); next = queue.next(context.now())) {
+            running.put(next.get().service(), new Call(next.get().agent(), context.now(), SLOW));
+            context.put(new ServicesEffect.RunTheAgent(next.get().service(), next.get().agent()));
+        }
+        if (queue.size() > 0 && !context.now().isBefore(wakeUp)) {
+            wakeUp = queue.nextFreeSlot();
+            context.put(new ServicesEffect.WakeAt(wakeUp, new ServicesEvent.AgentsDue()));
+        }
+    }
+
+    /** Lets a service's waiting call run at once. */
+    public void hurry(ServiceName service) {
+        queue.remove(service).ifPresent(call -> begin(service, call.agent(), AgentPriority.AT_ONCE, call.ticket()));
+    }
+
+    /** Cancels a service's call if it has not begun, and returns whether so. Its AgentEnded follows as usual. */
+    public boolean withdraw(ServiceName service) {
+        var call = queue.remove(service);
+        call.ifPresent(one -> context.wake(Duration.ZERO, ServicesEvent.AgentEnded.killed(service,
+                one.agent().node(), ServicesEvent.AgentEnded.Cause.CANCELLED)));
+        return call.isPresent();
     }
 
     public void ended(ServiceName service) {
         running.remove(service);
+        queue.ended(service);
     }
 
     /** A service's walk cannot go on before another agent has ended. */
@@ -61,7 +100,8 @@ public final class RunningAgents {
     /** The call that a service has been waiting for noticeably long, in words. */
     public Optional<String> awaitedBy(ServiceName service) {
         return Optional.ofNullable(running.get(service)).filter(call -> age(call).compareTo(NOTICEABLE) >= 0)
-                .map(this::words);
+                .map(this::words).or(() -> queue.find(service).map(call -> call.agent().subject() + " is one of "
+                        + queue.size() + " agent calls that wait for their turn on " + context.nameOf(context.self())));
     }
 
     /** Reports slow calls. The first report of each goes into the service's history, which all nodes show. */

@@ -132,6 +132,9 @@ public sealed interface ServicesEvent {
     /** The delay of the failback to an unstable node has passed. */
     record FailbackDue(int node) implements ServicesEvent {}
 
+    /** A waiting agent call may have its turn. */
+    record AgentsDue() implements ServicesEvent {}
+
     /** It is time for the regular look at other managers and at slow agents. */
     record WatchDue() implements ServicesEvent {}
 

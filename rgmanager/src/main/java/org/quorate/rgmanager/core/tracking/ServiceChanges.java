@@ -1,9 +1,9 @@
 package org.quorate.rgmanager.core.tracking;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
 
@@ -14,7 +14,7 @@ import org.quorate.api.rgmanager.ServiceName;
  */
 public final class ServiceChanges {
     /** Every service that was ever touched; only grows. */
-    private final SortedSet<ServiceName> known = new TreeSet<>();
+    private final Set<ServiceName> known = new LinkedHashSet<>();
     /** Fixed once the core is built. */
     private final List<Watchlist> watchlists = new ArrayList<>();
 

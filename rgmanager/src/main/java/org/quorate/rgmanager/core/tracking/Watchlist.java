@@ -1,9 +1,11 @@
 package org.quorate.rgmanager.core.tracking;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.SequencedSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
@@ -13,7 +15,7 @@ public final class Watchlist {
     private final String name;
     private final Predicate<ServiceName> hasWork;
     /** Contains every service for which {@link #hasWork} holds, and maybe others. */
-    private final SortedSet<ServiceName> touched = new TreeSet<>();
+    private SequencedSet<ServiceName> touched = new LinkedHashSet<>();
 
     Watchlist(String name, Predicate<ServiceName> hasWork) {
         this.name = name;
@@ -31,13 +33,19 @@ public final class Watchlist {
 
     /** Empties the list; returns the services that have work, by name. The reader must do all of that work. */
     public List<ServiceName> take() {
-        return touched.isEmpty() ? List.of() : takeAll().stream().filter(hasWork).toList();
+        return take(hasWork);
     }
 
-    /** The same, with those that have no work. */
-    public List<ServiceName> takeAll() {
-        var taken = List.copyOf(touched);
-        touched.clear();
+    /** The same, with another choice among those that were touched. */
+    public List<ServiceName> take(Predicate<ServiceName> wanted) {
+        if (touched.isEmpty()) {
+            return List.of();
+        }
+        var taken = new ArrayList<>(touched);
+        // Clearing would take as long as the set has ever been large.
+        touched = new LinkedHashSet<>();
+        taken.removeIf(wanted.negate());
+        Collections.sort(taken);
         return taken;
     }
 

@@ -38,9 +38,14 @@ final class EmergencyStop {
     /** Gives up what is being done, and stops what runs. */
     void begin(String why) {
         switch (runner.waiting()) {
-            case WaitCondition.Tree(var run, _) when run.isStop() -> runner.waitFor(new WaitCondition.AllStopped(run));
-            case WaitCondition.Tree(var run, _) when !run.isHeldUp() ->
-                    runner.waitFor(new WaitCondition.AgentToDiscard(Optional.of(run)));
+            case WaitCondition.Tree(var run, _) when run.isStop() -> {
+                runner.waitFor(new WaitCondition.AllStopped(run));
+                run.hurry();
+            }
+            case WaitCondition.Tree(var run, _) when !run.isHeldUp() -> {
+                runner.waitFor(new WaitCondition.AgentToDiscard(Optional.of(run)));
+                context.calls().withdraw(service);
+            }
             case WaitCondition.Agent _ -> runner.waitFor(new WaitCondition.AgentToDiscard(Optional.empty()));
             case WaitCondition.AgentToDiscard _, WaitCondition.AllStopped _ -> { /* it is being stopped already */ }
             case WaitCondition.Tree _, WaitCondition.Nothing _, WaitCondition.Synced _, WaitCondition.Lock _,

@@ -16,6 +16,7 @@ import org.quorate.rgmanager.core.request.RequestPlans;
 import org.quorate.rgmanager.core.request.RequestStep;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.request.RequestStep.Outcome;
+import org.quorate.rgmanager.core.state.AgentPriority;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.PeerCalls;
@@ -258,6 +259,9 @@ final class StepRunner {
             return Optional.of(then.apply(Outcome.NOTHING));
         }
         var run = TreeRun.of(service, operation, configuration.get(), context);
+        if (request == ServiceRequest.INIT && !permission.mayRunHere()) {
+            run.asCleanup();
+        }
         waitFor(new WaitCondition.Tree(run, then));
         return run.goOn().map(then);
     }
@@ -269,7 +273,7 @@ final class StepRunner {
         if (agent.isEmpty()) {
             return Optional.of(migration.then().apply(1));
         }
-        context.calls().begin(service, agent.get());
+        context.calls().begin(service, agent.get(), AgentPriority.AT_ONCE, context.calls().ticket());
         return Optional.empty();
     }
 

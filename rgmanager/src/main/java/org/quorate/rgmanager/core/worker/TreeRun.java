@@ -8,6 +8,7 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.request.RequestStep.Outcome;
 import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.rule.AgentExit;
+import org.quorate.rgmanager.core.state.AgentPriority;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
@@ -29,6 +30,9 @@ final class TreeRun {
     private final Operation operation;
     private final ServiceConfiguration configuration;
     private final TreeWalk walk;
+    private final long ticket;
+    /** The place of its calls in the queue; an emergency raises it. */
+    private AgentPriority priority;
     /** One line for each failed agent call of this walk; only appended to. */
     private final List<String> failures = new ArrayList<>();
     /** The agent call issued last; it stays after that has ended. */
@@ -41,6 +45,13 @@ final class TreeRun {
         this.operation = operation;
         this.context = context;
         this.configuration = configuration;
+        ticket = context.calls().ticket();
+        priority = switch (operation) {
+            case STOP, CONDITIONAL_STOP -> AgentPriority.AT_ONCE;
+            case START -> context.record(service).lastOwner() == 0 ? AgentPriority.START : AgentPriority.RECOVERY;
+            case CONDITIONAL_START, CONVALESCE, INQUIRY -> AgentPriority.RECOVERY;
+            case STATUS -> AgentPriority.CHECK;
+        };
         walk = TreeWalk.of(configuration.resources().tree(), operation,
                 configuration.root(service).orElseThrow().resource(), configuration.slots());
     }
@@ -49,6 +60,17 @@ final class TreeRun {
     static TreeRun of(ServiceName service, Operation operation, ServiceConfiguration configuration,
             CoreContext context) {
         return new TreeRun(service, context, operation, configuration);
+    }
+
+    /** Makes it a precaution, which may wait; before it begins. */
+    void asCleanup() {
+        priority = AgentPriority.CLEANUP;
+    }
+
+    /** None of its calls waits for its turn any more. */
+    void hurry() {
+        priority = AgentPriority.AT_ONCE;
+        context.calls().hurry(service);
     }
 
     /** Begins, or goes on after it was held up; the result if that was all. */
@@ -93,6 +115,9 @@ final class TreeRun {
     /** Ends the running agent call of a check. An agent that is repairing the resource is left to finish. */
     void cancelCheck() {
         running.filter(agent -> !heldUp && ActionRule.hasDepths(agent.operation())).ifPresent(agent -> {
+            if (context.calls().withdraw(service)) {
+                return;
+            }
             context.say(Weight.WARNING, service + ": ending " + agent.subject() + ", which holds up other work");
             context.put(new ServicesEffect.EndTheAgent(service));
         });
@@ -134,7 +159,8 @@ final class TreeRun {
                 }
                 case RunAgent agent -> {
                     running = Optional.of(agent);
-                    context.calls().begin(service, agent);
+                    boolean repairs = isCheck() && !ActionRule.hasDepths(agent.operation());
+                    context.calls().begin(service, agent, repairs ? AgentPriority.RECOVERY : priority, ticket);
                     return Optional.empty();
                 }
                 case Announce(var line) -> {
