@@ -114,6 +114,19 @@ run() {
     "$file" "$1" < /dev/null
 }
 
+# name_pid_file: passes on the line "# pidfile: PATH" of a chkconfig header, unless the script has named its process.
+name_pid_file() {
+    [ -n "${QUORATE_MAIN_PROCESS:-}" ] && [ ! -s "$QUORATE_MAIN_PROCESS" ] || return 0
+    while read -r mark key path _; do
+        case "$mark $key" in
+            '# pidfile:') main_process "$path" && break ;;
+            '#'* | ' ') ;;
+            *) break ;;
+        esac
+    done 2> /dev/null < "$file"
+    return 0
+}
+
 # failed ACTION CODE: the agent's exit status for a failed start or stop. LSB's 5, too, means "not installed".
 failed() {
     ocf_log err "$file $1 failed with exit status $2"
@@ -123,7 +136,8 @@ failed() {
 
 start() {
     runnable || return
-    run start || failed start $?
+    run start || failed start $? || return
+    name_pid_file
 }
 
 stop() {
@@ -139,7 +153,7 @@ stop() {
 
 status() {
     validate || return
-    run status && return
+    run status && name_pid_file && return
     code=$?
     ocf_log err "$file status failed with exit status $code"
     # LSB: 1 and 2 are dead with traces left, 3 is not running.

@@ -66,12 +66,13 @@ remember() {
     [ "${id:-$unit}" = "$unit" ] || write_record "$id"
 }
 
-# find_state: sets id, load, active, sub, result and tasks to what systemd says of the unit. Fails with the agent's exit
-# status when systemd does not answer: for a moment it answers nobody, when it starts anew because it was updated.
+# find_state: sets id, load, active, sub, result and tasks to what systemd says of the unit, and names its main process.
+# Fails with the agent's exit status when systemd does not answer: for a moment it answers nobody, when it starts anew
+# because it was updated.
 find_state() {
     id='' load='' active='' sub='' result='' tasks=''
     for pause in 0.1 0.2 0.5 1 2 4 ''; do
-        answer=$(systemctl show -p Id -p LoadState -p ActiveState -p SubState -p Result -p TasksCurrent \
+        answer=$(systemctl show -p Id -p LoadState -p ActiveState -p SubState -p Result -p TasksCurrent -p MainPID \
             -- "$unit" 2>&1) && break
         [ -z "$pause" ] || sleep "$pause"
     done
@@ -83,6 +84,7 @@ find_state() {
             SubState) sub=$value ;;
             Result) result=$value ;;
             TasksCurrent) tasks=$value ;;
+            MainPID) main_process "$value" ;;
         esac
     done <<TEXT
 $answer

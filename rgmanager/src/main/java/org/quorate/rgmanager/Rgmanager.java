@@ -22,6 +22,7 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
+import org.quorate.rgmanager.watch.MainProcesses;
 import org.quorate.system.Rebooter;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
@@ -35,6 +36,7 @@ public final class Rgmanager {
     private static final Logger LOG = LoggerFactory.getLogger(Rgmanager.class);
     private static final String STATE = "rgmanager.state";
     private static final String DUMP = "rgmanager-dump";
+    private static final String PROCESSES = "main-processes";
 
     private final Context context;
     private final ConfigurationSource source;
@@ -78,10 +80,12 @@ public final class Rgmanager {
             active.set();
             var fenced = new FencedLink(context.paths());
             var agents = new AgentRuns(context.paths().agentFolder(), context.paths().logFolder());
+            var processes = new MainProcesses(context.paths().runFolder().resolve(PROCESSES), this::tell);
             var scripts = new EventScripts(context.paths().agentFolder(), context.paths().runFolder());
             var notifier = new Notifier(context.paths().root());
-            loop.get().start(new ServicesLoop.Links(cman, locks, agents, scripts, notifier, file, active, source,
-                    fenced, machine(options), new DumpFile(context.paths().stateFolder().resolve(DUMP)), this::ended));
+            loop.get().start(new ServicesLoop.Links(cman, locks, agents, processes, scripts, notifier, file, active,
+                    source, fenced, machine(options), new DumpFile(context.paths().stateFolder().resolve(DUMP)),
+                    this::ended));
             Signals.on("HUP", () -> reconfigure(before.version()));
             Signals.on("USR1", () -> tell(new ServicesEvent.DumpAsked()));
             Thread.ofVirtual().name("adopt").start(() -> begin(agents, locks, left, !options.noInit()));
@@ -97,6 +101,7 @@ public final class Rgmanager {
             return () -> {
                 closing = true;
                 loop.get().close();
+                processes.close();
                 scripts.close();
                 notifier.close();
                 server.close();

@@ -17,6 +17,7 @@ import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
+import org.quorate.rgmanager.watch.MainProcesses;
 import org.quorate.system.Rebooter;
 import org.quorate.system.WriteQueue;
 import org.quorate.time.Clock;
@@ -46,6 +47,7 @@ final class ServicesLoop implements Closeable {
      * @param cman   the cluster
      * @param locks  the locks of services
      * @param agents resource agents
+     * @param processes the main processes of resources
      * @param scripts event scripts
      * @param notifier who tells people of events
      * @param file   what runs here
@@ -56,8 +58,8 @@ final class ServicesLoop implements Closeable {
      * @param dump   what everything known is written into
      * @param onEnd  called once the core has nothing to do any more: whether that is in order, and why
      */
-    record Links(CmanLink cman, ServiceLocks locks, AgentRuns agents, EventScripts scripts, Notifier notifier,
-            RunningFile file, ActiveMark active,
+    record Links(CmanLink cman, ServiceLocks locks, AgentRuns agents, MainProcesses processes, EventScripts scripts,
+            Notifier notifier, RunningFile file, ActiveMark active,
             ConfigurationSource documents, FencedLink fenced, Rebooter node,
             DumpFile dump, BiConsumer<Boolean, String> onEnd) {}
 
@@ -104,7 +106,11 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.TakeArrival(var vm, long number) -> links.locks().takeArrival(vm, number);
             case ServicesEffect.DropArrival(var vm, _) -> links.locks().dropArrival(vm);
             case ServicesEffect.TryArrival(var vm, long number) -> links.locks().tryArrival(vm, number);
-            case ServicesEffect.RunTheAgent(var service, var agent) -> links.agents().start(service, agent, this::tell);
+            case ServicesEffect.RunTheAgent(var service, var agent) ->
+                    links.agents().start(service, links.processes().before(agent), ended -> {
+                        links.processes().after(service, agent, ended.exitCode());
+                        tell(ended);
+                    });
             case ServicesEffect.EndTheAgent(var service) -> links.agents().end(service);
             case ServicesEffect.Remember(var services, int version, var others) -> {
                 var kept = others.entrySet().stream().map(k -> new RunningFile.Kept(k.getKey(),

@@ -64,6 +64,22 @@ class WatchingTest {
                 test -e $here.runs ;;
             esac
             """;
+    private static final String DAEMON = """
+            #!/bin/sh
+            PATH=/bin:/usr/bin
+            case "$1" in
+            meta-data) cat <<END
+            <resource-agent name="daemon"><parameters><parameter name="name" primary="1" unique="1"/>
+            <parameter name="pid_file"><content default="ROOT/pid"/></parameter></parameters>
+            <actions><action name="start" timeout="5"/><action name="stop" timeout="5"/>
+            <action name="status" timeout="5" interval="1h"/></actions></resource-agent>
+            END
+            ;;
+            start) sleep 300 & echo $! > ROOT/pid; echo $! >> ROOT/pids ;;
+            stop) ! "$0" status || kill "$(cat ROOT/pid)" ;;
+            status) grep -qs sleep "/proc/$(cat ROOT/pid)/cmdline" ;;
+            esac
+            """;
 
     @TempDir
     private Path root;
@@ -117,6 +133,21 @@ class WatchingTest {
     private List<String> lines(String file) throws IOException {
         Path path = root.resolve(file);
         return Files.exists(path) ? Files.readAllLines(path) : List.of();
+    }
+
+    @Test
+    void restartsAKilledProcessLongBeforeItsCheckIsDue() throws Exception {
+        agent("daemon.sh", DAEMON.replace("ROOT", root.toString()));
+        start("", "<service name=\"a\"><daemon name=\"a\"/></service>");
+        await().atMost(SOON).until(() -> lines("pids").size() == 1 && isWatched(lines("pids").getFirst()));
+        ProcessHandle.of(Long.parseLong(lines("pids").getFirst())).orElseThrow().destroyForcibly();
+        await().atMost(SOON).until(() -> lines("pids").size() == 2);
+    }
+
+    /** Whether this JVM has a pidfd for the process. */
+    private static boolean isWatched(String pid) throws Exception {
+        return new ProcessBuilder("grep", "-rqsx", "Pid:\t" + pid, "/proc/" + ProcessHandle.current().pid() + "/fdinfo")
+                .start().waitFor() == 0;
     }
 
     @Test

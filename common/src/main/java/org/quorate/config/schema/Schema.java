@@ -34,6 +34,7 @@ public final class Schema {
             __failure_expire_time | time | 0 | live | time until a failure is forgotten
             __max_restarts | int | 0 | live | restarts of an independent subtree within __restart_expire_time
             __restart_expire_time | time | 0 | live | time until a restart is forgotten
+            __pid_file | text | - | live newer | pid file of a process whose exit brings the check forward, or none
             """, Live.RESOURCE);
 
     private static final ElementRule ACTION = ElementRule.of("action", Occurs.ANY, "rgmanager",

@@ -113,6 +113,7 @@ public final class Services {
                     context.put(new ServicesEffect.WriteDump(new Dump(context, workers).text(part.phase())));
             case ServicesEvent.ClusterLost(var why) -> clusterLost(why);
             case ServicesEvent.CheckDue(var service) -> workers.of(service).checkDue();
+            case ServicesEvent.ProcessExited(var service, var node) -> workers.of(service).processExited(node);
             case ServicesEvent.LockLate(var service, long number) -> workers.of(service).lockLate(number);
             case ServicesEvent.StartDue(var service) -> workers.of(service).startDue();
             case ServicesEvent.RetryDue(var service) -> retries.due(service);

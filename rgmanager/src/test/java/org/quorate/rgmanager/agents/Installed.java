@@ -109,7 +109,9 @@ final class Installed implements AutoCloseable {
         try {
             assertThat(agent(type, "status", attributes).status()).isEqualTo(7);
             assertThat(agent(type, "stop", attributes)).isEqualTo(new Outcome(0, ""));
-            assertSuccess(agent(type, "start", attributes));
+            var note = root.resolve("main-process");
+            assertSuccess(agent(type, "start", attributes, "QUORATE_MAIN_PROCESS", note.toString()));
+            assertThat(note).hasContent(Long.toString(processOf(type)));
             assertSuccess(agent(type, "start", attributes));
             assertSuccess(agent(type, "status", attributes));
             assertSuccess(agent(type, "status", attributes, "OCF_CHECK_LEVEL", "10"));

@@ -99,6 +99,21 @@ class ScriptAgentTest {
         assertThat(outcome).isEqualTo(new Outcome(0, "</usr/sbin:/usr/bin:/sbin:/bin> <web> <>\n"));
     }
 
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        start  | '# Web;;# pidfile: /run/web.pid'                     | /run/web.pid
+        status | '# pidfile: /run/web.pid'                            | /run/web.pid
+        start  | '# pidfile: /run/a;echo 12 > $QUORATE_MAIN_PROCESS'  | 12
+        start  | 'true;# pidfile: /run/below-the-header.pid'          | ''
+        """)
+    void namesTheMainProcess(String action, String lines, String named) throws IOException {
+        var note = Files.createFile(folder.resolve("note"));
+        var outcome = agent(action, Map.of("OCF_RESKEY_file", script(lines.replace(';', '\n')).toString(),
+                "QUORATE_MAIN_PROCESS", note.toString()));
+        assertThat(outcome).isEqualTo(new Outcome(0, ""));
+        assertThat(Files.readString(note).strip()).isEqualTo(named);
+    }
+
     private Path script(String body) throws IOException {
         var file = Files.writeString(folder.resolve("service"), "#!/bin/sh\n" + body + "\n");
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));

@@ -51,6 +51,16 @@ class SystemdStatesTest {
         }
     }
 
+    @Test
+    void namesTheMainProcessOfTheUnit() throws IOException {
+        try (var node = new Installed(folder)) {
+            node.program("systemctl", "echo ActiveState=active; case $* in *'-p MainPID'*) echo MainPID=12 ;; esac\n");
+            var note = folder.resolve("note");
+            node.agent("systemd", "status", Map.of("unit", "web"), "QUORATE_MAIN_PROCESS", note.toString());
+            assertThat(note).hasContent("12");
+        }
+    }
+
     private int asked(String action, String active, String sub) throws IOException {
         try (var node = new Installed(folder)) {
             // The agent writes a drop-in there, which must not reach the host.

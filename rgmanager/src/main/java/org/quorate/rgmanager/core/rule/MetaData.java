@@ -58,7 +58,7 @@ final class MetaData {
         return Optional.of(new ResourceRule(type, agent, parameters, actions(),
                 children(special), Math.max(maxInstances, 0),
                 unlessZero.test("init_on_add"), unlessZero.test("destroy_on_delete"), AgentApi.RGMANAGER,
-                List.of(), Optional.empty()));
+                List.of(), Optional.empty(), Optional.empty()));
     }
 
     private static ParameterRule parameter(ConfigPath element) {

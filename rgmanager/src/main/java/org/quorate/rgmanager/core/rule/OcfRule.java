@@ -35,7 +35,7 @@ public final class OcfRule {
 
     /** The type as such, for references. */
     static ResourceRule any() {
-        return rule("", List.of(), Optional.empty(), List.of());
+        return rule("", List.of(), Optional.empty(), List.of(), Optional.empty());
     }
 
     /**
@@ -54,12 +54,18 @@ public final class OcfRule {
                 || p.startsWith("__"));
         List<ActionRule> declared = metaData.filter(_ -> known.isPresent())
                 .map(OcfRule::actions).orElse(List.of());
-        return rule(agent, List.copyOf(parameters),
-                known, declared);
+        return rule(agent, List.copyOf(parameters), known, declared, metaData.flatMap(OcfRule::pidFile));
+    }
+
+    private static Optional<String> pidFile(Element root) {
+        return root.children("parameters").flatMap(all -> all.children("parameter"))
+                .filter(parameter -> ParameterRule.namesPidFile(parameter.attribute("name", "")))
+                .flatMap(parameter -> parameter.children("content")).map(content -> content.attribute("default", ""))
+                .filter(path -> path.startsWith("/")).findFirst();
     }
 
     private static ResourceRule rule(String agent, List<String> parameters, Optional<OcfMetaData> known,
-            List<ActionRule> declared) {
+            List<ActionRule> declared, Optional<String> pidFile) {
         Set<String> unique = known.map(OcfMetaData::unique).orElseGet(Collections::emptySortedSet);
         List<ParameterRule> all = new ArrayList<>();
         all.add(new ParameterRule("name", true, true, false, false, false, Optional.empty()));
@@ -77,7 +83,7 @@ public final class OcfRule {
         }
         return new ResourceRule(OcfName.ELEMENT, agent, all, actions, List.of(), 0, true, true, AgentApi.OCF,
                 known.map(OcfMetaData::groups).orElse(List.of()), known.filter(OcfMetaData::promotable)
-                        .map(_ -> OcfMetaData.PROMOTABLE + "; " + OcfMetaData.WITHOUT_ROLES));
+                        .map(_ -> OcfMetaData.PROMOTABLE + "; " + OcfMetaData.WITHOUT_ROLES), pidFile);
     }
 
     /**

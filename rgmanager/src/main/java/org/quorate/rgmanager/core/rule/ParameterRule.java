@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.core.rule;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One attribute that a resource type knows.
@@ -19,5 +20,10 @@ public record ParameterRule(String name, boolean primary, boolean unique, boolea
     /** The same attribute with a plain default; nothing is inherited any more. */
     ParameterRule withDefault(String value) {
         return new ParameterRule(name, primary, unique, required, reconfig, false, Optional.of(value));
+    }
+
+    /** Whether a parameter is called as agents call their pid file: pid, pidfile, pid_file, named_pidfile, ... */
+    public static boolean namesPidFile(String name) {
+        return Stream.of("pid", "pidfile", "pid_file").anyMatch(word -> name.equals(word) || name.endsWith("_" + word));
     }
 }

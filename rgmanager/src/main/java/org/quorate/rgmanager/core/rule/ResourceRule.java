@@ -18,10 +18,11 @@ import org.quorate.agents.UniqueGroup;
  * @param api             how the agent is spoken to
  * @param groups          of an OCF agent: parameters of which no two resources may have the same values together
  * @param refusal         why no resource of this type is started, if so
+ * @param pidFile         of an OCF agent: the default of its parameter for a pid file
  */
 public record ResourceRule(String type, String agent, List<ParameterRule> parameters, List<ActionRule> actions,
         List<ChildRule> children, int maxInstances, boolean initOnAdd, boolean destroyOnDelete,
-        AgentApi api, List<UniqueGroup> groups, Optional<String> refusal) {
+        AgentApi api, List<UniqueGroup> groups, Optional<String> refusal, Optional<String> pidFile) {
 
     public ResourceRule {
         parameters = List.copyOf(parameters);
@@ -37,6 +38,6 @@ public record ResourceRule(String type, String agent, List<ParameterRule> parame
 
     ResourceRule withParameters(List<ParameterRule> replaced) {
         return new ResourceRule(type, agent, replaced, actions, children, maxInstances, initOnAdd,
-                destroyOnDelete, api, groups, refusal);
+                destroyOnDelete, api, groups, refusal, pidFile);
     }
 }

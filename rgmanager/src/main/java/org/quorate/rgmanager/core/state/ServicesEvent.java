@@ -117,6 +117,9 @@ public sealed interface ServicesEvent {
     /** It is time to look whether a service is well. */
     record CheckDue(ServiceName service) implements ServicesEvent {}
 
+    /** The main process of a resource has exited; {@code node} is the resource's place in the tree. */
+    record ProcessExited(ServiceName service, String node) implements ServicesEvent {}
+
     /** A service's lock has been waited for quite long. */
     record LockLate(ServiceName service, long number) implements ServicesEvent {}
 

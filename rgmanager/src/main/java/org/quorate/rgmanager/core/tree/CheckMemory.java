@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.time.Moment;
 
@@ -20,13 +21,40 @@ public final class CheckMemory {
     private OptionalInt lastResult = OptionalInt.empty();
     /** Whether the last start failed; {@link #lastResult} then began as its exit code. */
     private boolean startFailed;
+    /** How often the resource's main process was reported to have exited; only grows. */
+    private long exits;
+    /** How many of {@link #exits} came before the last start, or before the last completed check began. */
+    private long exitsChecked;
 
-    /** The deepest of the checks whose interval has passed since they ran, or since the start. */
+    /**
+     * The deepest of the checks whose interval has passed since they ran, or since the start; otherwise the shallowest,
+     * if the main process has exited.
+     */
     public Optional<ActionRule> due(List<ActionRule> actions, Moment now) {
-        return actions.stream()
-                .filter(a -> a.name().equals("status") && !a.interval().isZero())
+        return enabled(actions)
                 .filter(a -> last(a.depth()).map(l -> l.until(now).compareTo(a.interval()) >= 0).orElse(true))
-                .max(Comparator.comparingInt(ActionRule::depth));
+                .max(Comparator.comparingInt(ActionRule::depth))
+                .or(() -> enabled(actions).filter(_ -> hasUncheckedExit())
+                        .min(Comparator.comparingInt(ActionRule::depth)));
+    }
+
+    private static Stream<ActionRule> enabled(List<ActionRule> actions) {
+        return actions.stream().filter(a -> a.name().equals("status") && !a.interval().isZero());
+    }
+
+    /** The resource's main process has exited. */
+    public void processExited() {
+        exits++;
+    }
+
+    /** Whether the main process has exited, and no check that began afterwards has been completed. */
+    public boolean hasUncheckedExit() {
+        return exitsChecked < exits;
+    }
+
+    /** The number of exits so far, which a check notes as it begins. */
+    public long exits() {
+        return exits;
     }
 
     private Optional<Moment> last(int depth) {
@@ -38,6 +66,7 @@ public final class CheckMemory {
         started = Optional.of(now);
         lastResult = OptionalInt.empty();
         startFailed = false;
+        exitsChecked = exits;
     }
 
     public void failedToStart(int exitCode) {
@@ -49,7 +78,13 @@ public final class CheckMemory {
         return startFailed;
     }
 
-    public void ended(int depth, Moment now) {
+    /**
+     * A check was completed.
+     *
+     * @param exitsBefore {@link #exits()} when it began; it may have missed a later one
+     */
+    public void ended(int depth, long exitsBefore, Moment now) {
+        exitsChecked = Math.max(exitsChecked, exitsBefore);
         ran.removeIf(r -> r.depth() == depth);
         ran.add(new Ran(depth, now));
     }

@@ -14,9 +14,10 @@ import org.quorate.rgmanager.core.rule.ConfigPath;
  * @param enforceTimeouts an agent that takes longer than declared is killed
  * @param maxFailures     failed checks that are tolerated within {@code failureExpiry}; 0 is none
  * @param maxRestarts     repairs of an independent subtree within {@code restartExpiry}; 0 is without limit
+ * @param pidFile         {@code __pid_file} as it is written
  */
 record NodeTraits(boolean independent, boolean nonCritical, boolean enforceTimeouts, int maxFailures,
-        Duration failureExpiry, int maxRestarts, Duration restartExpiry) {
+        Duration failureExpiry, int maxRestarts, Duration restartExpiry, Optional<String> pidFile) {
 
     /** Reads them from the element of one use. */
     static NodeTraits read(ConfigPath use) {
@@ -26,7 +27,7 @@ record NodeTraits(boolean independent, boolean nonCritical, boolean enforceTimeo
         return new NodeTraits(independent, nonCritical,
                 LeadingNumber.isPositiveOrYes(use.attribute("__enforce_timeouts").orElse("")),
                 number(use, "__max_failures"), duration(use, "__failure_expire_time"),
-                number(use, "__max_restarts"), duration(use, "__restart_expire_time"));
+                number(use, "__max_restarts"), duration(use, "__restart_expire_time"), use.attribute("__pid_file"));
     }
 
     private static int number(ConfigPath use, String attribute) {
@@ -51,12 +52,12 @@ record NodeTraits(boolean independent, boolean nonCritical, boolean enforceTimeo
 
     /** A root is a service: it stands for itself, and its restarts are counted as its resource says. */
     NodeTraits ofRoot() {
-        return new NodeTraits(false, false, enforceTimeouts, maxFailures, failureExpiry, 0, Duration.ZERO);
+        return new NodeTraits(false, false, enforceTimeouts, maxFailures, failureExpiry, 0, Duration.ZERO, pidFile);
     }
 
     /** Non-critical or not, whatever the element says. */
     NodeTraits nonCritical(boolean is) {
         return new NodeTraits(independent, is, enforceTimeouts, maxFailures, failureExpiry, maxRestarts,
-                restartExpiry);
+                restartExpiry, pidFile);
     }
 }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.rule.AgentDuration;
+import org.quorate.rgmanager.core.rule.ParameterRule;
 
 /** One use of a resource in the tree, and what is known of it on this node. The walk that visits it changes it. */
 public final class TreeNode {
@@ -100,6 +101,17 @@ public final class TreeNode {
     /** Whether an agent that takes longer than declared is killed. */
     public boolean enforceTimeouts() {
         return traits.enforceTimeouts();
+    }
+
+    /**
+     * The pid file of its main process: by {@code __pid_file}, by a parameter, or by its agent's default for one.
+     * Only {@code __pid_file} gives something other than an absolute path, which means that nothing is watched.
+     */
+    public Optional<String> pidFile() {
+        return traits.pidFile()
+                .or(() -> resource.attributes().stream().filter(a -> ParameterRule.namesPidFile(a.name()))
+                        .flatMap(a -> value(a).stream()).filter(path -> path.startsWith("/")).findFirst())
+                .or(resource.rule()::pidFile);
     }
 
     /** Failed checks that are overlooked. */

@@ -3,7 +3,7 @@ package org.quorate.rgmanager.core.walk;
 /** How many status checks may run at once on this node; shared by all its walks. */
 public final class CheckSlots {
     private final int limit;
-    /** Status checks that are running; from 0 to {@link #limit}. */
+    /** Status checks that are running; only urgent ones take it above {@link #limit}. */
     private int taken;
 
     private CheckSlots(int limit) {
@@ -23,8 +23,9 @@ public final class CheckSlots {
         return new CheckSlots(limit);
     }
 
-    boolean take() {
-        if (taken == limit) {
+    /** Takes a slot if one is free. An urgent check always gets one, or routine checks could delay a recovery. */
+    boolean take(boolean urgent) {
+        if (taken >= limit && !urgent) {
             return false;
         }
         taken++;

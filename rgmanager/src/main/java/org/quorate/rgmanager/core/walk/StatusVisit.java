@@ -30,13 +30,15 @@ final class StatusVisit {
             return new Done(failed(now));
         }
         Optional<ActionRule> due = node.checks().due(node.resource().actions(), now);
-        if (due.isEmpty() || !slots.take()) {
+        if (due.isEmpty() || !slots.take(node.checks().hasUncheckedExit())) {
             return decide(node.checks().lastResult(), now);
         }
         int depth = due.get().depth();
+        long exits = node.checks().exits();
         return VisitStep.run(node, "status", depth, (exitCode, later) -> {
             slots.giveBack();
-            return checked(depth, exitCode, later);
+            node.checks().ended(depth, exits, later);
+            return checked(exitCode, later);
         }).orElseThrow();
     }
 
@@ -45,8 +47,7 @@ final class StatusVisit {
         return node.state() == ResourceState.STOPPED && node.isMarked(Mark.NEEDSTART);
     }
 
-    private VisitStep checked(int depth, int exitCode, Moment now) {
-        node.checks().ended(depth, now);
+    private VisitStep checked(int exitCode, Moment now) {
         if (exitCode == 0) {
             node.mayHaveStarted();
         }

@@ -25,12 +25,20 @@ public sealed interface WalkStep {
      * @param depth       of a status check, else 0
      * @param environment all of it: agents inherit nothing
      * @param timeout     after which the agent is killed and the operation has failed; zero is never
+     * @param pidFile     of the resource, as {@link TreeNode#pidFile} gives it
      */
     record RunAgent(String node, String agent, String type, String name, String operation, List<String> arguments,
-            int depth, Map<String, String> environment, Duration timeout) implements WalkStep {
+            int depth, Map<String, String> environment, Duration timeout, Optional<String> pidFile)
+            implements WalkStep {
         public RunAgent {
             arguments = List.copyOf(arguments);
             environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
+        }
+
+        /** A call for a resource without a pid file. */
+        public RunAgent(String node, String agent, String type, String name, String operation, List<String> arguments,
+                int depth, Map<String, String> environment, Duration timeout) {
+            this(node, agent, type, name, operation, arguments, depth, environment, timeout, Optional.empty());
         }
 
         /**
@@ -54,7 +62,14 @@ public sealed interface WalkStep {
             Resource resource = node.resource();
             return new RunAgent(node.path(), resource.rule().agent(), resource.type(), resource.name(),
                     resource.rule().api().word(action.name()), List.of(arguments), action.depth(),
-                    AgentEnvironment.of(node, action), action.limit(node.enforceTimeouts()));
+                    AgentEnvironment.of(node, action), action.limit(node.enforceTimeouts()), node.pidFile());
+        }
+
+        /** The same call with one more variable in its environment. */
+        public RunAgent with(String variable, String value) {
+            var more = new LinkedHashMap<>(environment);
+            more.put(variable, value);
+            return new RunAgent(node, agent, type, name, operation, arguments, depth, more, timeout, pidFile);
         }
 
         /** What rg_test prints in its place where nothing is to be run. */

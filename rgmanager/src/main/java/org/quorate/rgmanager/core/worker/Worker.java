@@ -43,6 +43,7 @@ public final class Worker {
     private final StepRunner runner;
     private final MigrationTargets sending;
     private final EmergencyStop emergency;
+    private final EarlyChecks earlyChecks;
     /** Whether a CheckDue timer is pending; there is at most one. */
     private boolean checkSet;
     /** Whether a clean-up stop was queued for a disabled VM that may be here; reset when that no longer holds. */
@@ -68,6 +69,7 @@ public final class Worker {
         permission = new RunPermission(service, context);
         sending = new MigrationTargets(service, context, peerCalls);
         lock = permission.lock();
+        earlyChecks = new EarlyChecks(service, context);
         runner = new StepRunner(service, context, peerCalls, permission, this::answered);
         emergency = new EmergencyStop(service, context, runner, permission,
                 success -> endings.stoppedInEmergency(service, success));
@@ -305,6 +307,9 @@ public final class Worker {
             checkSet = true;
             context.wake(context.configuration().pollInterval(), new ServicesEvent.CheckDue(service));
         }
+        if (mine && lock.isHeld() && isIdle() && earlyChecks.take()) {
+            accept(Job.own(STATUS, 0, "a main process has exited"));
+        }
         sweep();
     }
 
@@ -367,6 +372,16 @@ public final class Worker {
         checkSet = false;
         if (isIdle()) {
             accept(Job.own(STATUS, 0, "a status check is due"));
+        }
+    }
+
+    /** The main process of a resource has exited: it is checked as soon as nothing else goes on. */
+    public void processExited(String node) {
+        if (lock.isHeld()) {
+            runner.configuration().flatMap(by -> by.root(service)).ifPresent(root -> earlyChecks.exited(root, node));
+        }
+        if (runner.isFree()) {
+            rest();
         }
     }
 

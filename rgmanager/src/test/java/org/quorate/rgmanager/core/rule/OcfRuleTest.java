@@ -37,6 +37,10 @@ class OcfRuleTest {
                 <action name="monitor" depth="10" timeout="30s" interval="60s"/>
                 <action name="meta-data" timeout="5s"/></actions></resource-agent>
             """;
+    private static final String NGINX = """
+            <resource-agent name="nginx"><actions/><parameters>
+              <parameter name="pid"><content default="/run/nginx.pid"/></parameter></parameters></resource-agent>
+            """;
     private static final String STATEFUL = """
             <resource-agent name="Stateful"><parameters/><actions><action name="start" timeout="20s"/>
               <action name="promote" timeout="10s"/></actions></resource-agent>
@@ -68,6 +72,21 @@ class OcfRuleTest {
                 .contains(entry("OCF_RESOURCE_TYPE", "IPaddr2"), entry("OCF_RESOURCE_INSTANCE", "vip"),
                         entry("OCF_RESKEY_type", "A"), entry("OCF_RESKEY_name", "other"),
                         entry("OCF_RESKEY_parameter_ip", "odd"));
+    }
+
+    @ParameterizedTest(name = "{0} {1}")
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            IPaddr2 | ""                                | ""
+            IPaddr2 | rapid='/run/a' pid='7'            | ""
+            IPaddr2 | named_pidfile='/run/a'            | /run/a
+            nginx   | ""                                | /run/nginx.pid
+            nginx   | pid='/run/a'                      | /run/a
+            nginx   | pid='/run/a' __pid_file='/run/b'  | /run/b
+            nginx   | __pid_file='none'                 | none
+            """)
+    void findsThePidFile(String type, String attributes, String pidFile) {
+        assertThat(run("<ocf provider='heartbeat' type='" + type + "' name='a' " + attributes + "/>", "start", 0)
+                .pidFile().orElse("")).isEqualTo(pidFile);
     }
 
     private static Map.Entry<String, String> entry(String name, String value) {
@@ -239,6 +258,7 @@ class OcfRuleTest {
     private static Optional<Element> said(OcfName name) {
         return switch (name.type()) {
             case "IPaddr2" -> Optional.of(Xml.parse(ADDRESS));
+            case "nginx" -> Optional.of(Xml.parse(NGINX));
             case "Stateful" -> Optional.of(Xml.parse(STATEFUL));
             default -> Optional.empty();
         };

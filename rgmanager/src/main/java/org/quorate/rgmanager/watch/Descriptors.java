@@ -1,0 +1,112 @@
+package org.quorate.rgmanager.watch;
+
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.lang.foreign.ValueLayout.JAVA_SHORT;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.invoke.MethodHandle;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The C library's calls for process and event descriptors, on 64-bit Linux. The kernel closes both kinds on exec. */
+@SuppressWarnings("restricted")
+final class Descriptors {
+    /** The same on every architecture that has a JDK. glibc has a function for it only since 2.36. */
+    private static final long SYS_PIDFD_OPEN = 434;
+    private static final int EFD_CLOEXEC = 02000000;
+    private static final int EFD_NONBLOCK = 04000;
+    private static final short POLLIN = 1;
+    /** struct pollfd: int fd, short events, short revents. */
+    private static final long POLLFD_BYTES = 8;
+    private static final long EVENTS_OFFSET = 4;
+    private static final long REVENTS_OFFSET = 6;
+
+    private static final MethodHandle SYSCALL = link("syscall",
+            FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG), Linker.Option.firstVariadicArg(1));
+    private static final MethodHandle POLL =
+            link("poll", FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
+    private static final MethodHandle EVENTFD = link("eventfd", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
+    private static final MethodHandle EVENTFD_WRITE =
+            link("eventfd_write", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG));
+    private static final MethodHandle EVENTFD_READ =
+            link("eventfd_read", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG));
+    private static final MethodHandle CLOSE = link("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+    private static final MethodHandle GETDTABLESIZE = link("getdtablesize", FunctionDescriptor.of(JAVA_INT));
+
+    /** A function of the C library with its arguments bound. */
+    @FunctionalInterface
+    private interface Call {
+        int run() throws Throwable;
+    }
+
+    private Descriptors() {}
+
+    /** A descriptor that is readable once the process has exited, whoever gets its pid next; negative on failure. */
+    static int ofProcess(long pid) {
+        return call(() -> (int) (long) SYSCALL.invokeExact(SYS_PIDFD_OPEN, pid, 0L));
+    }
+
+    /** A descriptor that is readable from {@link #raise} until {@link #lower}; negative on failure. */
+    static int ofEvent() {
+        return call(() -> (int) EVENTFD.invokeExact(0, EFD_CLOEXEC | EFD_NONBLOCK));
+    }
+
+    static void raise(int event) {
+        call(() -> (int) EVENTFD_WRITE.invokeExact(event, 1L));
+    }
+
+    static void lower(int event) {
+        try (var arena = Arena.ofConfined()) {
+            long counter = arena.allocate(JAVA_LONG).address();
+            call(() -> (int) EVENTFD_READ.invokeExact(event, counter));
+        }
+    }
+
+    static boolean isReadable(int descriptor) {
+        return !poll(List.of(descriptor), 0).isEmpty();
+    }
+
+    /** Waits until some are readable, and returns those; none if a signal ended the wait. */
+    static List<Integer> awaitReadable(List<Integer> descriptors) {
+        return poll(descriptors, -1);
+    }
+
+    private static List<Integer> poll(List<Integer> descriptors, int timeoutMillis) {
+        try (var arena = Arena.ofConfined()) {
+            var table = arena.allocate(POLLFD_BYTES * descriptors.size(), POLLFD_BYTES);
+            for (int i = 0; i < descriptors.size(); i++) {
+                table.set(JAVA_INT, i * POLLFD_BYTES, descriptors.get(i));
+                table.set(JAVA_SHORT, i * POLLFD_BYTES + EVENTS_OFFSET, POLLIN);
+            }
+            call(() -> (int) POLL.invokeExact(table.address(), (long) descriptors.size(), timeoutMillis));
+            return IntStream.range(0, descriptors.size())
+                    .filter(i -> table.get(JAVA_SHORT, i * POLLFD_BYTES + REVENTS_OFFSET) != 0)
+                    .mapToObj(descriptors::get).toList();
+        }
+    }
+
+    static void close(int descriptor) {
+        call(() -> (int) CLOSE.invokeExact(descriptor));
+    }
+
+    /** How many descriptors this process may have open. */
+    static int limit() {
+        return call(() -> (int) GETDTABLESIZE.invokeExact());
+    }
+
+    private static int call(Call call) {
+        try {
+            return call.run();
+        } catch (Throwable mismatch) {
+            throw new IllegalStateException("cannot call the C library", mismatch);
+        }
+    }
+
+    private static MethodHandle link(String name, FunctionDescriptor type, Linker.Option... options) {
+        var linker = Linker.nativeLinker();
+        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type, options);
+    }
+}
