@@ -1,11 +1,12 @@
 #!/bin/bash
 # failover beside Corosync and Pacemaker: crash (power cut), panic (power stays), move (planned), process (killed)
 #
-#   failover-beside-pacemaker.sh SOURCE-TREE INSTALLED-TREE [crash|panic|move|process]...      all without a word
+#   failover-beside-pacemaker.sh SOURCE-TREE INSTALLED-TREE [crash|panic|move|process|default]...   all without a word
 #   failover-beside-pacemaker.sh SOURCE-TREE INSTALLED-TREE report      once more what was measured last
 #
 # Environment: NODES ("2 3"), TOKENS ("1000 3000 10000"), ROUNDS of everything (5); KEEP=yes adds to what was measured
-# last. Moves and killed processes are measured with the first of each.
+# last. Moves and killed processes are measured with the first of each. The word "default" is a killed process with
+# default checks and recovery, in clusters of its own.
 set -eu
 
 source=$1
@@ -27,9 +28,13 @@ done
 declare -A address=([quorate]=192.168.100.11 [pacemaker]=192.168.100.12) letter=([quorate]=q [pacemaker]=p)
 suites='quorate pacemaker'
 
-# Both suites have their own defaults, but for the token and a check of the process every second.
+# Both suites have their own defaults, but for the token. Unless $tuned is no, both check the process every second and
+# leave the address alone when it dies, as a group of Pacemaker always does.
 cluster_conf() {
-    local n two=
+    local n two= poll= alone= check=
+    if [ "$tuned" = yes ]; then
+        poll=' status_poll_interval="1"' alone=' __independent_subtree="1"' check='<action name="status" interval="1"/>'
+    fi
     [ "$1" != 2 ] || two=' two_node="1" expected_votes="1"'
     echo "<cluster name=\"beside\" config_version=\"1\"><cman$two/><totem token=\"$2\"/><clusternodes>"
     for ((n = 1; n <= $1; n++)); do
@@ -37,9 +42,8 @@ cluster_conf() {
         echo "<device name=\"pulled\" port=\"q$n\"/></method></fence></clusternode>"
     done
     echo '</clusternodes><fencedevices><fencedevice name="pulled" agent="fence_pulled"/></fencedevices>'
-    echo '<rm status_poll_interval="1"><service name="answer">'
-    echo "<ip address=\"${address[quorate]}\"/><script name=\"answer\" file=\"/etc/init.d/answer\">"
-    echo '<action name="status" interval="1"/></script></service></rm></cluster>'
+    echo "<rm$poll><service name=\"answer\"><ip address=\"${address[quorate]}\"/>"
+    echo "<script name=\"answer\" file=\"/etc/init.d/answer\"$alone>$check</script></service></rm></cluster>"
 }
 
 corosync_conf() {
@@ -67,7 +71,7 @@ cib() {
     echo "<instance_attributes id=\"address-options\"><nvpair id=\"address-ip\" name=\"ip\" value=\"${address[pacemaker]}\"/>"
     echo '</instance_attributes><operations><op id="address-monitor" name="monitor" interval="10s"/></operations></primitive>'
     echo '<primitive id="answer" class="lsb" type="answer"><operations>'
-    echo '<op id="answer-monitor" name="monitor" interval="1s"/></operations></primitive></group>'
+    echo "<op id=\"answer-monitor\" name=\"monitor\" interval=\"${interval}s\"/></operations></primitive></group>"
     echo '</resources><constraints/><rsc_defaults><meta_attributes id="defaults">'
     echo '<nvpair id="stickiness" name="resource-stickiness" value="1"/></meta_attributes></rsc_defaults>'
     echo '</configuration><status/></cib>'
@@ -91,10 +95,13 @@ start_all() {
     for pid in "${pids[@]}"; do wait "$pid"; done
 }
 
-# begin NODES TOKEN: both clusters and the client, until both services answer and all nodes are there.
+# begin NODES TOKEN TUNED: both clusters and the client, until both services answer and all nodes are there.
 begin() {
     nodes=$1
     token=$2
+    tuned=$3
+    # Pacemaker has no default; 15 s is what its metadata recommends for an init script.
+    [ "$tuned" = yes ] && interval=1 || interval=15
     rm -rf "$work/conf"
     mkdir -p "$work/conf" "$work/rounds"
     cp -R "$source/benchmarks/src/main/pacemaker/disk" "$work/conf/disk"
@@ -243,30 +250,40 @@ move() {
 }
 
 process() {
-    local suite
+    local suite pause=$((RANDOM % (interval * 1000)))
+    # Not in step with the checks.
+    sleep "$((pause / 1000)).$(printf %03d $((pause % 1000)))"
     for suite in $suites; do
         since=$(now)
         site enter "$(owner "$suite")" sh -c 'kill -KILL "$(cat /run/answer.pid)"'
         recovered "$suite"
-        sleep "0.$((RANDOM % 10))"      # not in step with the checks
     done
 }
 
 report() { "$java" -cp "$classes" org.quorate.benchmarks.FailoverReport "$work/rounds"; }
 
-[ $# != 0 ] || set -- crash panic move process
+[ $# != 0 ] || set -- crash panic move process default
 if [ "$1" = report ]; then
     report
     exit
 fi
+faults=()
 for word; do
-    case $word in crash | panic | move | process) ;; *) fail "$word: not known" ;; esac
+    case $word in crash | panic | move | process) faults+=("$word") ;; default) ;; *) fail "$word: not known" ;; esac
 done
 [ "${KEEP:-}" = yes ] || rm -rf "$work"
-faults=("$@")
-for size in ${NODES:-2 3}; do
-    for t in ${TOKENS:-1000 3000 10000}; do
-        begin "$size" "$t"
+sizes=${NODES:-2 3}
+tokens=${TOKENS:-1000 3000 10000}
+if [[ " $* " = *' default '* ]]; then
+    fault=default
+    begin "${sizes%% *}" "${tokens%% *}" no
+    for ((round = 0; round < rounds; round++)); do process; done
+    tear_down
+fi
+for size in $sizes; do
+    for t in $tokens; do
+        [ ${#faults[@]} != 0 ] || break 2
+        begin "$size" "$t" yes
         for ((round = 0; round < rounds; round++)); do
             for fault in "${faults[@]}"; do "$fault"; done
         done
@@ -274,7 +291,6 @@ for size in ${NODES:-2 3}; do
         # What does not depend on these is measured once.
         faults=()
         for word; do case $word in crash | panic) faults+=("$word") ;; esac; done
-        [ ${#faults[@]} != 0 ] || break 2
     done
 done
 report
