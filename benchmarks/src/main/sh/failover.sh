@@ -80,7 +80,6 @@ agents() {
     site enter crowd1 sh -c '
         began=$(date +%s%N)
         for i in 1 2 3 4 5 6 7 8 9 10; do
-            OCF_RESKEY_name=s$i OCF_RESKEY_service_name=s$i /usr/share/cluster/service.sh start
             OCF_RESKEY_name=s$i OCF_RESKEY_file=/etc/init.d/light /usr/share/cluster/script.sh start
         done >/dev/null 2>&1
         echo $((($(date +%s%N) - began) / 10000))'

@@ -72,6 +72,8 @@ check_first_line() {
     case $first in
         # A binary has no lines, and Perl ignores a carriage return after an option.
         ?ELF* | '#!'*perl\ -*) return 0 ;;
+        # The usual case. Each pattern below would cost a process.
+        '#!'*[A-Za-z0-9]) ;;
         "$(printf '\377\376')"* | "$(printf '\376\377')"*)
             ocf_log err "$file begins with a UTF-16 byte order mark; convert the file with dos2unix"
             return 1

@@ -92,7 +92,7 @@ meta_data() {
     <action name="validate-all" timeout="5"/>
   </actions>
   <special tag="rgmanager">
-    <attributes maxinstances="1"/>
+    <attributes maxinstances="1" no_op="1"/>
     <child type="lvm" start="1" stop="9"/>
     <child type="fs" start="2" stop="8"/>
     <child type="clusterfs" start="3" stop="7"/>
@@ -114,6 +114,7 @@ validate() {
     fi
 }
 
+# rgmanager does not call these, because the metadata says no_op. Remove that if you make them do something.
 case ${1:-} in
     start | stop | restart | recover | reload | reconfig | status | monitor) exit "$OCF_SUCCESS" ;;
     validate-all | verify-all) validate ;;

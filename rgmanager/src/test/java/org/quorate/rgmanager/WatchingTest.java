@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.daemon.Context;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.system.Paths;
@@ -142,6 +144,16 @@ class WatchingTest {
         await().atMost(SOON).until(() -> lines("pids").size() == 1 && isWatched(lines("pids").getFirst()));
         ProcessHandle.of(Long.parseLong(lines("pids").getFirst())).orElseThrow().destroyForcibly();
         await().atMost(SOON).until(() -> lines("pids").size() == 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, false"})
+    void runsTheAgentOfAServiceUnlessItIsANoOp(int noOp, boolean runs) throws Exception {
+        agent("service.sh", SERVICE.replace("</actions>", "</actions><special tag=\"rgmanager\"><attributes no_op=\""
+                + noOp + "\"/></special>") + "echo $1 >> " + root.resolve("calls"));
+        start("", service("a", ""));
+        await().atMost(SOON).until(() -> Files.exists(root.resolve("a.runs")));
+        assertThat(lines("calls").contains("start")).isEqualTo(runs);
     }
 
     /** Whether this JVM has a pidfd for the process. */

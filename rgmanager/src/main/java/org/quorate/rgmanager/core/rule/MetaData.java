@@ -55,10 +55,11 @@ final class MetaData {
         Predicate<String> unlessZero = attribute -> attributes.attribute(attribute)
                 .map(value -> LeadingNumber.of(value) != 0).orElse(true);
         int maxInstances = attributes.attribute("maxinstances").map(LeadingNumber::of).orElse(0);
+        boolean noOp = attributes.attribute("no_op").filter("1"::equals).isPresent();
         return Optional.of(new ResourceRule(type, agent, parameters, actions(),
                 children(special), Math.max(maxInstances, 0),
                 unlessZero.test("init_on_add"), unlessZero.test("destroy_on_delete"), AgentApi.RGMANAGER,
-                List.of(), Optional.empty(), Optional.empty()));
+                List.of(), Optional.empty(), Optional.empty(), noOp));
     }
 
     private static ParameterRule parameter(ConfigPath element) {

@@ -83,7 +83,7 @@ public final class OcfRule {
         }
         return new ResourceRule(OcfName.ELEMENT, agent, all, actions, List.of(), 0, true, true, AgentApi.OCF,
                 known.map(OcfMetaData::groups).orElse(List.of()), known.filter(OcfMetaData::promotable)
-                        .map(_ -> OcfMetaData.PROMOTABLE + "; " + OcfMetaData.WITHOUT_ROLES), pidFile);
+                        .map(_ -> OcfMetaData.PROMOTABLE + "; " + OcfMetaData.WITHOUT_ROLES), pidFile, false);
     }
 
     /**

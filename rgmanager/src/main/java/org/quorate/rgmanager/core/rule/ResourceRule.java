@@ -19,10 +19,11 @@ import org.quorate.agents.UniqueGroup;
  * @param groups          of an OCF agent: parameters of which no two resources may have the same values together
  * @param refusal         why no resource of this type is started, if so
  * @param pidFile         of an OCF agent: the default of its parameter for a pid file
+ * @param noOp            whether the agent says that its operations do nothing and succeed
  */
 public record ResourceRule(String type, String agent, List<ParameterRule> parameters, List<ActionRule> actions,
         List<ChildRule> children, int maxInstances, boolean initOnAdd, boolean destroyOnDelete,
-        AgentApi api, List<UniqueGroup> groups, Optional<String> refusal, Optional<String> pidFile) {
+        AgentApi api, List<UniqueGroup> groups, Optional<String> refusal, Optional<String> pidFile, boolean noOp) {
 
     public ResourceRule {
         parameters = List.copyOf(parameters);
@@ -38,6 +39,6 @@ public record ResourceRule(String type, String agent, List<ParameterRule> parame
 
     ResourceRule withParameters(List<ParameterRule> replaced) {
         return new ResourceRule(type, agent, replaced, actions, children, maxInstances, initOnAdd,
-                destroyOnDelete, api, groups, refusal, pidFile);
+                destroyOnDelete, api, groups, refusal, pidFile, noOp);
     }
 }

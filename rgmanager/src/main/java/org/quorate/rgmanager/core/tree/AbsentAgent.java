@@ -25,7 +25,8 @@ final class AbsentAgent {
         var parameters = attributes.stream().map(ResourceAttribute::rule).toList();
         var rule = new ResourceRule(element.name(), "", parameters, List.of(), List.of(), 0, true, true,
                 AgentApi.ABSENT, List.of(),
-                Optional.of("there is no resource agent " + element.name() + " on this node"), Optional.empty());
+                Optional.of("there is no resource agent " + element.name() + " on this node"), Optional.empty(),
+                false);
         return new Resource(rule, attributes, List.of(), true);
     }
 

@@ -146,6 +146,12 @@ final class TreeRun {
                 .flatMap(part -> context.parts().othersWith(part, service).stream()).toList();
     }
 
+    /** Whether the call is for the service itself, whose agent does nothing. Running it would lengthen each outage. */
+    private boolean isNoOp(RunAgent agent) {
+        return configuration.root(service)
+                .filter(root -> root.resource().rule().noOp() && root.path().equals(agent.node())).isPresent();
+    }
+
     private Optional<Outcome> advance(WalkStep first) {
         var step = first;
         while (true) {
@@ -157,6 +163,8 @@ final class TreeRun {
                     int answer = agent.operation().equals("stop") ? 0 : AgentExit.NOT_RUNNING;
                     step = walk.on(new OperationEnded(agent.node(), answer), context.now());
                 }
+                case RunAgent agent when isNoOp(agent) ->
+                        step = walk.on(new OperationEnded(agent.node(), 0), context.now());
                 case RunAgent agent -> {
                     running = Optional.of(agent);
                     boolean repairs = isCheck() && !ActionRule.hasDepths(agent.operation());
