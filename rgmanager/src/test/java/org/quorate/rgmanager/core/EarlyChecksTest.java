@@ -5,6 +5,7 @@ import static org.quorate.rgmanager.core.JobCluster.JOB;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ class EarlyChecksTest {
 
     private void start(String rm, String script, String action, String others) {
         cluster = new JobCluster(2, rm, "", "");
+        cluster.world.audited = others.isEmpty();
         cluster.world.configure(() -> Fixture.configuration(2, 2, rm, "<service name='job'><ip address='10.0.0.1'>"
                 + HOURLY + "</ip><script name='job' " + script + ">" + action + "</script></service>" + others));
         cluster.pass(30);
@@ -140,6 +142,22 @@ class EarlyChecksTest {
         cluster.pass(60);
         die();
         assertThat(calls()).containsExactly(CHECK);
+    }
+
+    @Test
+    void goesAheadOfRoutineChecksInTheQueue() {
+        var many = new StringBuilder();
+        IntStream.range(0, 300).forEach(n ->
+                many.append("<service name='s" + n + "'><script name='s" + n + "'/></service>"));
+        start("status_child_max='1000'", "", HOURLY, many.toString());
+        IntStream.range(0, 300).forEach(n -> cluster.world.durations.put("status script:s" + n, Duration.ofSeconds(9)));
+        long before = cluster.world.calls.size();
+        while (cluster.world.calls.size() < before + 40) {
+            cluster.pass(1);
+        }
+        die();
+        cluster.pass(1);
+        assertThat(calls()).startsWith(CHECK);
     }
 
     @Test

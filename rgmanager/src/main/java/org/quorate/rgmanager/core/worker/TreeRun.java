@@ -50,7 +50,8 @@ final class TreeRun {
             case STOP, CONDITIONAL_STOP -> AgentPriority.AT_ONCE;
             case START -> context.record(service).lastOwner() == 0 ? AgentPriority.START : AgentPriority.RECOVERY;
             case CONDITIONAL_START, CONVALESCE, INQUIRY -> AgentPriority.RECOVERY;
-            case STATUS -> AgentPriority.CHECK;
+            case STATUS -> configuration.root(service).orElseThrow().subtree()
+                    .anyMatch(node -> node.checks().hasUncheckedExit()) ? AgentPriority.RECOVERY : AgentPriority.CHECK;
         };
         walk = TreeWalk.of(configuration.resources().tree(), operation,
                 configuration.root(service).orElseThrow().resource(), configuration.slots());
