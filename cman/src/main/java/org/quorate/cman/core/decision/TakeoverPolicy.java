@@ -1,5 +1,7 @@
 package org.quorate.cman.core.decision;
 
+import java.util.Map;
+import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Takeover;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.voting.VotingRecord;
@@ -30,8 +32,8 @@ final class TakeoverPolicy {
             return Takeover.Kind.STARTUP;
         }
         // With only one of the two majorities, partitions that reboot each other would take turns without end.
-        return partition.hasMajority() || configured && isMajorityOfFile(partition) ? Takeover.Kind.WAITING
-                : Takeover.Kind.NONE;
+        return partition.hasMajority() || configured && isMajorityOfFile(partition) && outvotesAbsent(partition)
+                ? Takeover.Kind.WAITING : Takeover.Kind.NONE;
     }
 
     /** Whether rule 3 is skipped. That is safe only where no minority takes over by itself. */
@@ -75,6 +77,17 @@ final class TakeoverPolicy {
 
     private static boolean isMajorityOfFile(Partition partition) {
         return 2 * partition.configuredQuorum().present() > partition.settings().sum();
+    }
+
+    /**
+     * Whether the members lack only votes of their own, as after {@code leave remove}. An administrator who has given
+     * the absent nodes most votes does not want a cluster without them, whatever a fence device says.
+     */
+    private static boolean outvotesAbsent(Partition partition) {
+        return partition.history().all().allMatch(record -> partition.configuredQuorum().present()
+                > record.votes().nodes().entrySet().stream()
+                        .filter(node -> !partition.names().contains(new NodeName(node.getKey())))
+                        .mapToInt(Map.Entry::getValue).sum());
     }
 
     /** A device that has no record, or cannot store one, still gives its votes to one partition only. */

@@ -24,7 +24,8 @@ class PolicyTest {
           1110                    | a* b*   | 1:1110:abc  | STARTUP | a majority starts after a power cut
           1110 wait_for_all       | a* b*   | 1:1110:abc  | NONE    | unless it is to wait for all
           1110 expected_votes=1   | a*      | 1:1110:abc  | STARTUP | one node is told to expect only itself
-          1110                    | a* b*   | 1:1130:abc  | WAITING | a majority of cluster.conf, but not of the record
+          1110                    | a* b*   | 1:0010:c    | WAITING | a majority of cluster.conf has left with its votes
+          1110                    | a* b*   | 1:1130:abc  | NONE    | the absent node was given most votes
           1110                    | a*      | 1:1000:a    | WAITING | a majority of the record, but not of cluster.conf
           110 two_node            | a       | 1:110:ab    | RACE    | one of two has lost its peer
           110 two_node            | a*      | 1:110:ab    | WAITING | one of two boots beside a silent peer
@@ -32,7 +33,7 @@ class PolicyTest {
           1110 last_node_standing | a       | 2:1100:ab   | RACE    | or as the last two
           1110 last_node_standing | a       | 1:1110:abc  | NONE    | two failures at once are too many
           1210 last_node_standing | a       | 2:1200:ab   | NONE    | the other goes on without a race
-          1110 clean_start        | a* b*   | 1:1130:abc  | NONE    | the record's majority could start without fencing
+          1110 clean_start        | a* b*   | 1:0010:c    | NONE    | the record's majority could start without fencing
         """)
     void onlySomePartitionsTakeOver(String file, String members, String records, Takeover.Kind kind, String because) {
         assertThat(new Exchange(file, members, records).decide().takeover().kind()).as(because).isEqualTo(kind);
