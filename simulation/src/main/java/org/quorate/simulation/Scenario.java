@@ -217,7 +217,8 @@ public final class Scenario {
         var cuts = new CutOffByMore(twoNode, simulation.config().totem().token());
         var quorum = new OneQuorum();
         var one = new OneResourceOneNode();
-        return simulation.with(site -> cuts.watch(site.world(), epoch -> Cmand.storedVotes(site.world(), epoch)))
+        return simulation.with(site -> cuts.watch(site.world(),
+                        epoch -> Cmand.storedVotes(site.world(), simulation.config(), epoch)))
                 .with(site -> one.sharing(site::isShared)).with(site -> quorum.watch(site.world()))
                 .always(cuts, one, new NoTwoOwners(), new NoTwoHolders(),
                         new FencedBeforeRecovered(ServiceLocks::resourceOf), new FencedByRight(), new AgreedEpochs(),

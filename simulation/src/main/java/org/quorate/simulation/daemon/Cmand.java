@@ -99,11 +99,17 @@ public final class Cmand implements GroupMember.Listener {
         return Settings.of(config, config.node(node.machine().name().name()).orElseThrow());
     }
 
-    /** The votes of the latest record in the files of these members; without one, those that each node shows. */
-    public static ToIntFunction<Member> storedVotes(World world, Epoch epoch) {
-        return VotingHistory.merge(epoch.members().stream().map(member -> recordsOf(world.machine(member.id())))
-                        .toList()).last()
-                .<ToIntFunction<Member>>map(record -> member -> record.votes().of(member.name())).orElse(Member::votes);
+    /**
+     * The votes of the latest record in the files of these members. Without one, a takeover counts by cluster.conf, and
+     * the rules of 0.2.0 by what each node shows.
+     */
+    public static ToIntFunction<Member> storedVotes(World world, ClusterConfig config, Epoch epoch) {
+        var last = VotingHistory.merge(epoch.members().stream().map(member -> recordsOf(world.machine(member.id())))
+                .toList()).last();
+        return member -> last.map(record -> record.votes().of(member.name()))
+                .or(() -> config.node(member.name().name()).filter(_ -> epoch.takeover().underWay())
+                        .map(node -> node.votes()))
+                .orElse(member.votes());
     }
 
     private static VotingHistory recordsOf(Machine machine) {
