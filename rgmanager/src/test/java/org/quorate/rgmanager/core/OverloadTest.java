@@ -91,12 +91,12 @@ class OverloadTest {
         world.crash(world.node(2));
         world.crash(world.node(3));
         passUntil(() -> cluster.log().contains("Quorum Dissolved"), Duration.ofMinutes(1));
-        long begun = calls("[start] script:s");
+        long begun = calls("[start]");
 
         cluster.pass(5);
 
-        assertThat(begun).isLessThan(SERVICES * 2 / 3);
-        assertThat(calls("[start] script:s")).isEqualTo(begun);
+        assertThat(calls("[start] script:s")).isLessThan(SERVICES * 2 / 3);
+        assertThat(calls("[start]")).isEqualTo(begun);
         assertThat(world.node(1).running).isEmpty();
     }
 
