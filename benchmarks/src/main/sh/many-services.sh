@@ -1,0 +1,195 @@
+#!/bin/bash
+# many services on three nodes: quorate (update, clustat, one more, idling, power cut), pacemaker (the same update)
+#
+#   many-services.sh SOURCE-TREE INSTALLED-TREE [quorate|pacemaker]...      both without a word
+#
+# Environment: SERVICES ("100 1000"), SECONDS_IDLE (30), LIMIT in seconds for each step (600).
+set -eu
+
+source=$1
+tree=$2
+shift 2
+work=$source/benchmarks/target/many-services
+. "$source/benchmarks/src/main/site/ground.bash"
+limit=${LIMIT:-600}
+disk=$work/conf/disk
+
+# cluster_conf VERSION SERVICES
+cluster_conf() {
+    local n
+    echo "<cluster name=\"crowd\" config_version=\"$1\"><cman/><totem token=\"3000\"/><clusternodes>"
+    for n in 1 2 3; do
+        echo "<clusternode name=\"q$n\" nodeid=\"$n\"><fence><method name=\"1\">"
+        echo "<device name=\"pulled\" port=\"q$n\"/></method></fence></clusternode>"
+    done
+    echo '</clusternodes><fencedevices><fencedevice name="pulled" agent="fence_pulled"/></fencedevices><rm>'
+    for ((n = 1; n <= $2; n++)); do
+        echo "<service name=\"s$n\"><script name=\"s$n\" file=\"/etc/init.d/mark$n\"/></service>"
+    done
+    echo '</rm></cluster>'
+}
+
+corosync_conf() {
+    local n
+    printf '%s\n' 'totem {' 'version: 2' 'cluster_name: crowd' 'token: 3000' 'crypto_cipher: aes256' \
+        'crypto_hash: sha256' '}' 'quorum {' 'provider: corosync_votequorum' '}' 'nodelist {'
+    for n in 1 2 3; do
+        printf '%s\n' 'node {' "name: p$n" "nodeid: $n" "ring0_addr: 192.168.110.2$((n + 3))" '}'
+    done
+    echo '}'
+}
+
+# resources COUNT: Pacemaker's section of that name. The checks have the interval of our script agent.
+resources() {
+    local n
+    echo '<resources><primitive id="fencing" class="stonith" type="fence_pulled"><instance_attributes id="options">'
+    echo '<nvpair id="hosts" name="pcmk_host_list" value="p1 p2 p3"/></instance_attributes></primitive>'
+    for ((n = 1; n <= $1; n++)); do
+        echo "<primitive id=\"s$n\" class=\"lsb\" type=\"mark$n\"><operations>"
+        echo "<op id=\"s$n-monitor\" name=\"monitor\" interval=\"30s\"/></operations></primitive>"
+    done
+    echo '</resources>'
+}
+
+# begin LETTER FIRST-SLOT: three hosts with power, on which nothing runs yet.
+begin() {
+    local n
+    rm -rf "$work"
+    mkdir -p "$work/conf"
+    cp -R "$source/benchmarks/src/main/pacemaker/disk" "$disk"
+    cp "$source/benchmarks/src/main/crowd/disk/etc/init.d/mark" "$disk/etc/init.d"
+    # A file for each: rgmanager drops a script whose file another one has.
+    for ((n = 1; n <= services + 1; n++)); do
+        ln -s mark "$disk/etc/init.d/mark$n"
+    done
+    mkdir -p "$disk/etc/corosync"
+    cluster_conf 1 0 > "$disk/etc/cluster/cluster.conf"
+    corosync_conf > "$disk/etc/corosync/corosync.conf"
+    head -c 256 /dev/urandom > "$disk/etc/corosync/authkey"
+    mkdir -p "$disk/var/lib/pacemaker/cib"
+    lay "$work/conf"
+    shared=/proc/$ground/root/run/quorate-site/ground/shared
+    : > "$shared/starts"
+    for n in 1 2 3; do
+        site slot "$1$n" $(($2 + n - 1))
+        site on "$1$n"
+    done
+}
+
+# on_all LETTER COMMAND
+on_all() {
+    local n pids=()
+    for n in 1 2 3; do
+        site enter "$1$n" sh -c "$2" > "$work/$1$n.out" 2>&1 &
+        pids[n]=$!
+    done
+    for n in 1 2 3; do
+        wait "${pids[n]}" || { cat "$work/$1$n.out" >&2; fail "$1$n does not start"; }
+    done
+}
+
+# await COMMAND...: whether it succeeds within the limit.
+await() {
+    local end=$((SECONDS + limit))
+    until "$@"; do
+        [ $SECONDS -lt $end ] || return 1
+        sleep 0.2
+    done
+}
+
+has_started() { [ "$(wc -l < "$shared/starts")" -ge "$1" ]; }
+shows() { [ "$(site enter q1 clustat 2>/dev/null | grep -c "$2")" = "$1" ]; }
+pacemaker_is_up() { site enter p1 crm_mon -1 2>/dev/null | grep -q 'Online: \[ p1 p2 p3 \]'; }
+row() { printf '  %-58s %8.2f\n' "$1" "$(awk "BEGIN { print $2 }")"; }
+
+# timed TITLE STARTS COMMAND...: the time from the command until so many starts have happened in all.
+timed() {
+    local title=$1 starts=$2 began=$EPOCHREALTIME
+    shift 2
+    "$@" > "$work/command.out" 2>&1 || { cat "$work/command.out" >&2; fail "failed: $*"; }
+    await has_started "$starts" || fail "$title: $(wc -l < "$shared/starts") of $starts starts after $limit s"
+    row "$title" "$(stat -c %.3Y "$shared/starts") - $began"
+}
+
+# Clock ticks that the daemons of q1 and q2, which outlive the run, have used so far: their own, and their agents'.
+ticks() {
+    local n
+    for n in 1 2; do
+        # shellcheck disable=SC2016
+        site enter "q$n" sh -c 'for d in ccsd cmand fenced dlmd rgmanager; do
+            cat "/proc/$(cat /run/cluster/$d.pid)/stat"; done'
+    done | awk '{ own += $14 + $15; agents += $16 + $17 } END { print own, agents }'
+}
+
+# costing COMMAND...: runs it, and adds its CPU time on one node.
+costing() {
+    local own agents own_after agents_after per_second=$((2 * $(getconf CLK_TCK)))
+    read -r own agents < <(ticks)
+    "$@"
+    read -r own_after agents_after < <(ticks)
+    row "  CPU of a node's daemons" "($own_after - $own) / $per_second"
+    row "  CPU of a node's agents" "($agents_after - $agents) / $per_second"
+}
+
+update() {
+    cluster_conf "$2" "$3" > "$shared/next.conf"
+    timed "$1" "$3" site enter q1 ccs_tool update /srv/shared/next.conf
+    await shows "$3" ' started *$' || fail "clustat does not show $3 started services"
+}
+
+idle() {
+    sleep "$1"
+    echo "  idling for $1 s"
+}
+
+cut_power() {
+    site off q3
+    : > "$shared/off-q3"
+}
+
+clustat_time() {
+    # shellcheck disable=SC2016
+    site enter q1 bash -c 'for _ in 1 2 3 4 5; do
+        began=${EPOCHREALTIME/./}; clustat > /dev/null; echo $((${EPOCHREALTIME/./} - began)); done' | sort -n | sed -n 3p
+}
+
+quorate() {
+    local lost
+    begin q 1
+    # shellcheck disable=SC2016
+    on_all q 'for s in ccsd cman fenced rgmanager; do /etc/init.d/$s start || exit 1; done'
+    await shows 3 'Online.*rgmanager' || fail "the cluster does not form"
+    echo "Quorate, $services services, s"
+    costing update "from the update until all have started" 2 "$services"
+    row "clustat, median of 5" "$(clustat_time) / 1000000"
+    update "from an update until one more has started" 3 $((services + 1))
+    costing idle "${SECONDS_IDLE:-30}"
+    lost=$(site enter q1 clustat | grep -c ' q3 .*started')
+    costing timed "from a power cut until that node's $lost have started" $((services + 1 + lost)) cut_power
+    [ "$(wc -l < "$shared/starts")" = $((services + 1 + lost)) ] || fail "some services were started again"
+    tear_down
+}
+
+pacemaker() {
+    command -v pacemakerd > /dev/null || fail "there is no pacemakerd: apt-get install corosync pacemaker"
+    begin p 4
+    inside sh -c 'chown -R hacluster:haclient /run/quorate-site/ground/p*/disk/var/lib/pacemaker'
+    on_all p 'corosync && { setsid pacemakerd </dev/null >/dev/null 2>&1 & }'
+    await pacemaker_is_up || fail "the cluster does not form"
+    resources "$services" > "$shared/next.xml"
+    echo "Pacemaker, $services resources, s"
+    timed "from the update until all have started" "$services" \
+        site enter p1 cibadmin --replace --scope resources --xml-file /srv/shared/next.xml
+    tear_down
+}
+
+[ $# != 0 ] || set -- quorate pacemaker
+for suite in "$@"; do
+    for services in ${SERVICES:-100 1000}; do
+        case $suite in
+            quorate) quorate ;;
+            pacemaker) pacemaker ;;
+            *) fail "unknown suite $suite; use quorate or pacemaker" ;;
+        esac
+    done
+done
