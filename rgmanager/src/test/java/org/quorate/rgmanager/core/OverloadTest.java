@@ -86,7 +86,7 @@ class OverloadTest {
     @Test
     void startsNothingThatWaitsWhenQuorumIsLost() {
         addScripts("start", Duration.ofSeconds(1));
-        passUntil(() -> calls("[start] script:s") > 30, Duration.ofMinutes(1));
+        passUntil(() -> world.node(1).running.size() > 20, Duration.ofMinutes(1));
         world.fencingFails = true;
         world.crash(world.node(2));
         world.crash(world.node(3));
