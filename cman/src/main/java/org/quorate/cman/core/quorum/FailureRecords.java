@@ -62,9 +62,10 @@ public final class FailureRecords {
      *
      * @param others   the members' knowledge
      * @param fencings the reports that the epoch rests on
+     * @param recorded whether the epoch has a record. Only that shows that a node which it leaves out holds nothing
      */
     public void follow(FailureRecords others, List<Holder> victims, List<Fencing> fencings, List<NodeReport> members,
-            long epoch) {
+            long epoch, boolean recorded) {
         var before = copy();
         merge(others.all());
         for (var known : all()) {
@@ -76,7 +77,7 @@ public final class FailureRecords {
             if (ends && member.isEmpty() && fencing.isPresent()) {
                 standings.put(name, known.settle(epoch, fencing.get().how(), fencing.get().by().number(),
                         fencing.get().atMillis()));
-            } else if (ends && (known.victim() || member.isPresent())) {
+            } else if (ends && (recorded && known.victim() || member.isPresent())) {
                 standings.put(name, known.settle(epoch, "member", known.id().number(),
                         member.map(NodeReport::joinedAtMillis).orElse(0L)));
             }

@@ -257,7 +257,8 @@ public final class LocalMember {
     private List<Victim> install(RecordAgreement next, NodeReport own) {
         var victims = voting.install(next, followsFormerRules() ? victims() : List.of());
         knowledge.follow(next.knowledge(), next.victims().stream().flatMap(one -> one.entries().stream()
-                .map(entry -> entry.withId(one.id()))).toList(), next.fencings(), next.nodes(), next.number());
+                .map(entry -> entry.withId(one.id()))).toList(), next.fencings(), next.nodes(), next.number(),
+                next.record().isPresent());
         former.follow(next, own, next.record().isPresent(), next.record().stream()
                 .flatMap(record -> settings.nodes().stream().map(ConfiguredNode::name)
                         .filter(name -> record.votes().of(name) == 0 && next.nodes().stream()
