@@ -11,12 +11,12 @@ import java.util.concurrent.TimeUnit;
 import org.quorate.demo.site.SiteNamespaces;
 
 /**
- * Three hosts at one switch. Each has a network namespace and a root folder ({@code QUORATE_ROOT}); they share one pid
+ * Hosts at one switch. Each has a network namespace and a root folder ({@code QUORATE_ROOT}); they share one pid
  * namespace, so everything started here ends when this is closed.
  */
 public final class NamespaceHosts implements AutoCloseable {
     private static final long LIMIT_SECONDS = 60;
-    private static final List<String> NAMES = List.of("a", "b", "c");
+    private static final List<String> NAMES = List.of("a", "b", "c", "d", "e");
 
     private final SiteNamespaces ground;
     private final Path folder;
@@ -27,16 +27,21 @@ public final class NamespaceHosts implements AutoCloseable {
     }
 
     /**
-     * Creates the hosts; skips the test without an installed tree or the right to create namespaces.
+     * Creates three hosts; skips the test without an installed tree or the right to create namespaces.
      *
      * @param folder where the hosts' roots are made
      */
     public static NamespaceHosts open(Path folder) throws IOException {
+        return open(folder, 3);
+    }
+
+    /** Creates up to five hosts. */
+    public static NamespaceHosts open(Path folder, int count) throws IOException {
         Needs.tree();
         Needs.namespaces(!Needs.ROOT);
         var ground = SiteNamespaces.withoutBlades(Build.HOME.resolve("demo/src/main/site/site.sh"), !Needs.ROOT);
         try {
-            for (String name : NAMES) {
+            for (String name : NAMES.subList(0, count)) {
                 ground.ask("station", name, "10.77.0." + (NAMES.indexOf(name) + 1), "cluster").text();
                 ground.ask("at", name, "ip", "route", "add", "default", "dev", "eth0").text();
             }
@@ -62,7 +67,8 @@ public final class NamespaceHosts implements AutoCloseable {
         return host("c");
     }
 
-    private Host host(String name) throws IOException {
+    /** The host of this name, from "a" to "e". */
+    public Host host(String name) throws IOException {
         var root = folder.resolve(name);
         Files.createDirectories(root.resolve("etc/cluster"));
         return new Host(this, name, root);

@@ -39,7 +39,7 @@ record DiskCluster(Path folder, List<Host> hosts) {
     private static final String SERVICE = """
             #!/bin/sh
             cd "$(dirname "$0")"
-            host=$(ip -4 -o address show eth0 | sed 's,.*[.]\\([123]\\)/.*,\\1,; y/123/abc/')
+            host=$(ip -4 -o address show eth0 | sed 's,.*[.]\\([1-5]\\)/.*,\\1,; y/12345/abcde/')
             case $1 in
                 start) touch $host.runs; echo *.runs >> starts ;;
                 stop) rm -f $host.runs ;;

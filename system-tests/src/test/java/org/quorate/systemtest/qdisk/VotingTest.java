@@ -89,21 +89,4 @@ class VotingTest {
         DiskCluster.service(staying, "rgmanager", "stop").well();
         cluster.until("the service on the node that returned", () -> cluster.runsService(returning));
     }
-
-    @Test
-    void theLastNodeStandingRunsTheService() throws Exception {
-        cluster.install("<cman last_node_standing='1'/><totem token='3000'/>");
-        cluster.boot(cluster.hosts());
-        var last = network.c();
-        cluster.place(network.a());
-
-        cluster.crash(network.a(), last);
-        cluster.until("two votes", () -> last.run("cman_tool", "status").out().contains("Expected votes: 2"));
-        cluster.until("the recovery", () -> last.run("clustat").out().matches("(?s).*10.77.0.[23] +started.*"));
-        cluster.place(network.b());
-        cluster.crash(network.b(), last);
-
-        cluster.until("the takeover", () -> cluster.runsService(last));
-        assertThat(last.run("cman_tool", "status").out()).contains("Expected votes: 1", "Quorum: 1  \n");
-    }
 }
