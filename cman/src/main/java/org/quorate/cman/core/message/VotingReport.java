@@ -17,7 +17,7 @@ import org.quorate.wire.Positional;
  * @param takeover     that was under way in its last epoch
  * @param tookOverWith the members of its last quorate takeover; empty if it has installed a record since
  * @param recordedIn   the number of the last epoch that it installed with a formed record; 0 for none
- * @param unrecordedIn the number of the last quorate epoch that it installed by the former rules; 0 for none
+ * @param unrecordedIn the number of the last quorate epoch that it knows of by the former rules; 0 for none
  * @param services     the number of services that run on it
  */
 public record VotingReport(VotingHistory history, boolean diskStores, VotingHistory disk, VoteSettings settings,

@@ -39,7 +39,7 @@ public final class LocalVoting {
     private List<NodeName> tookOverWith = List.of();
     /** The number of the last epoch installed with a formed record; 0 for none. */
     private long recordedIn;
-    /** The number of the last quorate epoch installed by the former rules; 0 for none. */
+    /** The number of the last quorate epoch that this node knows of by the former rules; 0 for none. */
     private long unrecordedIn;
     /** The number of services that run here, as rgmanager last reported it. */
     private int services;
@@ -120,14 +120,18 @@ public final class LocalVoting {
                         .map(Victim::failedAt).findFirst());
     }
 
-    /** Takes note of an epoch by the former rules. */
+    /**
+     * Takes note of an epoch by the former rules. A node that learns from others what the last quorum knew must keep
+     * that knowledge current by those rules, even while it is alone, because nodes of 0.2.0 will rely on it.
+     */
     void suspend(Agreement agreement) {
         victims = List.of();
         installed = Optional.empty();
         fencings.clear();
         orders.clear();
         takeover = TakeoverState.NONE;
-        unrecordedIn = agreement.quorate() ? agreement.number() : unrecordedIn;
+        unrecordedIn = agreement.quorate() ? agreement.number()
+                : agreement.nodes().stream().mapToLong(NodeReport::informed).reduce(unrecordedIn, Math::max);
     }
 
     VotingReport report(VoteSettings settings, Optional<VotingHistory> disk, Moment now) {
