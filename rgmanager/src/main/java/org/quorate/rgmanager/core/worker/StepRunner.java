@@ -349,9 +349,9 @@ final class StepRunner {
      * RHCS takes the first for uncertain, where something else has just begun there or the member is ending, and leaves
      * the service to nobody.
      */
-    private static Answer sure(Answer answer) {
+    static Answer sure(Answer answer) {
         return switch (answer.result()) {
-            case NO_NODE, EXCLUSIVE, TRY_AGAIN -> new Answer(ServiceResult.FAILURE, 0,
+            case NO_NODE, NO_QUORUM, EXCLUSIVE, TRY_AGAIN -> new Answer(ServiceResult.FAILURE, 0,
                     answer.why().isEmpty() ? answer.result().text() : answer.why());
             default -> answer;
         };
