@@ -3,6 +3,7 @@ package org.quorate.cman.core;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
@@ -115,20 +116,31 @@ public final class Membership {
             case MembershipEvent.DiskOverdue() -> diskWait.overdue(now);
             case MembershipEvent.MergeOverdue() -> mergeWait.overdue(now);
         });
-        effects.addAll(rounds.followState(storage.isBusy(), now));
-        effects.addAll(rounds.followDisk(now));
-        effects.addAll(advance(now));
+        follow(effects, () -> rounds.followState(storage.isBusy(), now));
+        follow(effects, () -> rounds.followDisk(now));
+        follow(effects, () -> advance(now));
         // News waits for the record, or members that keep having some would never form one.
         if (me.newsToTell() && isAtRest()) {
-            effects.addAll(rounds.next(now));
-            effects.addAll(advance(now));
+            follow(effects, () -> rounds.next(now));
+            follow(effects, () -> advance(now));
         }
         if (isAtRest()) {
-            effects.addAll(confirmation.release());
+            follow(effects, confirmation::release);
         }
-        effects.addAll(disk.reportPartition());
-        dead = effects.stream().anyMatch(e -> e instanceof Die);
+        follow(effects, disk::reportPartition);
+        dead = dies(effects);
         return effects;
+    }
+
+    /** Takes a further step, unless this node is out: an exchange without it may have no members left. */
+    private static void follow(List<MembershipEffect> effects, Supplier<List<MembershipEffect>> step) {
+        if (!dies(effects)) {
+            effects.addAll(step.get());
+        }
+    }
+
+    private static boolean dies(List<MembershipEffect> effects) {
+        return effects.stream().anyMatch(Die.class::isInstance);
     }
 
     private boolean isAtRest() {
@@ -177,9 +189,7 @@ public final class Membership {
     private List<MembershipEffect> hearReport(Peer from, Info info, Moment now) {
         confirmation.heard(from, info);
         var effects = new ArrayList<>(complaints.beforeAnswering(info, me.self().peer(), rounds, now));
-        if (effects.stream().noneMatch(effect -> effect instanceof Die)) {
-            effects.addAll(rounds.hear(from, info, now));
-        }
+        follow(effects, () -> rounds.hear(from, info, now));
         return effects;
     }
 
