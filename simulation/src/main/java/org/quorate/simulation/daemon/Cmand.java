@@ -240,7 +240,8 @@ public final class Cmand implements GroupMember.Listener {
     /** A write takes time, and is lost with its process or its machine until it has ended. */
     private void store(VotingHistory history, long ticket) {
         if (!history.pending().isEmpty()) {
-            node.site().world().happened(new WorldEvent.RecordProposed(node.machine().id()));
+            node.site().world().happened(
+                    new WorldEvent.RecordProposed(node.machine().id(), history.pending().getLast()));
         }
         written = (written.isBefore(node.now()) ? node.now() : written)
                 .plus(node.site().chance().between(Duration.ZERO, SLOWEST_WRITE));

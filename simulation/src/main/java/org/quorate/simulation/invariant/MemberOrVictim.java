@@ -1,13 +1,17 @@
 package org.quorate.simulation.invariant;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.simulation.world.WorldEvent;
 
 /**
@@ -15,9 +19,10 @@ import org.quorate.simulation.world.WorldEvent;
  * member or a victim. Any other such node may hold locks that are about to be granted anew. This fails at the wrong
  * decision, long before a lock happens to be granted twice.
  *
- * <p>A record forms between the moment at which a member begins to store it and the moment at which that member
- * installs it, so the nodes that count are those that ran throughout. A node runs as long as it holds a lock, or has a
- * cmand that has not said goodbye.
+ * <p>A record takes its place among the others when the first member begins to store it. A slow member may install it
+ * after later ones have formed, which have that member as a victim. So the nodes that count are those that ran from
+ * that first moment until a member installs it. A node runs as long as it holds a lock, or has a cmand that has not
+ * said goodbye.
  */
 public final class MemberOrVictim implements Invariant {
     private final LockLedger locks = new LockLedger();
@@ -25,8 +30,13 @@ public final class MemberOrVictim implements Invariant {
     private final SortedSet<NodeId> running = new TreeSet<>();
     /** The nodes that have installed a record since their start. */
     private final SortedMap<NodeId, NodeName> active = new TreeMap<>();
-    /** For each node that has proposed a record, the nodes that have been active ever since. */
-    private final SortedMap<NodeId, SortedSet<NodeId>> toAccountFor = new TreeMap<>();
+    /** The latest attempt at each record. */
+    private final Map<VotingRecord, Attempt> attempts = new LinkedHashMap<>();
+    /** The attempt that each node has joined, and not yet installed. */
+    private final SortedMap<NodeId, Attempt> proposed = new TreeMap<>();
+
+    /** The nodes that have begun to store a record, and those that have been active since the first of them did. */
+    private record Attempt(SortedSet<NodeId> storing, SortedSet<NodeId> toAccountFor) {}
 
     @Override
     public Optional<String> judge(WorldEvent happening) {
@@ -36,15 +46,18 @@ public final class MemberOrVictim implements Invariant {
             running.add(node);
         } else if (happening instanceof WorldEvent.CmandEnded(var node)) {
             running.remove(node);
-            toAccountFor.remove(node);
+            proposed.remove(node);
         } else if (happening instanceof WorldEvent.SaidGoodbye(var node)) {
             running.remove(node);
-        } else if (happening instanceof WorldEvent.RecordProposed(var node)) {
-            toAccountFor.put(node, new TreeSet<>(active.keySet()));
+        } else if (happening instanceof WorldEvent.RecordProposed(var node, var record)) {
+            var attempt = attempts.compute(record, (_, known) -> known == null || known.storing().contains(node)
+                    ? new Attempt(new TreeSet<>(), new TreeSet<>(active.keySet())) : known);
+            attempt.storing().add(node);
+            proposed.put(node, attempt);
         } else if (happening instanceof WorldEvent.EpochInstalled(var node, var epoch)
                 && epoch.quorate() && !epoch.takeover().underWay()) {
             active.put(node, epoch.member(node).orElseThrow().name());
-            return Optional.ofNullable(toAccountFor.remove(node)).flatMap(nodes -> overlooked(nodes, epoch));
+            return Optional.ofNullable(proposed.remove(node)).flatMap(one -> overlooked(one.toAccountFor(), epoch));
         }
         return Optional.empty();
     }
@@ -52,7 +65,8 @@ public final class MemberOrVictim implements Invariant {
     private void forgetIfEnded(NodeId node) {
         if (!locks.holdsAny(node)) {
             active.remove(node);
-            toAccountFor.values().forEach(nodes -> nodes.remove(node));
+            Stream.concat(attempts.values().stream(), proposed.values().stream())
+                    .forEach(attempt -> attempt.toAccountFor().remove(node));
         }
     }
 

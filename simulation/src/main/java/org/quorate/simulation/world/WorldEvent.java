@@ -6,6 +6,7 @@ import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.time.Moment;
 
 /** An event of the simulated world, invisible to the cluster: what invariants are judged by. */
@@ -66,7 +67,7 @@ public sealed interface WorldEvent {
     record CmandStarted(NodeId node, long incarnation) implements Explaining {}
 
     /** A cmand has begun to store a new voting record. */
-    record RecordProposed(NodeId node) implements Explaining {}
+    record RecordProposed(NodeId node, VotingRecord record) implements Explaining {}
 
     /** A cmand has told the others that it leaves and holds nothing. */
     record SaidGoodbye(NodeId node) implements Explaining {}

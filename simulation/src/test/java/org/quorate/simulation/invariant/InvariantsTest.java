@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -16,6 +17,8 @@ import org.quorate.api.cman.Takeover;
 import org.quorate.api.cman.Victim;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.cman.core.voting.VoteTable;
+import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
 import org.quorate.simulation.world.WorldEvent.LockHeld;
@@ -159,7 +162,9 @@ class InvariantsTest {
         var three = new NodeId(3);
         var started = new WorldEvent.CmandStarted(three, 1);
         var active = installed(3, epoch(4, 1, 3));
-        var proposed = new WorldEvent.RecordProposed(ONE);
+        var votes = new VoteTable(new TreeMap<>(Map.of("node1", 1)), 0, 0, "", 0);
+        var record = new VotingRecord(2, votes, List.of(), List.of());
+        var proposed = new WorldEvent.RecordProposed(ONE, record);
         var formed = installed(1, epoch(5, 1, 1));
         var ended = new WorldEvent.CmandEnded(three);
 
@@ -169,6 +174,10 @@ class InvariantsTest {
         assertThat(judge(new MemberOrVictim(), started, installed(3, takingOver(Takeover.Kind.STARTUP, epoch(4, 1, 3))),
                 proposed, formed)).as("it has installed no record").isEmpty();
         assertThat(judge(new MemberOrVictim(), started, proposed, active, formed)).as("it came later").isEmpty();
+        assertThat(judge(new MemberOrVictim(), started, new WorldEvent.RecordProposed(new NodeId(2), record), active,
+                proposed, formed)).as("it came after another member had begun").isEmpty();
+        assertThat(judge(new MemberOrVictim(), started, proposed, active, proposed, formed))
+                .as("it came before the second attempt").isPresent();
         assertThat(judge(new MemberOrVictim(), started, active, new WorldEvent.SaidGoodbye(three), proposed, formed))
                 .as("it is leaving").isEmpty();
         assertThat(judge(new MemberOrVictim(), started, active, ended, proposed, formed)).as("it has ended").isEmpty();
