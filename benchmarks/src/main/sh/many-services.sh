@@ -4,6 +4,8 @@
 #   many-services.sh SOURCE-TREE INSTALLED-TREE [quorate|pacemaker]...      both without a word
 #
 # Environment: SERVICES ("100 1000"), SECONDS_IDLE (30), LIMIT in seconds for each step (600).
+# ground.bash reads tree and sets ground.
+# shellcheck disable=SC2034,SC2154
 set -eu
 
 source=$1
