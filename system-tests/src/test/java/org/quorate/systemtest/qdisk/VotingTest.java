@@ -51,6 +51,9 @@ class VotingTest {
             var outdated = cluster.others(master).getFirst();
             var returning = cluster.others(master).getLast();
             leaveBehind(outdated, master, returning);
+            // A relocation would wait for the node that cannot be fenced, but a manager that stops hands over.
+            DiskCluster.service(master, "rgmanager", "stop").well();
+            cluster.until("the service on the node that returned", () -> cluster.runsService(returning));
 
             cluster.hang(master, outdated);
             cluster.hang(returning, outdated);
@@ -74,7 +77,7 @@ class VotingTest {
         assertThat(cluster.fenced()).containsOnly("b", "c");
     }
 
-    /** One node sees another leave and is then cut off. That other one returns, and gets the service. */
+    /** One node sees another leave and is then cut off. That other one returns. */
     private void leaveBehind(Host outdated, Host staying, Host returning) throws Exception {
         cluster.place(staying);
         DiskCluster.shutDown(returning);
@@ -85,8 +88,5 @@ class VotingTest {
             assertThat(DiskCluster.service(returning, script, "start").status()).isZero();
         }
         cluster.until("its manager", () -> returning.run("clustat").out().contains("Local, rgmanager"));
-        // A relocation would wait for the node that cannot be fenced, but a manager that stops hands over.
-        DiskCluster.service(staying, "rgmanager", "stop").well();
-        cluster.until("the service on the node that returned", () -> cluster.runsService(returning));
     }
 }
