@@ -12,6 +12,7 @@ import org.quorate.systemtest.kit.TwoOwners;
 
 /** One update adds 1,000 services to three nodes, and another one tries to add far too many. */
 @Tag("installed")
+@Tag("alone")
 @Tag("nightly")
 class ManyServicesTest {
     @TempDir
