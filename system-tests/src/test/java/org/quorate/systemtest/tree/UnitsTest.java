@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,12 +46,26 @@ class UnitsTest {
                 .allSatisfy(setting -> assertThat(units).contains("$" + setting));
     }
 
+    /** systemd starts what a restarted unit requires, so cmand would return without the checks of a rejoin. */
+    @Test
+    void noUnitRestartsAfterItLostCmand() throws IOException {
+        assertThat(names(UNITS)).filteredOn(unit -> setting(unit, "Requires").contains("cmand.service")
+                        && setting(unit, "Restart").contains("on-failure"))
+                .contains("rgmanager.service")
+                .allSatisfy(unit -> assertThat(setting(unit, "RestartPreventExitStatus")).as(unit).contains("6"));
+    }
+
     /** With SELinux, a program in /usr/lib would stay in systemd's own domain, which may not open our files. */
     @Test
     void daemonsStartFromLibexec() throws IOException {
         for (String daemon : List.of("ccsd", "cmand", "dlmd", "fenced", "qdiskd", "rgmanager", "ricci", "luci")) {
             assertThat(TREE.resolve("usr/sbin").resolve(daemon).toRealPath()).startsWith(TREE.resolve("usr/libexec"));
         }
+    }
+
+    private static List<String> setting(String unit, String name) {
+        return text(UNITS.resolve(unit)).lines().filter(line -> line.startsWith(name + "="))
+                .flatMap(line -> Stream.of(line.substring(name.length() + 1).split(" "))).toList();
     }
 
     private static List<String> names(Path folder) throws IOException {
