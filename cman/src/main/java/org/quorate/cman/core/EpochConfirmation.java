@@ -75,14 +75,18 @@ final class EpochConfirmation {
 
     /** Sends the waiting messages if enough members have confirmed. */
     List<MembershipEffect> release() {
-        // Members that wait without quorum have no majority, so all of them must confirm.
-        if (held.isEmpty() || !unconfirmed.isEmpty()
-                && (!me.epoch().quorate() || me.epoch().votes() - unconfirmedVotes() < me.epoch().quorum())) {
+        if (held.isEmpty() || !unconfirmed.isEmpty() && !hasMajorityConfirmed()) {
             return List.of();
         }
         var sent = held.stream().map(one -> ordering.send(me.self().id(), one.group(), 0, one.payload())).toList();
         clear();
         return sent;
+    }
+
+    /** The votes of a takeover are those of a record that has yet to form. So all its members must confirm. */
+    private boolean hasMajorityConfirmed() {
+        var epoch = me.epoch();
+        return !epoch.takeover().underWay() && epoch.votes() - unconfirmedVotes() >= epoch.quorum();
     }
 
     /** The disk's votes count only with their master, which may have given them to another partition by now. */
