@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +55,26 @@ public final class ChildProcess {
         } finally {
             builder.command(command);
         }
+    }
+
+    /**
+     * Like {@link #start}, for a daemon that runs thousands of commands: each takes several milliseconds less, and the
+     * first a tenth of a second more. That holds if the input is a file and both outputs go to one pipe or the end of
+     * one file. A pipe must be {@linkplain #copyOutputTo copied}.
+     *
+     * @throws IOException when no process can be started
+     */
+    public static ChildProcess spawn(ProcessBuilder builder) throws IOException {
+        var command = builder.command();
+        Optional<Process> spawned;
+        try {
+            spawned = SpawnedProcess.start(builder.command(
+                    Stream.concat(OomScore.reset().stream(), command.stream()).toList()));
+        } finally {
+            builder.command(command);
+        }
+        // The usual way also runs scripts without an interpreter line, and says why a program cannot be run.
+        return spawned.isPresent() ? new ChildProcess(spawned.get()) : start(builder);
     }
 
     /** The process itself. */

@@ -65,7 +65,8 @@ public final class ResourceAgentProcess {
         builder.environment().clear();
         builder.environment().putAll(call.environment());
         builder.environment().put(AgentMark.VARIABLE, AgentMark.of(call).text());
-        return new ResourceAgentProcess(ChildProcess.start(builder));
+        return new ResourceAgentProcess(output == ProcessBuilder.Redirect.INHERIT ? ChildProcess.start(builder)
+                : ChildProcess.spawn(builder));
     }
 
     /** Passes on the first lines that it writes, if its output is a pipe. */
