@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.quorate.system.HeapSizing;
 import org.quorate.system.Paths;
 import org.quorate.system.SystemLog;
 import org.quorate.system.Version;
@@ -39,6 +40,7 @@ public final class Daemon {
               -h, --help   print this help
             """;
     private static final int LONGEST_START_SECONDS = 60;
+    private static final Duration HEAP_CHECK_INTERVAL = Duration.ofSeconds(2);
     private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
     private static final AtomicReference<ExitStatus> END = new AtomicReference<>(ExitStatus.OK);
     private static final CountDownLatch ENDING = new CountDownLatch(1);
@@ -112,7 +114,7 @@ public final class Daemon {
             report("ready");
             SystemLog.notifyReady();
             // All others are virtual threads, or may be: this one keeps the process alive until it is told to end.
-            new CountDownLatch(1).await();
+            watchHeapForever();
         } catch (InterruptedException never) {
             Thread.currentThread().interrupt();
         } catch (StartFailure cause) {
@@ -125,6 +127,19 @@ public final class Daemon {
                 failure.getMessage().lines().forEach(line -> System.err.println(context.name() + ": " + line));
             }
             exit(failure.status().number());
+        }
+    }
+
+    /** The launcher sets the growth, together with the JVM's options that make a collection return memory. */
+    private static void watchHeapForever() throws InterruptedException {
+        String growth = System.getProperty("quorate.heap.growth");
+        if (growth == null) {
+            new CountDownLatch(1).await();
+        }
+        var heap = new HeapSizing(0, Double.parseDouble(growth));
+        while (true) {
+            Thread.sleep(HEAP_CHECK_INTERVAL);
+            heap.check();
         }
     }
 

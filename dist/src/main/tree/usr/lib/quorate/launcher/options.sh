@@ -46,6 +46,7 @@ daemon_options() {
     # What agents start gets the system's limit of open files, not the highest one, which Java would set.
     case $name in ccsd | cmand | dlmd) ;; *) options="$options -XX:-MaxFDLimit" ;; esac
     add_compiler_options
+    add_heap_options
     cache=
     if [ -z "${QUORATE_TRAINING:-}" ]; then
         ! cache_is_intact "$files/aot/daemons.jsa" || use_archive "$files/aot/daemons.jsa" "$files/aot/$name.jsa"
@@ -59,24 +60,30 @@ daemon_options() {
 
 add_compiler_options() {
     if [ "$name" = dlmd ]; then
-        # Only heavy lock traffic reaches these thresholds, so an idle dlmd pays little for the optimizing compiler. A
-        # small code cache would trigger full collections. Recovery's loops run once, so they are compiled early. Each
-        # lock changes an old object, and small cards make that cheaper to collect.
-        options="$options -XX:ReservedCodeCacheSize=192m -XX:CICompilerCount=2 -XX:Tier3InvocationThreshold=3000
-            -XX:Tier3MinInvocationThreshold=1000 -XX:Tier3CompileThreshold=30000 -XX:Tier4InvocationThreshold=40000
+        # Only heavy lock traffic reaches the thresholds of tier 4, so an idle dlmd pays little for the optimizing
+        # compiler. A small code cache would trigger full collections. Recovery's loops run once, so they are compiled
+        # early. Each lock changes an old object, and small cards make that cheaper to collect.
+        options="$options -XX:ReservedCodeCacheSize=192m -XX:CICompilerCount=2 -XX:Tier3InvocationThreshold=400
+            -XX:Tier3MinInvocationThreshold=200 -XX:Tier3CompileThreshold=4000 -XX:Tier4InvocationThreshold=40000
             -XX:Tier4MinInvocationThreshold=10000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=200000
             -XX:Tier3BackEdgeThreshold=5000 -XX:MaxNewSize=12m -XX:GCCardSizeInBytes=128"
         return
     fi
     # The others sleep most of the time. The optimizing compiler would still be at work when a failover is over.
     options="$options -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=24m"
+    # Most of ricci's code runs only at the start, and is not worth the memory to compile it.
+    [ "$name" != ricci ] || options="$options -XX:CompileThresholdScaling=3"
+}
+
+# Java collects old garbage only when the heap is at its limit. So a daemon asks for that whenever its heap has grown by
+# some factor, and then returns the memory. dlmd and luci choose the moment themselves.
+add_heap_options() {
     case $name in
-        # Most of its code runs only at the start, and is not worth the memory to compile it.
-        ricci) options="$options -XX:CompileThresholdScaling=3" ;;
-        # Returns memory after each full collection.
-        luci) options="$options -XX:MaxNewSize=16m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=25
-            -XX:-ShrinkHeapInSteps" ;;
+        dlmd) return ;;
+        luci) options="$options -XX:MaxNewSize=16m" ;;
+        *) options="$options -Dquorate.heap.growth=1.25" ;;
     esac
+    options="$options -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=25 -XX:-ShrinkHeapInSteps"
 }
 
 # use_archive BASE [LAYER]: a layer records the path of its base, so that path must not depend on where the tree is.
