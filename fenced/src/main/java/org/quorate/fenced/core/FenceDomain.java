@@ -334,7 +334,8 @@ public final class FenceDomain {
     }
 
     private void count(int services, List<FenceEffect> todo) {
-        if (race.counted(services) && view.inDomain()) {
+        // Every epoch begins with the counts, so those of a larger cluster can wait for it.
+        if (race.counted(services) && view.inDomain() && view.mayRace()) {
             todo.add(new Say(new Services(race.count(), race.revision())));
         }
     }
