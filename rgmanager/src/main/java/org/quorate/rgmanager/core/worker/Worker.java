@@ -4,14 +4,12 @@ import static org.quorate.api.rgmanager.ServiceRequest.ARRIVED;
 import static org.quorate.api.rgmanager.ServiceRequest.CONDITIONAL_START;
 import static org.quorate.api.rgmanager.ServiceRequest.EXPECT;
 import static org.quorate.api.rgmanager.ServiceRequest.INIT;
-import static org.quorate.api.rgmanager.ServiceRequest.START;
 import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
 import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 import static org.quorate.api.rgmanager.ServiceState.MIGRATING;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -29,8 +27,6 @@ import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 
 /** Carries out the requests for one service on this member, one after the other. */
 public final class Worker {
-    /** A start that was put off is tried again so much later. */
-    private static final Duration PUT_OFF = Duration.ofSeconds(3);
     /** A running status check holds up a request or an update for this long. */
     private static final Duration CHECK_GRACE = Duration.ofSeconds(2);
 
@@ -44,14 +40,13 @@ public final class Worker {
     private final MigrationTargets sending;
     private final EmergencyStop emergency;
     private final EarlyChecks earlyChecks;
+    private final PostponedStart postponed;
     /** Whether a CheckDue timer is pending; there is at most one. */
     private boolean checkSet;
     /** Whether a clean-up stop was queued for a disabled VM that may be here; reset when that no longer holds. */
     private boolean swept;
     /** Whether the service runs here without what the last configuration added to it. */
     private boolean growing;
-    /** The record at the time a start was deferred; present only while a StartDue timer is pending. */
-    private Optional<ServiceRecord> putOff = Optional.empty();
 
     /** Who hears of what a worker ends. */
     public interface Endings {
@@ -70,6 +65,7 @@ public final class Worker {
         sending = new MigrationTargets(service, context, peerCalls);
         lock = permission.lock();
         earlyChecks = new EarlyChecks(service, context);
+        postponed = new PostponedStart(service, context);
         runner = new StepRunner(service, context, peerCalls, permission, this::answered);
         emergency = new EmergencyStop(service, context, runner, permission,
                 success -> endings.stoppedInEmergency(service, success));
@@ -268,7 +264,7 @@ public final class Worker {
     private void answered(Answer answer) {
         var job = queue.finish(answer.result());
         if (runner.isPutOff() && answer.result() != ServiceResult.SUCCESS) {
-            startLater(record());
+            postponed.add(record());
         }
         runner.expecting().ifPresent(sending::ended);
         endings.ended(service, job, answer);
@@ -332,34 +328,9 @@ public final class Worker {
         swept &= due;
     }
 
-    private void startLater(ServiceRecord as) {
-        if (putOff.isEmpty()) {
-            context.wake(PUT_OFF, new ServicesEvent.StartDue(service));
-        }
-        putOff = Optional.of(as);
-    }
-
-    /**
-     * It was put off to start it; when something else became of it meanwhile, that is not wanted any more. While it is
-     * frozen or starts are locked it is put off further: nobody else thinks of it afterwards.
-     */
+    /** The time of a postponed start has come. */
     public void startDue() {
-        var as = putOff;
-        putOff = Optional.empty();
-        var thawed = record().flagged(false, record().partial());
-        if (as.filter(thawed::equals).isEmpty() || !context.configuration().has(service)) {
-            return;
-        }
-        boolean free = context.agreed() && isIdle() && !record().frozen() && !context.locked();
-        if (free && context.central()) {
-            // Who decides for all hears of it, and may try again.
-            context.tell(new GroupMessage.Write(record(), context.records().version(service) + 1, false, true,
-                    List.of()));
-        } else if (free) {
-            accept(Job.own(START, 0, "its start was postponed"));
-        } else {
-            startLater(as.get());
-        }
+        postponed.due(isIdle()).ifPresent(this::accept);
     }
 
     public void arrivalAnswered(long number, boolean granted, String why) {
