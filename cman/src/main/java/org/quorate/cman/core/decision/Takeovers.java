@@ -21,8 +21,8 @@ final class Takeovers {
     private Takeovers() {}
 
     /**
-     * The takeover from this epoch on. It begins anew when its kind or members change, or they learn that a victim
-     * has been a member since, as earlier fencing then proves nothing.
+     * The takeover from this epoch on. It begins anew when its kind changes, any member's last epoch had other
+     * members, or they learn that a victim has been a member since, as earlier fencing then proves nothing.
      */
     static TakeoverState advance(Partition partition, Takeover.Kind kind, long epoch) {
         var before = partition.takeover();
@@ -31,7 +31,8 @@ final class Takeovers {
         long basis = partition.history().all().filter(record -> record.members().stream()
                 .anyMatch(member -> !partition.names().contains(member.name()))).mapToLong(VotingRecord::number)
                 .max().orElse(0);
-        boolean goesOn = before.kind() == kind && before.members().equals(starts) && before.basis() == basis;
+        boolean goesOn = before.kind() == kind && before.members().equals(starts) && before.basis() == basis
+                && partition.members().stream().allMatch(node -> node.lastMembers().equals(starts));
         long window = goesOn ? before.windowMillis() : WINDOW.toMillis();
         var victims = others.stream().map(other -> before.victims().stream()
                 .filter(known -> goesOn && known.name().equals(other.name())).findFirst()

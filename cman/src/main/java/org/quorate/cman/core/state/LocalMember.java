@@ -306,13 +306,18 @@ public final class LocalMember {
                 record.by() > 0 ? new NodeId(record.by()) : victim.id()), EpochLines.settled(record, member));
     }
 
-    /** Whether fencing hit the start that this node lost. It may have met a later one, which held nothing. */
+    /**
+     * Whether fencing hit the start that this node lost. It may have met a later one, which held nothing. A takeover
+     * fences whichever start runs, but only this node's own takeover is known to have begun after that meeting.
+     */
     private boolean isFenced(NodeName name) {
+        if (!(agreement.orElseThrow() instanceof RecordAgreement recorded)) {
+            return true;
+        }
         long lost = lastHeard.containsKey(name) ? lastHeard.get(name).incarnation() : 0;
-        return !(agreement.orElseThrow() instanceof RecordAgreement recorded) || recorded.nodes().stream()
-                .anyMatch(node -> node.voting().fencings().stream().map(Fencing::holder).anyMatch(off ->
-                        off.name().equals(name) && (off.incarnation() >= lost
-                                || node.voting().takeover().victims().contains(off))));
+        var ownVictims = lastHeard.get(self.name()).voting().takeover().victims();
+        return recorded.fencings().stream().map(Fencing::holder)
+                .anyMatch(off -> off.name().equals(name) && (off.incarnation() >= lost || ownVictims.contains(off)));
     }
 
     /** Nodes that this one has met since it started. */
