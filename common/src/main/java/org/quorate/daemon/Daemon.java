@@ -136,7 +136,7 @@ public final class Daemon {
         if (growth == null) {
             new CountDownLatch(1).await();
         }
-        var heap = new HeapSizing(0, Double.parseDouble(growth));
+        var heap = new HeapSizing(HeapSizing.ABOVE_IDLE_BYTES, Double.parseDouble(growth));
         while (true) {
             Thread.sleep(HEAP_CHECK_INTERVAL);
             heap.check();

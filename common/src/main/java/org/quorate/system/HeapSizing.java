@@ -8,6 +8,9 @@ import java.util.function.LongSupplier;
  * every megabyte, and fill its largest allowed heap with promoted garbage. Not thread-safe.
  */
 public final class HeapSizing {
+    /** More than the heap of an idle daemon. As a first limit, it keeps collections out of a node's start. */
+    public static final long ABOVE_IDLE_BYTES = 12 << 20;
+
     private final LongSupplier heapBytes;
     private final Runnable collect;
     private final double growth;

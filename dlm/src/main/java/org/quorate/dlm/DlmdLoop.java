@@ -30,8 +30,6 @@ import org.slf4j.LoggerFactory;
 /** Feeds events to the core and carries out its effects, all on the reactor's thread. */
 final class DlmdLoop implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(DlmdLoop.class);
-    /** More than an idle dlmd needs. */
-    private static final long FIRST_HEAP_LIMIT_BYTES = 12 << 20;
     private static final int EVENTS_PER_HEAP_CHECK = 4096;
 
     private final Reactor reactor;
@@ -39,7 +37,7 @@ final class DlmdLoop implements Closeable {
     private final LockspacesFile lockspaces;
     private final LockDaemon core;
     private final LocalRequests programs;
-    private final HeapSizing heap = new HeapSizing(FIRST_HEAP_LIMIT_BYTES, 2);
+    private final HeapSizing heap = new HeapSizing(HeapSizing.ABOVE_IDLE_BYTES, 2);
     private GroupClient<GroupMessage> cman;
     private Peers peers;
     private volatile boolean holdsState;
