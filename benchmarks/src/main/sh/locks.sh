@@ -1,9 +1,10 @@
 #!/bin/bash
 # the lock manager on three nodes: speed beside Redis and JGroups, and a million locks
 #
-#   locks.sh SOURCE-TREE INSTALLED-TREE [speed|scale|limit]...      speed and scale without a word
+#   locks.sh SOURCE-TREE INSTALLED-TREE [first|speed|scale|limit]...      all but limit without a word
 #
-# speed needs redis-server and cc. Environment: ROUNDS of each workload (9).
+# first and speed need redis-server, speed also cc. Environment: ROUNDS of each workload for speed (9); WORKLOADS
+# ("ALONE MANY_NAMES HANDOFF") and CLIENTS ("session client") for first.
 set -eu
 export LC_ALL=C
 
@@ -51,9 +52,19 @@ cluster() {
     echo "$(nproc) cores, load average $(cut -d ' ' -f 1 /proc/loadavg)"
 }
 
-speed() {
+redis() {
     # In a session of its own, like the daemons: the scheduler shares time between sessions.
     setsid redis-server --bind 127.0.0.1 --port 6379 --save '' --dir "$work" > "$work/redis.log" &
+}
+
+# first CLIENT WORKLOAD
+first() {
+    redis
+    measure LockStart 6379 "$@"
+}
+
+speed() {
+    redis
     cc -O2 -o "$work/relay" "$source/benchmarks/src/main/c/relay.c"
     for n in 1 2 3; do setsid ip netns exec n$n "$work/relay" $n "$work/n$n/relay.sock" & done
     sleep 11    # dlmd returns the memory of its start-up after 10 s
@@ -68,21 +79,35 @@ speed() {
     measure LockSpeed 6379 "${ROUNDS:-9}"
 }
 
-export -f on measure cluster speed
+# in_new_cluster COMMAND
+in_new_cluster() {
+    # shellcheck disable=SC2086
+    unshare $user --net --mount --pid --fork --kill-child --mount-proc -- bash -euc "cluster; $1"
+}
+
+need() { command -v "$1" > /dev/null || { echo "locks: install $2 first" >&2; exit 1; }; }
+
+export -f on measure cluster redis first speed
 export source tree work java
 user=
 [ "$(id -u)" = 0 ] || user='--user --map-root-user'
-[ $# != 0 ] || set -- speed scale
+[ $# != 0 ] || set -- first speed scale
 for word; do
     case $word in
-        speed)
-            command -v redis-server > /dev/null || { echo "locks: install redis-server first" >&2; exit 1; }
-            command -v cc > /dev/null || { echo "locks: install a C compiler first" >&2; exit 1; }
-            inside=speed
+        first)
+            need redis-server redis-server
+            for workload in ${WORKLOADS:-ALONE MANY_NAMES HANDOFF}; do
+                for client in ${CLIENTS:-session client}; do
+                    in_new_cluster "first $client $workload"
+                done
+            done
             ;;
-        scale | limit) inside="measure LockScale $word" ;;
-        *) echo "locks: $word: unknown; use speed, scale or limit" >&2; exit 2 ;;
+        speed)
+            need redis-server redis-server
+            need cc 'a C compiler'
+            in_new_cluster speed
+            ;;
+        scale | limit) in_new_cluster "measure LockScale $word" ;;
+        *) echo "locks: $word: unknown; use first, speed, scale or limit" >&2; exit 2 ;;
     esac
-    # shellcheck disable=SC2086
-    unshare $user --net --mount --pid --fork --kill-child --mount-proc -- bash -euc "cluster; $inside"
 done

@@ -4,7 +4,7 @@
 #   many-services.sh SOURCE-TREE INSTALLED-TREE [quorate|pacemaker]...      both without a word
 #
 # Environment: SERVICES ("100 1000"), SECONDS_IDLE (30), LIMIT in seconds for each step (600).
-# ground.bash reads tree and sets ground.
+# three-nodes.bash reads tree and sets disk, limit and shared.
 # shellcheck disable=SC2034,SC2154
 set -eu
 
@@ -12,24 +12,7 @@ source=$1
 tree=$2
 shift 2
 work=$source/benchmarks/target/many-services
-. "$source/benchmarks/src/main/site/ground.bash"
-limit=${LIMIT:-600}
-disk=$work/conf/disk
-
-# cluster_conf VERSION SERVICES
-cluster_conf() {
-    local n
-    echo "<cluster name=\"crowd\" config_version=\"$1\"><cman/><totem token=\"3000\"/><clusternodes>"
-    for n in 1 2 3; do
-        echo "<clusternode name=\"q$n\" nodeid=\"$n\"><fence><method name=\"1\">"
-        echo "<device name=\"pulled\" port=\"q$n\"/></method></fence></clusternode>"
-    done
-    echo '</clusternodes><fencedevices><fencedevice name="pulled" agent="fence_pulled"/></fencedevices><rm>'
-    for ((n = 1; n <= $2; n++)); do
-        echo "<service name=\"s$n\"><script name=\"s$n\" file=\"/etc/init.d/mark$n\"/></service>"
-    done
-    echo '</rm></cluster>'
-}
+. "$source/benchmarks/src/main/site/three-nodes.bash"
 
 corosync_conf() {
     local n
@@ -53,54 +36,7 @@ resources() {
     echo '</resources>'
 }
 
-# begin LETTER FIRST-SLOT: three hosts with power, on which nothing runs yet.
-begin() {
-    local n
-    rm -rf "$work"
-    mkdir -p "$work/conf"
-    cp -R "$source/benchmarks/src/main/pacemaker/disk" "$disk"
-    cp "$source/benchmarks/src/main/crowd/disk/etc/init.d/mark" "$disk/etc/init.d"
-    # A file for each: rgmanager drops a script whose file another one has.
-    for ((n = 1; n <= services + 1; n++)); do
-        ln -s mark "$disk/etc/init.d/mark$n"
-    done
-    mkdir -p "$disk/etc/corosync"
-    cluster_conf 1 0 > "$disk/etc/cluster/cluster.conf"
-    corosync_conf > "$disk/etc/corosync/corosync.conf"
-    head -c 256 /dev/urandom > "$disk/etc/corosync/authkey"
-    mkdir -p "$disk/var/lib/pacemaker/cib"
-    lay "$work/conf"
-    shared=/proc/$ground/root/run/quorate-site/ground/shared
-    : > "$shared/starts"
-    for n in 1 2 3; do
-        site slot "$1$n" $(($2 + n - 1))
-        site on "$1$n"
-    done
-}
-
-# on_all LETTER COMMAND
-on_all() {
-    local n pids=()
-    for n in 1 2 3; do
-        site enter "$1$n" sh -c "$2" > "$work/$1$n.out" 2>&1 &
-        pids[n]=$!
-    done
-    for n in 1 2 3; do
-        wait "${pids[n]}" || { cat "$work/$1$n.out" >&2; fail "$1$n does not start"; }
-    done
-}
-
-# await COMMAND...: whether it succeeds within the limit.
-await() {
-    local end=$((SECONDS + limit))
-    until "$@"; do
-        [ $SECONDS -lt $end ] || return 1
-        sleep 0.2
-    done
-}
-
 has_started() { [ "$(wc -l < "$shared/starts")" -ge "$1" ]; }
-shows() { [ "$(site enter q1 clustat 2>/dev/null | grep -c "$2")" = "$1" ]; }
 pacemaker_is_up() { site enter p1 crm_mon -1 2>/dev/null | grep -q 'Online: \[ p1 p2 p3 \]'; }
 row() { printf '  %-58s %8.2f\n' "$1" "$(awk "BEGIN { print $2 }")"; }
 
@@ -157,10 +93,8 @@ clustat_time() {
 
 quorate() {
     local lost
-    begin q 1
-    # shellcheck disable=SC2016
-    on_all q 'for s in ccsd cman fenced rgmanager; do /etc/init.d/$s start || exit 1; done'
-    await shows 3 'Online.*rgmanager' || fail "the cluster does not form"
+    make_disk $((services + 1))
+    start_quorate
     echo "Quorate, $services services, s"
     costing update "from the update until all have started" 2 "$services"
     row "clustat, median of 5" "$(clustat_time) / 1000000"
@@ -174,7 +108,11 @@ quorate() {
 
 pacemaker() {
     command -v pacemakerd > /dev/null || fail "there is no pacemakerd: apt-get install corosync pacemaker"
-    begin p 4
+    make_disk "$services"
+    mkdir -p "$disk/etc/corosync" "$disk/var/lib/pacemaker/cib"
+    corosync_conf > "$disk/etc/corosync/corosync.conf"
+    head -c 256 /dev/urandom > "$disk/etc/corosync/authkey"
+    power_on p 4
     inside sh -c 'chown -R hacluster:haclient /run/quorate-site/ground/p*/disk/var/lib/pacemaker'
     on_all p 'corosync && { setsid pacemakerd </dev/null >/dev/null 2>&1 & }'
     await pacemaker_is_up || fail "the cluster does not form"

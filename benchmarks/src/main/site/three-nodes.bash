@@ -1,0 +1,80 @@
+# shellcheck shell=bash disable=SC2034,SC2154
+# Three hosts for benchmarks with many services. Sourced; needs $source, $tree and $work.
+#
+# Environment: LIMIT in seconds for each step (600).
+. "$source/benchmarks/src/main/site/ground.bash"
+limit=${LIMIT:-600}
+disk=$work/conf/disk
+
+# cluster_conf VERSION SERVICES
+cluster_conf() {
+    local n
+    echo "<cluster name=\"crowd\" config_version=\"$1\"><cman/><totem token=\"3000\"/><clusternodes>"
+    for n in 1 2 3; do
+        echo "<clusternode name=\"q$n\" nodeid=\"$n\"><fence><method name=\"1\">"
+        echo "<device name=\"pulled\" port=\"q$n\"/></method></fence></clusternode>"
+    done
+    echo '</clusternodes><fencedevices><fencedevice name="pulled" agent="fence_pulled"/></fencedevices><rm>'
+    for ((n = 1; n <= $2; n++)); do
+        echo "<service name=\"s$n\"><script name=\"s$n\" file=\"/etc/init.d/mark$n\"/></service>"
+    done
+    echo '</rm></cluster>'
+}
+
+# make_disk SCRIPTS: a host's files, with so many init scripts and a cluster.conf without services.
+make_disk() {
+    local n
+    rm -rf "$work"
+    mkdir -p "$work/conf"
+    cp -R "$source/benchmarks/src/main/pacemaker/disk" "$disk"
+    cp "$source/benchmarks/src/main/crowd/disk/etc/init.d/mark" "$disk/etc/init.d"
+    # A file for each: rgmanager drops a script whose file another one has.
+    for ((n = 1; n <= $1; n++)); do
+        ln -s mark "$disk/etc/init.d/mark$n"
+    done
+    cluster_conf 1 0 > "$disk/etc/cluster/cluster.conf"
+}
+
+# power_on LETTER FIRST-SLOT: three hosts with that disk, on which nothing runs yet.
+power_on() {
+    local n
+    lay "$work/conf"
+    shared=/proc/$ground/root/run/quorate-site/ground/shared
+    : > "$shared/starts"
+    for n in 1 2 3; do
+        site slot "$1$n" $(($2 + n - 1))
+        site on "$1$n"
+    done
+}
+
+# on_all LETTER COMMAND
+on_all() {
+    local n pids=()
+    for n in 1 2 3; do
+        site enter "$1$n" sh -c "$2" > "$work/$1$n.out" 2>&1 &
+        pids[n]=$!
+    done
+    for n in 1 2 3; do
+        wait "${pids[n]}" || { cat "$work/$1$n.out" >&2; fail "$1$n does not start"; }
+    done
+}
+
+# await COMMAND...: whether it succeeds within the limit.
+await() {
+    local end=$((SECONDS + limit))
+    until "$@"; do
+        [ $SECONDS -lt $end ] || return 1
+        sleep 0.2
+    done
+}
+
+# shows COUNT PATTERN: whether clustat prints so many matching lines.
+shows() { [ "$(site enter q1 clustat 2>/dev/null | grep -c "$2")" = "$1" ]; }
+
+# start_quorate: the hosts q1 to q3 form a cluster.
+start_quorate() {
+    power_on q 1
+    # shellcheck disable=SC2016
+    on_all q 'for s in ccsd cman fenced rgmanager; do /etc/init.d/$s start || exit 1; done'
+    await shows 3 'Online.*rgmanager' || fail "the cluster does not form"
+}
