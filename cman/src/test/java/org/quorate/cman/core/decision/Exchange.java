@@ -89,7 +89,7 @@ final class Exchange {
         long last = 1 + Math.max(1, takeover.victims().stream().mapToLong(Holder::since).max().orElse(0));
         return new NodeReport(new Peer(member), Notation.id(node), Notation.name(node), member.contains("*") ? 2 : 1,
                 "test", 1, 1, settings.own(), settings.expected(), file.contains("two_node"), -1, 0, List.of(), running,
-                member.contains("+"), running && !overrides, last, 0, 0, last, List.of(), List.of(), 1,
+                member.contains("+"), running && !overrides, last, 0, 0, last, takeover.members(), List.of(), 1,
                 new TreeMap<>(), List.of(), 1000, known, member.contains("<") ? 0 : NodeReport.RULES, false,
                 file.contains("wait_for_all"), settings.own(), List.of(), List.of(), CommandedVotes.NONE, voting);
     }
