@@ -16,7 +16,7 @@ public final class Schema {
             alias | text | name | old never | display name for old tools
             """,
             MembershipSections.cman(), MembershipSections.uidgid(), MembershipSections.totem(),
-            MembershipSections.quorumd(), ServiceSections.fenceDaemon(), ServiceSections.fenceXvmd(),
+            QuorumDiskSection.quorumd(), ServiceSections.fenceDaemon(), ServiceSections.fenceXvmd(),
             ServiceSections.dlm(), ServiceSections.gfsControld(), ServiceSections.group(), ServiceSections.logging(),
             MembershipSections.clusternodes(), ServiceSections.fenceDevices(), ServiceSections.rm(),
             ServiceSections.clvmd());
