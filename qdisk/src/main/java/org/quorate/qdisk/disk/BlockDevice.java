@@ -14,6 +14,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.qdisk.core.NodeSet;
 import org.quorate.qdisk.core.RecordArea;
 import org.quorate.qdisk.core.StatusBlock;
+import org.quorate.system.SystemCalls;
 
 /** A block device or file, read and written past the page cache. For one thread; any call may hang. */
 public final class BlockDevice implements Closeable {
@@ -76,7 +77,7 @@ public final class BlockDevice implements Closeable {
             return DirectFile.open(path, writable);
         } catch (AccessDeniedException _) {
             throw new Unsuitable(denied);
-        } catch (DirectFile.Failure refused) {
+        } catch (SystemCalls.Failure refused) {
             if (DENIED.contains(refused.errno())) {
                 throw new Unsuitable(denied);
             }

@@ -2,6 +2,7 @@ package org.quorate.qdisk.disk;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.quorate.system.SystemCalls;
 
 /**
  * The kernel's test for a block device in use: open(2) with O_EXCL, which Java does not offer. Unlike the mount table
@@ -18,7 +19,7 @@ public final class ExclusiveOpen {
         try {
             DirectFile.openExclusively(device).close();
             return false;
-        } catch (DirectFile.Failure refused) {
+        } catch (SystemCalls.Failure refused) {
             return true;
         }
     }
