@@ -12,7 +12,7 @@ if [ "$(id -u)" -eq 0 ]; then
         iproute2 fence-agents telnet iputils-arping iputils-ping nftables psmisc e2fsprogs util-linux procps dash \
         apache2 mariadb-server postgresql bind9 bind9-dnsutils slapd ldap-utils samba tomcat10 \
         default-jre-headless nfs-kernel-server lvm2 xfsprogs resource-agents kmod curl systemd \
-        gcc libc6-dev pkg-config lvm2-lockd bindfs mmdebstrap \
+        gcc libc6-dev pkg-config lvm2-lockd bindfs libfuse3-dev mmdebstrap \
         firewalld dbus-daemon tcpdump libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients qemu-system-x86 \
         chromium fonts-wqy-microhei shellcheck git spin
     command -v npm >/dev/null || apt-get install -yq --no-install-recommends npm

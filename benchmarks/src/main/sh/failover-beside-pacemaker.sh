@@ -6,7 +6,8 @@
 #
 # Environment: NODES ("2 3"), TOKENS ("1000 3000 10000"), ROUNDS of everything (5); KEEP=yes adds to what was measured
 # last. Moves and killed processes are measured with the first of each. The word "default" is a killed process with
-# default checks and recovery, in clusters of its own.
+# default checks and recovery, in clusters of its own. With WATCHDOG=yes, Quorate's nodes have a watchdog in place of
+# the fence device.
 set -eu
 
 source=$1
@@ -27,6 +28,7 @@ done
 # The addresses of the service, and what the hosts of each suite are called.
 declare -A address=([quorate]=192.168.100.11 [pacemaker]=192.168.100.12) letter=([quorate]=q [pacemaker]=p)
 suites='quorate pacemaker'
+watchdog=${WATCHDOG:-no}
 
 # Both suites have their own defaults, but for the token. Unless $tuned is no, both check the process every second and
 # leave the address alone when it dies, as a group of Pacemaker always does.
@@ -36,10 +38,13 @@ cluster_conf() {
         poll=' status_poll_interval="1"' alone=' __independent_subtree="1"' check='<action name="status" interval="1"/>'
     fi
     [ "$1" != 2 ] || two=' two_node="1" expected_votes="1"'
-    echo "<cluster name=\"beside\" config_version=\"1\"><cman$two/><totem token=\"$2\"/><clusternodes>"
+    echo "<cluster name=\"beside\" config_version=\"1\"><cman$two/><totem token=\"$2\"/>"
+    [ "$watchdog" = no ] || echo '<fence_daemon watchdog="/run/watchdog"/>'
+    echo '<clusternodes>'
     for ((n = 1; n <= $1; n++)); do
-        echo "<clusternode name=\"q$n\" nodeid=\"$n\"><fence><method name=\"1\">"
-        echo "<device name=\"pulled\" port=\"q$n\"/></method></fence></clusternode>"
+        echo "<clusternode name=\"q$n\" nodeid=\"$n\">"
+        [ "$watchdog" = yes ] || echo "<fence><method name=\"1\"><device name=\"pulled\" port=\"q$n\"/></method></fence>"
+        echo '</clusternode>'
     done
     echo '</clusternodes><fencedevices><fencedevice name="pulled" agent="fence_pulled"/></fencedevices>'
     echo "<rm$poll><service name=\"answer\"><ip address=\"${address[quorate]}\"/>"
@@ -80,6 +85,7 @@ cib() {
 # start HOST: its suite, from nothing.
 start() {
     site on "$1"
+    [ "$watchdog" = no ] || [ "${1%?}" != q ] || site enter "$1" sh -c ': > /run/watchdog; blade-watchdog /run/watchdog'
     case $1 in
         q*) site enter "$1" sh -c 'for s in ccsd cman fenced rgmanager; do /etc/init.d/$s start || exit 1; done' ;;
         p*) site enter "$1" sh -c 'corosync && { setsid pacemakerd </dev/null >/dev/null 2>&1 & }' ;;
@@ -109,6 +115,8 @@ begin() {
     cluster_conf "$@" > "$work/conf/disk/etc/cluster/cluster.conf"
     corosync_conf "$@" > "$work/conf/disk/etc/corosync/corosync.conf"
     cib "$@" > "$work/conf/disk/var/lib/pacemaker/cib/cib.xml"
+    [ "$watchdog" = no ] || gcc -I/usr/include/fuse3 -o "$work/conf/disk/usr/sbin/blade-watchdog" \
+        "$source/system-tests/src/test/site/watchdog.c" -lfuse3 || fail "no watchdog: apt-get install gcc libfuse3-dev"
     head -c 256 /dev/urandom > "$key"
     lay "$work/conf"
     shared=/proc/$ground/root/run/quorate-site/ground/shared
@@ -148,6 +156,7 @@ all_there() {
     case $1 in
         quorate)
             [ "$(site enter "$host" clustat 2>/dev/null | grep -c 'Online.*rgmanager')" = "$nodes" ] || return 1
+            [ "$watchdog" = no ] || return 0
             # For a few seconds after its start, a node has not tested the fence devices: it assumes slow ones, and does
             # not believe their "off".
             for host in "${hosts[@]:0:nodes}"; do

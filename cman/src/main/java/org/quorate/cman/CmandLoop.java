@@ -21,6 +21,7 @@ import org.quorate.cman.disk.RejoinMark;
 import org.quorate.cman.disk.StateMark;
 import org.quorate.cman.disk.VotingFile;
 import org.quorate.cman.group.GroupTransport;
+import org.quorate.cman.watchdog.WatchdogDevice;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.ExitStatus;
@@ -46,6 +47,7 @@ final class CmandLoop implements Closeable {
     private final VotingFile votes;
     private final StateMark mark;
     private final RejoinMark rejoin;
+    private final WatchdogDevice watchdog;
     private final IntConsumer readConfiguration;
     private final CoreLoop<Input, MembershipEffect> loop;
     private final DeferredOutput told = new DeferredOutput();
@@ -74,6 +76,7 @@ final class CmandLoop implements Closeable {
         this.votes = votes;
         this.mark = mark;
         this.rejoin = rejoin;
+        this.watchdog = new WatchdogDevice(context.paths(), this::tell);
         this.readConfiguration = readConfiguration;
         this.loop = new CoreLoop<>("cmand", this::decide, this::carryOut, Clock.MONOTONIC);
     }
@@ -145,6 +148,7 @@ final class CmandLoop implements Closeable {
             }
             case MembershipEffect.WakeAt(var when, var then) -> loop.wakeAt(when, new Input.Happened(then));
             case MembershipEffect.MarkState(var held) -> markState(held);
+            case MembershipEffect.OfWatchdog operation -> watchdog.carryOut(operation);
             case MembershipEffect.RememberEpoch(var numbers) -> remember(numbers);
             case MembershipEffect.StoreRecords(var history, var ticket) ->
                 votes.store(history, () -> tell(new MembershipEvent.RecordsStored(ticket)));
@@ -263,6 +267,7 @@ final class CmandLoop implements Closeable {
     @Override
     public void close() throws IOException {
         loop.close();
+        watchdog.close();
         group.close();
     }
 }

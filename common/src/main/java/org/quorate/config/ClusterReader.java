@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.config.fence.FenceConfig;
 import org.quorate.config.fence.FencingReader;
+import org.quorate.config.fence.WatchdogConfig;
 import org.quorate.config.logging.LoggingConfig;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Problem;
@@ -62,6 +63,7 @@ public final class ClusterReader {
             VoteRules.check(cman, cmanConfig, nodes, clusternodes, quorumDisk);
         }
         RingRules.check(cman, clusternodes, cmanConfig);
+        WatchdogConfig.read(cluster.child("fence_daemon"), totem.token(), cmanConfig.twoNode());
         return new ClusterConfig(name, alias, version, cmanConfig, totem, nodes,
                 FenceConfig.of(cluster.child("fence_daemon")), fencing.devices(),
                 DlmConfig.of(cluster.child("dlm"), cluster.child("gfs_controld"), nodes),

@@ -145,7 +145,7 @@ final class DlmdLoop implements Closeable {
             case LockEffect.HoldState hold -> {
                 LOG.debug("{}", hold.line());
                 holdsState = hold.held();
-                cman.client().ask(new CmanRequest.HoldState(cman.group(), hold.held()),
+                cman.client().ask(new CmanRequest.HoldState(cman.group(), hold.held(), hold.dormant()),
                         _ -> post(new LockEvent.StateHeld(hold.number())),
                         refused -> LOG.error("cmand did not record that locks are open: {}", refused.getMessage()));
             }

@@ -128,7 +128,7 @@ final class FakeCluster implements Closeable {
                         session.reply(request, new CmanReply.Done());
                         install();
                     }
-                    case CmanRequest.HoldState(_, var held) -> {
+                    case CmanRequest.HoldState(_, var held, _) -> {
                         node.holdsState = held;
                         session.reply(request, new CmanReply.Done());
                     }

@@ -20,6 +20,7 @@ import org.quorate.simulation.invariant.AgreedEpochs;
 import org.quorate.simulation.invariant.CutOffByMore;
 import org.quorate.simulation.invariant.FencedBeforeRecovered;
 import org.quorate.simulation.invariant.FencedByRight;
+import org.quorate.simulation.invariant.Invariant;
 import org.quorate.simulation.invariant.MemberOrVictim;
 import org.quorate.simulation.invariant.NoTwoHolders;
 import org.quorate.simulation.invariant.NoTwoOwners;
@@ -214,6 +215,15 @@ public final class Scenario {
     }
 
     static Simulation always(Simulation simulation, boolean twoNode) {
+        return alwaysWith(simulation, twoNode, new MemberOrVictim());
+    }
+
+    /**
+     * Adds the invariants that do not depend on how victims are settled, and one that does.
+     *
+     * @param claim says which nodes a record may leave out
+     */
+    static Simulation alwaysWith(Simulation simulation, boolean twoNode, Invariant claim) {
         var cuts = new CutOffByMore(twoNode, simulation.config().totem().token());
         var quorum = new OneQuorum();
         var one = new OneResourceOneNode();
@@ -222,6 +232,6 @@ public final class Scenario {
                 .with(site -> one.sharing(site::isShared)).with(site -> quorum.watch(site.world()))
                 .always(cuts, one, new NoTwoOwners(), new NoTwoHolders(),
                         new FencedBeforeRecovered(ServiceLocks::resourceOf), new FencedByRight(), new AgreedEpochs(),
-                        quorum, new MemberOrVictim(), new OneDiskMaster(), new NobodyResumed());
+                        quorum, claim, new OneDiskMaster(), new NobodyResumed());
     }
 }

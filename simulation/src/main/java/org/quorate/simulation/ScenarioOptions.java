@@ -79,6 +79,11 @@ final class ScenarioOptions {
         select(given, QuorumDiskScenario::of);
     }
 
+    @Option(names = "--watchdog", description = "Nodes fence themselves, with stalls and clocks that drift.")
+    void watchdog(boolean given) {
+        select(given, WatchdogScenario::of);
+    }
+
     private void select(boolean given, LongFunction<Simulation> scenario) {
         if (given) {
             selected = scenario;

@@ -23,7 +23,8 @@ class SeedsTest {
             new Seeds("live updates", 60, Scenario::updated),
             new Seeds("shifting quorum", 100, Scenario::shifting),
             new Seeds("rearranged services", 16, Rearranged::of),
-            new Seeds("quorum disk faults", 60, QuorumDiskScenario::of));
+            new Seeds("quorum disk faults", 60, QuorumDiskScenario::of),
+            new Seeds("watchdogs", 40, WatchdogScenario::of));
 
     @ParameterizedTest(name = "{0}")
     @FieldSource("SCENARIOS")

@@ -26,8 +26,8 @@ public sealed interface CmanReply {
      * @param multicast       addresses that heartbeats go to
      * @param addresses       of this node
      * @param present         the present epoch
-     * @param waitsFor        what is missing until this node is admitted, or its epoch quorate, in words; empty when
-     *                        nothing is
+     * @param waitsFor        what is missing until this node is admitted, its epoch quorate, or it may take or recover
+     *                        locks by the watchdog's rules, in words; empty when nothing is
      * @param warning         the consequences of a quorum disk that is configured and gives no votes; else empty
      * @param countsServices  whether this cmand knows {@link CmanRequest.ReportServices}
      * @param overrideFences  the nodes that are switched off if an administrator makes this epoch quorate; empty if it

@@ -27,9 +27,18 @@ public sealed interface CmanRequest {
 
     /**
      * Says whether this client holds what another node must not be given (locks, running services). While it does,
-     * losing the connection without {@link LeaveGroup} takes the node out of the cluster.
+     * losing the connection without {@link LeaveGroup} takes the node out of the cluster. With a watchdog, the answer
+     * waits until that protects the node.
+     *
+     * @param dormant whether it holds no lock all the same, and takes none until a later request without this mark is
+     *                answered. The watchdog is then disarmed
      */
-    record HoldState(String group, boolean held) implements CmanRequest {}
+    record HoldState(String group, boolean held, boolean dormant) implements CmanRequest {
+        /** The request of a client that may take a lock whenever it holds state. */
+        public HoldState(String group, boolean held) {
+            this(group, held, false);
+        }
+    }
 
     /**
      * Says how many services run on this node; of two partitions that cannot merge, the one with more goes on. Told,

@@ -24,6 +24,7 @@ import org.quorate.cman.core.state.MembershipEffect.Refuse;
 import org.quorate.cman.core.state.MembershipEffect.Reply;
 import org.quorate.cman.core.state.MembershipEffect.TellClient;
 import org.quorate.cman.core.state.MembershipEvent.ClientAsked;
+import org.quorate.cman.core.watchdog.WatchdogGuard;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 
@@ -32,13 +33,15 @@ final class ClientRequests {
     private final LocalMember me;
     private final Ordering ordering;
     private final GatheredComplaints complaints;
+    private final WatchdogGuard watchdog;
     /** Connected clients that get events, and whether each may veto this node's leaving. */
     private final TreeMap<Long, Boolean> subscribers = new TreeMap<>();
 
-    ClientRequests(LocalMember me, Ordering ordering, GatheredComplaints complaints) {
+    ClientRequests(LocalMember me, Ordering ordering, GatheredComplaints complaints, WatchdogGuard watchdog) {
         this.me = me;
         this.ordering = ordering;
         this.complaints = complaints;
+        this.watchdog = watchdog;
     }
 
     /** Those that have a say before this node leaves. */
@@ -77,7 +80,7 @@ final class ClientRequests {
             return refuse(asked, "EBUSY", "another program of this node is in group " + group + " already");
         }
         me.hasNews();
-        return withMark(asked);
+        return stateful ? withMark(asked) : List.of(done(asked));
     }
 
     List<MembershipEffect> leaveGroup(ClientAsked asked, String group) {
@@ -85,14 +88,17 @@ final class ClientRequests {
             return refuse(asked, "EINVAL", "not in group " + group);
         }
         me.hasNews();
-        return withMark(asked);
+        var effects = new ArrayList<>(me.markState());
+        effects.add(done(asked));
+        return effects;
     }
 
-    List<MembershipEffect> holdState(ClientAsked asked, String group, boolean held) {
-        if (held && me.groups().closed()) {
+    List<MembershipEffect> holdState(ClientAsked asked, CmanRequest.HoldState hold) {
+        var group = hold.group();
+        if (hold.held() && me.groups().closed()) {
             return refuse(asked, "ESHUTDOWN", "this node is leaving the cluster and cannot take new locks");
         }
-        if (!me.groups().hold(asked.client(), group, held)) {
+        if (!me.groups().hold(asked.client(), group, hold.held(), hold.dormant())) {
             return refuse(asked, "EINVAL", "not in group " + group);
         }
         return withMark(asked);
@@ -100,9 +106,8 @@ final class ClientRequests {
 
     private List<MembershipEffect> withMark(ClientAsked asked) {
         // Marked before it is answered: whoever holds state may do so once the mark is there.
-        var effects = new ArrayList<>(me.markState());
-        effects.add(done(asked));
-        return effects;
+        watchdog.answerWhenSafe(done(asked));
+        return me.markState();
     }
 
     List<MembershipEffect> send(ClientAsked asked, CmanRequest.Send send) {

@@ -66,7 +66,7 @@ final class DeviceRequests {
         if (lease.name().isEmpty() || requests.idOf(lease.name()).isPresent()) {
             return ClientRequests.refuse(asked, "EINVAL", "a quorum device needs a name that no node has");
         }
-        var end = disk.renew(lease);
+        var end = disk.renew(lease, now);
         return now.isBefore(end)
                 ? List.of(ClientRequests.done(asked), new WakeAt(end, new MembershipEvent.DiskOverdue()))
                 : List.of(ClientRequests.done(asked));

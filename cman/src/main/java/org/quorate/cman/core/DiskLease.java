@@ -12,6 +12,7 @@ import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingText;
+import org.quorate.cman.core.watchdog.DiskMastery;
 import org.quorate.time.Moment;
 
 /**
@@ -20,6 +21,7 @@ import org.quorate.time.Moment;
  */
 final class DiskLease {
     private final LocalMember me;
+    private final DiskMastery mastery;
     /** The latest lease, which may have ended; empty while no qdiskd has registered. */
     private Optional<CmanRequest.LeaseDevice> lease = Optional.empty();
     /** The peers that the present exchange counts on. */
@@ -31,12 +33,13 @@ final class DiskLease {
     /** The text that qdiskd is asked to store; empty for none. */
     private String toStore = "";
 
-    DiskLease(LocalMember me) {
+    DiskLease(LocalMember me, DiskMastery mastery) {
         this.me = me;
+        this.mastery = mastery;
     }
 
     /** Replaces the lease and returns its end. */
-    Moment renew(CmanRequest.LeaseDevice next) {
+    Moment renew(CmanRequest.LeaseDevice next, Moment now) {
         if (lease.filter(last -> last.stores() == next.stores() && last.records().equals(next.records())).isEmpty()) {
             var blocks = next.records().stream().map(VotingText::parse).toList();
             records = next.stores() && blocks.stream().allMatch(Optional::isPresent)
@@ -44,7 +47,10 @@ final class DiskLease {
                     : Optional.empty();
         }
         lease = Optional.of(next);
-        return new Moment(next.untilNanos());
+        var end = new Moment(next.untilNanos());
+        records.filter(_ -> !next.granted().isEmpty())
+                .ifPresentOrElse(read -> mastery.renew(end, read, now), mastery::end);
+        return end;
     }
 
     /** Asks qdiskd to store these records, or nothing if there are none. */
@@ -54,6 +60,7 @@ final class DiskLease {
 
     void drop() {
         lease = Optional.empty();
+        mastery.end();
     }
 
     /** Applies the lease to the quorum device; returns whether its votes, or its right to them, have changed. */

@@ -34,6 +34,10 @@ import org.quorate.cman.core.state.MembershipEvent.LeaveOverdue;
 import org.quorate.cman.core.state.MembershipEvent.Received;
 import org.quorate.cman.core.state.MembershipEvent.ShutdownOverdue;
 import org.quorate.cman.core.state.MembershipEvent.ViewInstalled;
+import org.quorate.cman.core.watchdog.Confirmations;
+import org.quorate.cman.core.watchdog.DiskMastery;
+import org.quorate.cman.core.watchdog.ResetWaits;
+import org.quorate.cman.core.watchdog.WatchdogGuard;
 import org.quorate.time.Moment;
 
 /**
@@ -50,6 +54,9 @@ public final class Membership {
 
     private final LocalMember me;
     private final AdmissionWait waiting = new AdmissionWait();
+    private final Confirmations confirmations;
+    private final WatchdogGuard watchdog;
+    private final ResetWaits resets;
     private final DiskLease disk;
     private final DiskWait diskWait;
     private final MergeWait mergeWait;
@@ -69,13 +76,17 @@ public final class Membership {
     /** A node that has not heard of anybody yet. */
     public Membership(LocalIdentity self, Settings settings) {
         me = new LocalMember(self, settings);
-        disk = new DiskLease(me);
+        var mastery = new DiskMastery();
+        confirmations = new Confirmations(me, mastery);
+        watchdog = new WatchdogGuard(me, confirmations);
+        resets = new ResetWaits(me, confirmations);
+        disk = new DiskLease(me, mastery);
         diskWait = new DiskWait(me);
         mergeWait = new MergeWait(me);
         rounds = new Rounds(me, waiting, disk);
-        storage = new RecordStorage(me, rounds, disk);
+        storage = new RecordStorage(me, rounds, disk, confirmations);
         confirmation = new EpochConfirmation(me, ordering);
-        requests = new ClientRequests(me, ordering, complaints);
+        requests = new ClientRequests(me, ordering, complaints, watchdog);
         commands = new VoteCommands(me, requests);
         departing = new LeaveProcedure(me, requests, ordering);
         device = new DeviceRequests(me, requests, disk);
@@ -91,6 +102,7 @@ public final class Membership {
         if (dead) {
             return List.of();
         }
+        confirmations.timeIs(now);
         var effects = new ArrayList<>(switch (event) {
             case ViewInstalled(var view, var members) -> rounds.enter(view, members, now);
             case Received(var from, var message) -> hear(from, message, now);
@@ -115,7 +127,13 @@ public final class Membership {
             case DeviceOverdue() -> device.overdue(now);
             case MembershipEvent.DiskOverdue() -> diskWait.overdue(now);
             case MembershipEvent.MergeOverdue() -> mergeWait.overdue(now);
+            case MembershipEvent.WatchdogDue() -> watchdog.beat(now);
+            case MembershipEvent.WatchdogOpened(var timeout) -> watchdog.opened(timeout, now);
+            case MembershipEvent.WatchdogFailed(var why) -> watchdog.failed(why, now);
+            case MembershipEvent.ResetDue() -> List.<MembershipEffect>of();
         });
+        follow(effects, () -> watchdog.follow(now));
+        resets.settle(now);
         follow(effects, () -> rounds.followState(storage.isBusy(), now));
         follow(effects, () -> rounds.followDisk(now));
         follow(effects, () -> advance(now));
@@ -160,6 +178,11 @@ public final class Membership {
                 yield List.of();
             }
             case CmanMessage.AskStored(var view, var round) -> storage.tellAgain(from, view, round);
+            case CmanMessage.AskConfirmation asked -> confirmations.answer(from, asked, now);
+            case CmanMessage.Confirmed confirmed -> {
+                confirmations.heard(from, confirmed);
+                yield List.of();
+            }
             case CmanMessage.Submit submit -> ordering.hear(from, submit).map(List::of).orElse(List.of());
             case Ordered ordered -> ordering.isNext(from, ordered) ? deliver(ordered) : List.of();
             case CmanMessage.Leaving(var standing) -> departing.hear(from, standing);
@@ -202,7 +225,8 @@ public final class Membership {
             case CmanMessage.Leaving(var standing) -> departing.hear(from, standing);
             case CmanMessage.Settled _, CmanMessage.Submit _, Ordered _, CmanMessage.LeaveHeard _, CmanMessage.Kill _,
                     CmanMessage.ExpectedChanged _, CmanMessage.VotesChanged _, CmanMessage.Activate _,
-                    CmanMessage.Stored _, CmanMessage.AskStored _ -> List.of();
+                    CmanMessage.Stored _, CmanMessage.AskStored _, CmanMessage.AskConfirmation _,
+                    CmanMessage.Confirmed _ -> List.of();
         };
     }
 
@@ -222,7 +246,8 @@ public final class Membership {
     }
 
     private List<MembershipEffect> storeOrPostpone(Agreement agreement, Moment now) {
-        if (diskWait.postpones(agreement, now)) {
+        // Services must be stopped before the watchdog fires, whatever the disk decides later.
+        if (diskWait.postpones(agreement, now) && !watchdog.isStarving()) {
             return diskWait.begin(now);
         }
         return mergeWait.postpones(agreement, now) ? mergeWait.begin(agreement, now) : storage.begin(agreement, now);
@@ -242,6 +267,10 @@ public final class Membership {
         }
         mergeWait.epochInstalled();
         effects.addAll(diskWait.epochInstalled());
+        effects.addAll(resets.epochInstalled(agreement, storage.quietTimes(), now));
+        effects.addAll(watchdog.epochInstalled(agreement, now));
+        effects.addAll(watchdog.follow(now));
+        resets.settle(now);
         effects.addAll(commands.epochInstalled(agreement));
         effects.addAll(departing.epochInstalled(agreement));
         effects.addAll(neighbour.epochInstalled(ordering.epoch(), agreement.nodes(), me.self().peer(), now,
@@ -295,7 +324,7 @@ public final class Membership {
             }
             case CmanRequest.JoinGroup(var group, var stateful) -> requests.joinGroup(asked, group, stateful);
             case CmanRequest.LeaveGroup(var group) -> requests.leaveGroup(asked, group);
-            case CmanRequest.HoldState(var group, var held) -> requests.holdState(asked, group, held);
+            case CmanRequest.HoldState hold -> requests.holdState(asked, hold);
             case CmanRequest.ReportServices(var running) -> {
                 me.voting().runs(running);
                 yield List.of();
@@ -305,7 +334,8 @@ public final class Membership {
             case CmanRequest.ReportFenced report -> requests.reportFenced(asked, report, now);
             case CmanRequest.AnswerShutdown(var attempt, var yes) -> departing.answered(asked, attempt, yes, now);
             case CmanRequest.StatusQuery() -> List.of(new Reply(asked.client(), asked.request(),
-                    StatusReports.status(me, waiting, departing.underWay(), requests.subscribers())));
+                    StatusReports.status(me, waiting, departing.underWay(), requests.subscribers(), watchdog,
+                            resets.describe(now))));
             case CmanRequest.NodesQuery() ->
                     List.of(new Reply(asked.client(), asked.request(), StatusReports.nodes(me)));
             case CmanRequest.Leave(var force, var remove) -> departing.ask(asked, force, remove, now);

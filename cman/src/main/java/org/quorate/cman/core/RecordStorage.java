@@ -2,6 +2,7 @@ package org.quorate.cman.core;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -10,8 +11,10 @@ import org.quorate.cman.core.former.FormerAgreement;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.CmanMessage.Stored;
 import org.quorate.cman.core.message.Complaint;
+import org.quorate.cman.core.message.EpochId;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.message.QuietTimes;
 import org.quorate.cman.core.message.ViewId;
 import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.state.LocalMember;
@@ -19,6 +22,7 @@ import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.cman.core.watchdog.Confirmations;
 import org.quorate.time.Moment;
 
 /**
@@ -32,9 +36,12 @@ final class RecordStorage {
     private final LocalMember me;
     private final Rounds rounds;
     private final DiskLease disk;
+    private final Confirmations confirmations;
     private final Reminders reminders = new Reminders();
     /** The latest {@link Stored} of each peer of the view; it may come before this node has completed that round. */
     private final TreeMap<Peer, Stored> heard = new TreeMap<>();
+    /** The times in the {@link Stored} of each member that has stored the record of the latest attempt. */
+    private final TreeMap<Peer, QuietTimes> quiet = new TreeMap<>();
     /** The agreement that waits to be installed. */
     private Optional<Attempt> attempt = Optional.empty();
     /** The other members that have not stored the record of {@link #attempt} yet. */
@@ -48,9 +55,14 @@ final class RecordStorage {
     /** What this node said last, to be repeated on request. */
     private Optional<Stored> said = Optional.empty();
 
-    private record Attempt(Agreement agreement, Stored round, Optional<VotingRecord> record, boolean onDisk) {}
+    private record Attempt(Agreement agreement, EpochId round, Optional<VotingRecord> record, boolean onDisk) {
+        boolean isAnsweredBy(Stored stored) {
+            return round.view().equals(stored.view()) && round.round() == stored.round();
+        }
+    }
 
-    RecordStorage(LocalMember me, Rounds rounds, DiskLease disk) {
+    RecordStorage(LocalMember me, Rounds rounds, DiskLease disk, Confirmations confirmations) {
+        this.confirmations = confirmations;
         this.me = me;
         this.rounds = rounds;
         this.disk = disk;
@@ -75,23 +87,27 @@ final class RecordStorage {
 
     /** Begins to store what an agreement needs, which may be nothing. */
     List<MembershipEffect> begin(Agreement agreement, Moment now) {
-        var epoch = rounds.epochOf(agreement);
-        var round = new Stored(epoch.view(), epoch.round());
+        var round = rounds.epochOf(agreement);
         awaited.clear();
         ticket++;
         if (agreement instanceof RecordAgreement recorded && recorded.proposal().isPresent()) {
             var history = recorded.history().with(recorded.proposal().get());
             boolean onDisk = recorded.diskStore().filter(me.self().peer()::equals).isPresent();
-            attempt = Optional.of(new Attempt(agreement, round, recorded.proposal(), onDisk));
+            var begun = new Attempt(agreement, round, recorded.proposal(), onDisk);
+            attempt = Optional.of(begun);
             disk.store(onDisk ? history : VotingHistory.BLANK);
             var peers = new TreeSet<>(agreement.nodes().stream().map(NodeReport::peer).toList());
             heard.keySet().retainAll(peers);
-            peers.stream().filter(peer -> !peer.equals(me.self().peer()) && !round.equals(heard.get(peer)))
+            peers.stream().filter(peer -> !peer.equals(me.self().peer()))
+                    .filter(peer -> !heard.containsKey(peer) || !begun.isAnsweredBy(heard.get(peer)))
                     .forEach(awaited::add);
+            quiet.clear();
+            heard.forEach(this::noteQuiet);
             progress = now;
             return List.of(write(history), remindLater(now));
         }
         attempt = Optional.of(new Attempt(agreement, round, Optional.empty(), false));
+        quiet.clear();
         // The former rules admit holders that no record lists, so nobody may go on from these records again.
         written = !(agreement instanceof FormerAgreement && agreement.quorate()) || me.voting().history().isBlank();
         return written ? List.of() : List.of(write(VotingHistory.BLANK));
@@ -109,13 +125,25 @@ final class RecordStorage {
 
     void heard(Peer from, Stored stored, Moment now) {
         heard.put(from, stored);
-        if (current().filter(one -> one.round().equals(stored)).isPresent() && awaited.remove(from)) {
+        if (current().filter(one -> one.isAnsweredBy(stored)).isPresent() && awaited.remove(from)) {
             progress = now;
+            noteQuiet(from, stored);
         }
     }
 
+    private void noteQuiet(Peer from, Stored stored) {
+        if (attempt.orElseThrow().isAnsweredBy(stored)) {
+            quiet.put(from, stored.quiet());
+        }
+    }
+
+    /** The times of all members for the agreement that was completed last; empty if that stored no record. */
+    Map<Peer, QuietTimes> quietTimes() {
+        return quiet;
+    }
+
     List<MembershipEffect> tellAgain(Peer to, ViewId view, int round) {
-        return said.filter(new Stored(view, round)::equals).stream()
+        return said.filter(stored -> stored.view().equals(view) && stored.round() == round).stream()
                 .<MembershipEffect>map(stored -> new MembershipEffect.SendTo(to, stored)).toList();
     }
 
@@ -137,12 +165,18 @@ final class RecordStorage {
                 return List.of();
             }
         }
-        said = written ? Optional.of(one.round()) : said;
-        return written ? List.of(new MembershipEffect.Multicast(one.round())) : List.of();
+        if (!written) {
+            return List.of();
+        }
+        var stored = new Stored(one.round().view(), one.round().round(),
+                confirmations.quietFor(one.record().orElseThrow(), now));
+        said = Optional.of(stored);
+        noteQuiet(me.self().peer(), stored);
+        return List.of(new MembershipEffect.Multicast(stored));
     }
 
     private boolean hasSaid(Attempt one) {
-        return said.filter(one.round()::equals).isPresent();
+        return said.filter(one::isAnsweredBy).isPresent();
     }
 
     /** The agreement that all members have stored, told once. */

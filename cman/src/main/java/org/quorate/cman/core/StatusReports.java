@@ -17,6 +17,7 @@ import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.quorum.QuorumWait;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.voting.Start;
+import org.quorate.cman.core.watchdog.WatchdogGuard;
 
 /** The data for {@code cman_tool status} and {@code cman_tool nodes}. */
 final class StatusReports {
@@ -26,7 +27,8 @@ final class StatusReports {
 
     private StatusReports() {}
 
-    static CmanReply.Status status(LocalMember me, AdmissionWait waiting, boolean leaving, int subscribers) {
+    static CmanReply.Status status(LocalMember me, AdmissionWait waiting, boolean leaving, int subscribers,
+            WatchdogGuard watchdog, List<String> resets) {
         var self = me.self();
         var flags = new ArrayList<String>();
         if (me.settings().twoNode()) {
@@ -38,6 +40,13 @@ final class StatusReports {
         if (me.groups().stateful()) {
             flags.add("HaveState");
         }
+        if (watchdog.isArmed()) {
+            flags.add("Watchdog");
+        }
+        var waits = new ArrayList<>(resets);
+        watchdog.describe().ifPresent(waits::add);
+        waits.addFirst(waiting.refusal().map(r -> "admission: " + r.why()).orElseGet(() -> waitsFor(me)));
+        waits.remove("");
         var ports = new ArrayList<>(List.of(CMAN_PORT));
         if (me.groups().ownerOf("rgmanager").isPresent()) {
             ports.add(RGMANAGER_PORT);
@@ -51,7 +60,7 @@ final class StatusReports {
                 me.votes(), flags, subscribers + 1, ports,
                 self.name().name(), self.id().number(), self.multicast(), self.addresses(),
                 me.epoch().withVictims(me.victims()),
-                waiting.refusal().map(r -> "admission: " + r.why()).orElseGet(() -> waitsFor(me)), diskWarning(me),
+                String.join("; ", waits), diskWarning(me),
                 true, me.agreement().filter(RecordAgreement.class::isInstance).map(RecordAgreement.class::cast).stream()
                         .flatMap(one -> one.overrideFences().stream()).map(NodeName::name).toList());
     }

@@ -18,7 +18,9 @@ final class GroupWire {
             .with(10, CmanMessage.VotesChanged.class)
             .with(11, CmanMessage.Activate.class)
             .with(12, CmanMessage.Stored.class)
-            .with(13, CmanMessage.AskStored.class);
+            .with(13, CmanMessage.AskStored.class)
+            .with(14, CmanMessage.AskConfirmation.class)
+            .with(15, CmanMessage.Confirmed.class);
 
     private GroupWire() {}
 }

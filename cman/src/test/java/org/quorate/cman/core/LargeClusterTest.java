@@ -24,6 +24,7 @@ import org.quorate.cman.core.message.VotingReport;
 import org.quorate.cman.core.quorum.Admission;
 import org.quorate.cman.core.quorum.Quorum;
 import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.Start;
 import org.quorate.cman.core.voting.VoteTable;
 import org.quorate.cman.core.voting.VotingHistory;
@@ -47,7 +48,7 @@ class LargeClusterTest {
                 NodeReport.RULES, true, false, 1, last.stream().map(_ -> 1).toList(),
                 List.of(), CommandedVotes.NONE, new VotingReport(VotingHistory.of(record(last)), false,
                         VotingHistory.BLANK, SETTINGS.forVoting(), List.of(), List.of(), TakeoverState.NONE, List.of(),
-                        40, 0, 2));
+                        40, 0, 2, SelfFencing.NONE));
     }
 
     private static VotingRecord record(List<Start> members) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -30,6 +31,8 @@ import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.cman.core.voting.VotingText;
+import org.quorate.config.fence.WatchdogConfig;
+import org.quorate.time.Moment;
 
 /**
  * Courses of events as plain files: at the margin what is fed in, indented what must come out, with the numbers of the
@@ -58,7 +61,11 @@ class MembershipScenariosTest {
             "is older than", "not a member yet", "the quorum device is", "is the name of a node", "has a name and",
             "there is no quorum device", "the quorum device is alive", "taking over, as no member knows",
             "taking over as one of the last two", "taking over by order", "and the absent nodes off",
-            "has not stored the voting record", "no voting record, so no vote", "an override fences");
+            "has not stored the voting record", "no voting record, so no vote", "an override fences",
+            "arming the watchdog", "this node holds no lock", "its settings have changed", "an older release",
+            "for the watchdog of", "ran without a watchdog", "no majority has confirmed", "confirms this node again",
+            "this node runs no service", "cannot be recovered by its watchdog", "cannot take locks again",
+            " is fenced (watchdog, by node ");
 
     static Stream<String> scenarios() throws IOException {
         try (var files = Files.walk(FOLDER)) {
@@ -175,6 +182,10 @@ class MembershipScenariosTest {
                 case "files" -> cluster.nodes().keySet().forEach(n -> VotingText.write(cluster.file(n)).lines()
                         .forEach(line -> told.add(new SimulatedCluster.Told(n, new MembershipEffect.Warn(line)))));
                 case "disk-hangs" -> cluster.hangDisk(number(words, 1));
+                case "watchdog-busy" -> cluster.busyWatchdogs().add(number(words, 1));
+                case "watchdog-free" -> cluster.busyWatchdogs().remove(number(words, 1));
+                case "last-feeds" -> cluster.lastFeeds().forEach((n, when) -> told.add(new SimulatedCluster.Told(n,
+                        new MembershipEffect.Warn("last fed at " + Moment.START.until(when).toMillis() + " ms"))));
                 case "quorum-disk-cycle" -> cycle(number(words, 1));
                 case "quorum-disk-erased" -> blocks.clear();
                 case "stop" -> cluster.stop(number(words, 1));
@@ -217,11 +228,14 @@ class MembershipScenariosTest {
             int version = Integer.parseInt(given.getOrDefault("version", "1"));
             boolean twoNode = given.getOrDefault("two_node", "0").equals("1");
             boolean cleanStart = given.getOrDefault("clean_start", "0").equals("1");
+            var watchdog = Optional.of(Integer.parseInt(given.getOrDefault("watchdog", "0"))).filter(s -> s > 0).map(
+                    s -> new WatchdogConfig("/dev/watchdog", Duration.ofSeconds(s), Duration.ofSeconds(10)));
             return SimulatedCluster.settings(version, count, s -> new Settings(version, configured(s.nodes()), votes,
                     expected, twoNode, cleanStart, s.shutdownTimeout(), s.devicePoll(), s.exchangeRetry(), s.silence(),
                     given.getOrDefault("wait_for_all", "0").equals("1"),
                     new Settings.Disk(Integer.parseInt(given.getOrDefault("disk", "0")), Duration.ofSeconds(18)),
-                    given.containsKey("last_node_standing")));
+                    given.containsKey("last_node_standing"), watchdog, watchdog.isPresent()
+                            && !given.containsKey("fence_devices")));
         }
 
         /** The usual nodes, or those that are given as {@code names=node1,node4}: the second has number 2 then. */
@@ -243,6 +257,7 @@ class MembershipScenariosTest {
                 case "joins" -> new CmanRequest.JoinGroup(words[1], words.length > 2);
                 case "leaves-group" -> new CmanRequest.LeaveGroup(words[1]);
                 case "holds" -> new CmanRequest.HoldState(words[1], true);
+                case "sleeps" -> new CmanRequest.HoldState(words[1], true, true);
                 case "releases" -> new CmanRequest.HoldState(words[1], false);
                 case "runs" -> new CmanRequest.ReportServices(Integer.parseInt(words[1]));
                 case "sends" -> new CmanRequest.Send(words[1], Long.parseLong(words[2]), 0, words[3].getBytes(
@@ -282,7 +297,9 @@ class MembershipScenariosTest {
                 if (one.effect() instanceof MembershipEffect.RememberEpoch(var numbers)) {
                     remembered.put(one.node(), numbers);
                 }
-                String line = line(one.effect());
+                String line = given.containsKey("answers_shown")
+                        && one.effect() instanceof MembershipEffect.Reply(var client, _, CmanReply.Done _)
+                        && client != QDISKD ? "client " + client + " is answered" : line(one.effect());
                 if (!line.isEmpty()) {
                     byLine.computeIfAbsent(line, _ -> new TreeSet<>()).add(one.node());
                 }

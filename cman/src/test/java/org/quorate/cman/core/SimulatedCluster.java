@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -24,6 +25,7 @@ import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.config.fence.WatchdogConfig;
 import org.quorate.time.Moment;
 import org.quorate.time.Timeline;
 
@@ -38,6 +40,8 @@ final class SimulatedCluster {
     private final TreeMap<Integer, VotingHistory> files = new TreeMap<>();
     /** The writes that wait on each node whose disk hangs. */
     private final TreeMap<Integer, List<MembershipEffect.StoreRecords>> hanging = new TreeMap<>();
+    private final Set<Integer> busyWatchdogs = new TreeSet<>();
+    private final TreeMap<Integer, Moment> lastFeeds = new TreeMap<>();
     private long views;
     private long incarnations;
     private final Timeline time = new Timeline();
@@ -256,6 +260,9 @@ final class SimulatedCluster {
                 case MembershipEffect.SendTo(var to, var message) -> transfer(node, to, message);
                 case MembershipEffect.StoreRecords write -> store(node, write);
                 case MembershipEffect.WakeAt(var when, var then) -> wake(node, when, then);
+                case MembershipEffect.TestWatchdog(var config) -> openWatchdog(node, config);
+                case MembershipEffect.ArmWatchdog(var config) -> openWatchdog(node, config);
+                case MembershipEffect.FeedWatchdog() -> lastFeeds.put(node.number, time.now());
                 case MembershipEffect.Die _, MembershipEffect.LeaveNow _ -> {
                     node.dead = true;
                     nodes.remove(node.number, node);
@@ -263,6 +270,20 @@ final class SimulatedCluster {
                 default -> { }
             }
         }
+    }
+
+    private void openWatchdog(Node node, WatchdogConfig config) {
+        post(node, busyWatchdogs.contains(node.number) ? new MembershipEvent.WatchdogFailed("it is in use")
+                : new MembershipEvent.WatchdogOpened(config.timeout()));
+    }
+
+    /** The nodes whose watchdog cannot be opened; a scenario changes them. */
+    Set<Integer> busyWatchdogs() {
+        return busyWatchdogs;
+    }
+
+    Map<Integer, Moment> lastFeeds() {
+        return lastFeeds;
     }
 
     private void transfer(Node from, Peer to, CmanMessage message) {

@@ -37,6 +37,8 @@ final class ServiceSections {
                 skip_undefined | flag | 0 | old never | do not fence nodes without methods at start
                 fence_check_delay | s 0.. | 5 | old never | used by the fencing check
                 race_delay | s 0.. | as the fence devices need | now | head start of the first node in a two-node race
+                watchdog | path | - | now | device with which each node resets itself when it is cut off
+                watchdog_timeout | s 2..600 | 4 | now | time from the last feed to the reset
                 """);
     }
 

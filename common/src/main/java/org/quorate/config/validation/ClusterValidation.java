@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterReader;
 import org.quorate.config.VoteRules;
+import org.quorate.config.fence.WatchdogConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Problems;
@@ -50,11 +51,13 @@ public record ClusterValidation(Optional<ClusterConfig> config, List<Problem> pr
         VoteRules.checkIgnored(cluster, config);
         QuorumDiskRules.check(cluster, config);
         SecondRingRules.check(cluster, config);
+        WatchdogRules.check(cluster, config);
+        boolean selfFencing = WatchdogConfig.of(config).isPresent();
         for (Section node : cluster.child("clusternodes").children("clusternode")) {
             node.text("name").filter(name -> !name.equals(name.strip())).ifPresent(name ->
                     node.error("node-name", "node name " + Problem.quoted(name) + " can never resolve",
                             "use " + Problem.quoted(name.strip())));
-            if (node.child("fence").children("method").isEmpty()) {
+            if (!selfFencing && node.child("fence").children("method").isEmpty()) {
                 problems.add(node.element().orElseThrow().at(), Problem.Severity.NOTICE, "node-unfenced",
                         node.subject() + " has no fence method", "if it fails, recovery waits for fence_ack_manual");
             }

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.config.fence.WatchdogConfig;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Problems;
 import org.quorate.config.xml.Section;
@@ -48,7 +49,8 @@ public final class SettingAdvice {
 
     /** What somebody ought to know whose services no node can take over by itself; empty where one can. */
     public static Optional<String> withoutFencing(ClusterConfig config) {
-        boolean fenced = config.nodes().stream().anyMatch(node -> !node.methods().isEmpty());
+        boolean fenced = WatchdogConfig.of(config).isPresent()
+                || config.nodes().stream().anyMatch(node -> !node.methods().isEmpty());
         boolean services = config.root().child("rm").stream()
                 .anyMatch(rm -> rm.child("service").isPresent() || rm.child("vm").isPresent());
         return fenced || !services || config.nodes().size() < 2 ? Optional.empty()

@@ -51,6 +51,7 @@ public final class LockDaemon {
     private final Recovery recovery;
     private final RollCall rollCall;
     private final Lockspaces lockspaces;
+    private final Dormancy dormancy;
     private final AbandonedLocks abandoned;
     private final Deadlines deadlines;
     private final DeadlockSearch deadlocks;
@@ -77,10 +78,11 @@ public final class LockDaemon {
         masters = new Masters(outbox, victims, tuning);
         localLocks = new LocalLocks(outbox, unanswered, masters::has, this::ended, tuning.remembered());
         lockspaces = new Lockspaces(outbox);
+        dormancy = new Dormancy(localLocks);
         abandoned = new AbandonedLocks(localLocks);
         deadlines = new Deadlines(outbox, localLocks);
         clients = new Clients(outbox, localLocks, lockspaces, abandoned, deadlines, tuning.lockLimit());
-        recovery = new Recovery(outbox, victims, directory, masters, localLocks, tuning.part());
+        recovery = new Recovery(outbox, victims, directory, masters, localLocks, lockspaces, tuning.part());
         rollCall = new RollCall(outbox, recovery, unanswered, localLocks, tuning.round());
         deadlocks = new DeadlockSearch(outbox, recovery, localLocks, tuning);
         this.tuning = tuning;
@@ -96,7 +98,10 @@ public final class LockDaemon {
         switch (event) {
             case EpochInstalled(var epoch) -> install(epoch, now);
             case NodeFenced(var node, var through) -> recovery.settle(node, through);
-            case StateHeld(var number) -> lockspaces.stateHeld(number);
+            case StateHeld(var number) -> {
+                lockspaces.stateHeld(number);
+                recovery.advance();
+            }
             case Heard heard -> hear(heard, now);
             case Asked asked -> ask(asked, now);
             case ClientGone(var client) -> clients.gone(client);
@@ -122,7 +127,7 @@ public final class LockDaemon {
             workOneSlice(now);
         }
         lockspaces.followRecovery(recovery.isQuorate(), recovery.isOpen());
-        lockspaces.holdStateIfNeeded();
+        lockspaces.followDormancy(dormancy.isReached());
         if (lockspaces.takeChange()) {
             recovery.spacesChanged(lockspaces.names());
             hearSelf(now);
@@ -169,6 +174,8 @@ public final class LockDaemon {
     private void install(Epoch epoch, Moment now) {
         unopened.clear();
         early.keySet().removeIf(number -> number < epoch.number());
+        dormancy.install(epoch.mayGrant());
+        lockspaces.followDormancy(dormancy.isReached());
         recovery.install(epoch);
         rollCall.install(now);
         deadlocks.interrupt();

@@ -21,6 +21,7 @@ import org.quorate.dlm.core.message.Region;
 import org.quorate.dlm.core.message.Rendezvous;
 import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LockEffect;
+import org.quorate.dlm.core.state.Lockspaces;
 import org.quorate.dlm.core.state.Outbox;
 import org.quorate.dlm.core.state.UnfencedNodes;
 
@@ -40,6 +41,7 @@ final class Recovery {
     private final Directory directory;
     private final Masters masters;
     private final LocalLocks localLocks;
+    private final Lockspaces lockspaces;
     /** Most items in one message of a report. */
     private final int part;
 
@@ -86,12 +88,13 @@ final class Recovery {
             SortedMap<NodeId, Told> told) {}
 
     Recovery(Outbox outbox, UnfencedNodes victims, Directory directory, Masters masters, LocalLocks localLocks,
-            int part) {
+            Lockspaces lockspaces, int part) {
         this.outbox = outbox;
         this.victims = victims;
         this.directory = directory;
         this.masters = masters;
         this.localLocks = localLocks;
+        this.lockspaces = lockspaces;
         this.part = part;
     }
 
@@ -230,12 +233,14 @@ final class Recovery {
         advance();
     }
 
-    private void advance() {
+    /** Goes as far as it can. No dlmd grants before this one is ready, so that waits until cmand expects locks. */
+    void advance() {
         if (phase == Phase.HERE && here.size() == roster.members().size()) {
             phase = Phase.REPORTS;
             agreeAndReport();
         }
-        if (phase == Phase.REPORTS && told.values().stream().allMatch(all -> all.complete)) {
+        if (phase == Phase.REPORTS && told.values().stream().allMatch(all -> all.complete)
+                && !(epoch.mayGrant() && lockspaces.awaitsCmand())) {
             phase = Phase.READY;
             prepared = Optional.of(new Prepared(roster, more, victims.failures(), told));
             roster.members().keySet().forEach(node -> outbox.send(node, new PeerMessage.Ready()));

@@ -17,6 +17,7 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.fence.FenceMethod;
+import org.quorate.config.fence.WatchdogConfig;
 import org.quorate.config.xml.Problem;
 import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FenceEvent.DevicesChecked;
@@ -155,7 +156,8 @@ public final class DeviceChecks implements Closeable {
 
     private void check(NodeConfig node) throws InterruptedException {
         var name = new NodeName(node.name());
-        if (isNews(node.name() + " methods", Boolean.toString(node.methods().isEmpty())) && node.methods().isEmpty()) {
+        boolean unfenced = node.methods().isEmpty() && WatchdogConfig.of(config.get()).isEmpty();
+        if (isNews(node.name() + " methods", Boolean.toString(unfenced)) && unfenced) {
             LOG.warn("cluster.conf has no fence method for {}: if it fails, its services stay down until it rejoins"
                     + " or you run fence_ack_manual {}", name, name);
         }

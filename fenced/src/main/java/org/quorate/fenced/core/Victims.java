@@ -201,7 +201,7 @@ final class Victims {
         if (holder.isPresent()) {
             defer(view, progress, holder, todo);
         } else if (view.policy().lastLevelOf(progress.victim.name()) == 0) {
-            sayHelpless(progress, todo);
+            sayHelpless(view, progress, todo);
         } else {
             progress.turn = turns.getAsLong();
             sendClaim(progress, todo);
@@ -222,11 +222,14 @@ final class Victims {
         }
     }
 
-    private static void sayHelpless(VictimProgress progress, List<FenceEffect> todo) {
+    private static void sayHelpless(DomainView view, VictimProgress progress, List<FenceEffect> todo) {
         progress.tried = true;
         if (!progress.helplessSaid) {
             progress.helplessSaid = true;
-            todo.add(new Helpless(progress.victim.name()));
+            // cmand says whether it can wait for the victim's watchdog; it cannot in a takeover.
+            if (!view.policy().watchdog() || view.epoch().takeover().underWay()) {
+                todo.add(new Helpless(progress.victim.name()));
+            }
         }
     }
 

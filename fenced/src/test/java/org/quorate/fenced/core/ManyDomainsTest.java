@@ -118,7 +118,7 @@ class ManyDomainsTest {
                 .toList();
         domains.put(node, new FenceDomain(node, new FencePolicy(Duration.ofSeconds(3), Duration.ZERO,
                 Duration.ofSeconds(3), Optional.of(Duration.ofSeconds(5)), Duration.ZERO, Duration.ofSeconds(10),
-                false, false, nodes, List.of())));
+                false, false, false, nodes, List.of())));
         joinings.put(node, epoch.number());
     }
 

@@ -154,7 +154,8 @@ final class Scenario {
                 millis(words, "retry", "5000"),
                 written.equals("none") ? Optional.empty() : Optional.of(millis(words, "race_delay", "5000")),
                 millis(words, "noticing", "0"), millis(words, "token", "10000"),
-                words.containsKey("two_node"), words.containsKey("last_node_standing"), nodes, List.of());
+                words.containsKey("two_node"), words.containsKey("last_node_standing"),
+                words.containsKey("watchdog"), nodes, List.of());
     }
 
     private static Duration millis(Map<String, String> words, String key, String otherwise) {

@@ -51,6 +51,7 @@ public final class Cmand implements GroupMember.Listener {
     private final SimulatedProcess process;
     private final Membership core;
     private final GroupMember member;
+    private final double clockRate;
     private final SortedMap<Long, Client> clients = new TreeMap<>();
     /** Members that have fallen silent, and that nobody has been told of yet. */
     private final SequencedSet<String> quiet = new LinkedHashSet<>();
@@ -75,6 +76,7 @@ public final class Cmand implements GroupMember.Listener {
     public Cmand(SimulatedNode node, SimulatedProcess process) {
         this.node = node;
         this.process = process;
+        clockRate = node.clockRate();
         var machine = node.machine();
         long incarnation = node.now().nanos() + 1;
         var peer = new Peer(machine + "/" + incarnation);
@@ -85,6 +87,7 @@ public final class Cmand implements GroupMember.Listener {
                 recordsOf(machine), node.rules()), settings(config));
         node.site().world().happened(new WorldEvent.CmandStarted(machine.id(), incarnation));
         process.whenEnded(() -> node.site().world().happened(new WorldEvent.CmandEnded(machine.id())));
+        process.whenEnded(node.watchdog()::closed);
         machine.runDirectory().put(Rejoin.WANTED, true);
         member = node.site().group().join(process, peer.address(), this);
     }
@@ -142,6 +145,9 @@ public final class Cmand implements GroupMember.Listener {
                     }
                     case CmanRequest.ReportOff(var silent) -> view.stream().filter(one -> isOf(silent, one))
                             .forEach(member::isOff);
+                    case CmanRequest.LeaseDevice(var name, var granted, var until, var stores, var records) ->
+                        on(new MembershipEvent.ClientAsked(id, request, new CmanRequest.LeaseDevice(name, granted,
+                                onOwnClock(new Moment(until)).nanos(), stores, records), node.wallMillis()));
                     default -> on(new MembershipEvent.ClientAsked(id, request, what, node.wallMillis()));
                 }
             });
@@ -184,10 +190,19 @@ public final class Cmand implements GroupMember.Listener {
     }
 
     private void on(MembershipEvent event) {
-        process.core(() -> process.each(core.on(event, node.now()), effect -> {
+        process.core(() -> process.each(core.on(event, onOwnClock(node.now())), effect -> {
             node.say("cmand", effect.line());
             carryOut(effect);
         }));
+    }
+
+    private Moment onOwnClock(Moment real) {
+        return new Moment((long) Math.ceil(real.nanos() * clockRate));
+    }
+
+    private Moment inRealTime(Moment own) {
+        var real = new Moment((long) Math.ceil(own.nanos() / clockRate));
+        return real.isBefore(node.now()) ? node.now() : real;
     }
 
     private void carryOut(MembershipEffect effect) {
@@ -217,7 +232,7 @@ public final class Cmand implements GroupMember.Listener {
                 }
             }
             case MembershipEffect.Refuse _ -> { }
-            case MembershipEffect.WakeAt(var when, var then) -> process.at(when, () -> on(then));
+            case MembershipEffect.WakeAt(var when, var then) -> process.at(inRealTime(when), () -> on(then));
             case MembershipEffect.Die(_, var rejoins) -> end(rejoins);
             case MembershipEffect.LeaveNow _ -> end(false);
             case MembershipEffect.MarkState(var held) -> {
@@ -233,8 +248,16 @@ public final class Cmand implements GroupMember.Listener {
                 node.searchConfiguration();
                 reconfigure(Duration.ofMillis(10));
             }
+            case MembershipEffect.TestWatchdog(var config) -> opened(node.watchdog().open(config.timeout(), false));
+            case MembershipEffect.ArmWatchdog(var config) -> opened(node.watchdog().open(config.timeout(), true));
+            case MembershipEffect.FeedWatchdog() -> node.watchdog().feed(this);
+            case MembershipEffect.DisarmWatchdog _ -> node.watchdog().disarm();
             case MembershipEffect.Warn _ -> { }
         }
+    }
+
+    private void opened(MembershipEvent result) {
+        process.at(node.now().plus(node.site().chance().between(Duration.ZERO, SLOWEST_WRITE)), () -> on(result));
     }
 
     /** A write takes time, and is lost with its process or its machine until it has ended. */
@@ -267,6 +290,8 @@ public final class Cmand implements GroupMember.Listener {
         switch (event) {
             case CmanEvent.EpochInstalled(var epoch) ->
                     world.happened(new WorldEvent.EpochInstalled(node.machine().id(), epoch));
+            case CmanEvent.NodeFenced fenced when fenced.how().equals("watchdog") ->
+                    world.happened(new WorldEvent.WaitedOut(node.machine().id(), fenced.node(), fenced.through()));
             case CmanEvent.NodeFenced fenced -> world.happened(new WorldEvent.ReportedFenced(
                     node.machine().id(), fenced.node(), fenced.through(), fenced.how(), fenced.by()));
             case CmanEvent.Delivered _, CmanEvent.ShutdownAsked _, CmanEvent.ConfigurationActive _ -> { }

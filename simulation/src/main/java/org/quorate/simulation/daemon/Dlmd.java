@@ -181,9 +181,9 @@ final class Dlmd {
                     one.connection.toClient(() -> one.events.accept(event));
                 }
             }
-            case LockEffect.HoldState(var number, var held) -> {
+            case LockEffect.HoldState(var number, var held, var dormant) -> {
                 holdsState = held;
-                cman.ask(new CmanRequest.HoldState(GROUP, held), _ -> on(new LockEvent.StateHeld(number)));
+                cman.ask(new CmanRequest.HoldState(GROUP, held, dormant), _ -> on(new LockEvent.StateHeld(number)));
             }
             case LockEffect.WakeAt(var when, var then) -> process.at(when, () -> on(then));
             case LockEffect.Say(var epoch, var message) -> cman.tell(new CmanRequest.Send(

@@ -31,6 +31,8 @@ public final class SimulatedNode {
     private Runnable configurationSearch = () -> { };
     private Optional<Qdiskd> qdiskd = Optional.empty();
     private final SortedSet<Integer> failingHeuristics = new TreeSet<>();
+    private final Watchdog watchdog = new Watchdog(this);
+    private double clockRate = 1;
     private int rules = NodeReport.RULES;
     private boolean stopping;
     private boolean usesLocks = true;
@@ -134,6 +136,19 @@ public final class SimulatedNode {
     /** From now on, its clock goes ahead of the others' by that, or behind them if that is negative. */
     public void clockIsAhead(Duration by) {
         ahead = by;
+    }
+
+    /** Sets the rate of the monotonic clock by which its next cmand measures. */
+    public void clockRunsAt(double rate) {
+        clockRate = rate;
+    }
+
+    double clockRate() {
+        return clockRate;
+    }
+
+    public Watchdog watchdog() {
+        return watchdog;
     }
 
     /** Wall-clock time of this node, ms since 1970. */

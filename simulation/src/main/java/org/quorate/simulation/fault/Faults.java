@@ -90,7 +90,7 @@ public final class Faults {
         }
     }
 
-    private static void cut(FaultContext scene, Duration lasting, NodeId from, NodeId to) {
+    static void cut(FaultContext scene, Duration lasting, NodeId from, NodeId to) {
         scene.site().links().cut(from, to);
         scene.undoAfter(lasting, () -> scene.site().links().mend(from, to));
     }

@@ -82,7 +82,7 @@ final class ServiceHistory {
             case WorldEvent.OrderEnded ended -> ended.service().equals(service);
             case WorldEvent.StartsLocked locked -> locked.locked();
             case WorldEvent.ConfigurationChanged _, WorldEvent.RecordProposed _,
-                    WorldEvent.SaidGoodbye _, WorldEvent.Resumed _,
+                    WorldEvent.SaidGoodbye _, WorldEvent.Resumed _, WorldEvent.WaitedOut _,
                     WorldEvent.DiskVotesLeased _, WorldEvent.Evicted _, WorldEvent.CmandStarted _ -> false;
         });
     }
@@ -107,7 +107,7 @@ final class ServiceHistory {
             case WorldEvent.Ordered ordered -> ordered.service().equals(service);
             case WorldEvent.OrderEnded ended -> ended.service().equals(service);
             case WorldEvent.StartsLocked _, WorldEvent.ConfigurationChanged _ -> true;
-            case WorldEvent.RecordProposed _, WorldEvent.SaidGoodbye _, WorldEvent.Resumed _,
+            case WorldEvent.RecordProposed _, WorldEvent.SaidGoodbye _, WorldEvent.Resumed _, WorldEvent.WaitedOut _,
                     WorldEvent.DiskVotesLeased _, WorldEvent.Evicted _, WorldEvent.CmandStarted _ -> false;
         };
     }

@@ -69,6 +69,9 @@ public sealed interface WorldEvent {
     /** A cmand has begun to store a new voting record. */
     record RecordProposed(NodeId node, VotingRecord record) implements Explaining {}
 
+    /** A cmand was told that the wait for a node's watchdog has settled its failures through an epoch. */
+    record WaitedOut(NodeId at, NodeId node, long through) implements Explaining {}
+
     /** A cmand has told the others that it leaves and holds nothing. */
     record SaidGoodbye(NodeId node) implements Explaining {}
 

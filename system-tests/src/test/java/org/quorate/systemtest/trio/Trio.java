@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowingConsumer;
 import org.awaitility.Awaitility;
 import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Output;
@@ -44,8 +45,15 @@ final class Trio implements AutoCloseable {
 
     /** Builds the site and gives it power; skips the test where that cannot be. */
     static Trio boot(Path folder) throws IOException {
+        return boot(folder, _ -> { });
+    }
+
+    /** The same after a change to the files that all blades have at first. */
+    static Trio boot(Path folder, ThrowingConsumer<Path> change) throws IOException {
         Needs.programs("/usr/lib/ocf/resource.d/heartbeat/IPaddr2");
-        return new Trio(Sites.installed(folder, disks(folder), 3));
+        var disks = disks(folder);
+        change.accept(disks.resolve("disk"));
+        return new Trio(Sites.installed(folder, disks, 3));
     }
 
     // A link for each service's script: two resources may not share a file.

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.fence.WatchdogConfig;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.FenceFindings;
 import org.quorate.fencing.ReservationKey;
@@ -60,7 +61,11 @@ public final class CheckReport {
     public int check(AgentCatalogue catalogue, ClusterConfig config, Collection<String> members)
             throws InterruptedException {
         for (var node : ReservationKey.complete(config)) {
-            check(catalogue, node, members.contains(node.name()));
+            if (node.methods().isEmpty() && WatchdogConfig.of(config).isPresent()) {
+                say("Testing " + node.name() + ": no method is configured; it fences itself by its watchdog");
+            } else {
+                check(catalogue, node, members.contains(node.name()));
+            }
         }
         for (var fault : FenceFindings.faults(config, catalogue::metadataIfInstalled)) {
             say("Testing cluster.conf: FAILED: " + fault);

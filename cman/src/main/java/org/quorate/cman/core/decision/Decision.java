@@ -3,6 +3,8 @@ package org.quorate.cman.core.decision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -20,6 +22,7 @@ import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.quorum.Survivors;
 import org.quorate.cman.core.quorum.Tally;
 import org.quorate.cman.core.voting.Holder;
+import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
 
@@ -94,8 +97,9 @@ public final class Decision {
     private RecordAgreement form(long number, NextVotes next, List<Holder> victims) {
         var votes = partition.isMajorityOf(next.table()) ? next.table() : history.last().orElseThrow().votes();
         assert partition.isMajorityOf(votes) : "the members have no majority of " + votes;
-        var record = new VotingRecord(number, votes, partition.members().stream()
-                .filter(node -> !partition.isLeaving(node)).map(NodeReport::start).toList(), victims);
+        var members = partition.members().stream().filter(node -> !partition.isLeaving(node)).toList();
+        var record = new VotingRecord(number, votes, members.stream().map(NodeReport::start).toList(), victims,
+                watchdogs(members, victims));
         // A disk without a record gets its vote by storing one. Otherwise it is waited for only if it is needed.
         boolean blankDisk = partition.diskMaster().isPresent() && !partition.diskRemembers();
         boolean withoutDisk = history.hasMajority(partition.voters(), false)
@@ -108,6 +112,16 @@ public final class Decision {
                 victims.stream().map(Absentee::of).toList(), TakeoverState.NONE, false);
     }
 
+    private SortedMap<String, SelfFencing> watchdogs(List<NodeReport> members, List<Holder> victims) {
+        var promises = new TreeMap<String, SelfFencing>();
+        members.forEach(node -> promises.put(node.name().name(), node.voting().watchdog()));
+        victims.forEach(victim -> promises.put(victim.name().name(), history.watchdogOf(victim.name())));
+        // Such a node may hold locks under a promise that none of these records knows.
+        survivors.mustDie().forEach(node ->
+                promises.merge(node.name().name(), node.voting().watchdog(), SelfFencing::weaker));
+        return promises;
+    }
+
     /** Rule 5: the record forms once all other nodes are off, and has no victims. */
     private RecordAgreement takeOver(Takeover.Kind kind) {
         var takeover = Takeovers.advance(partition, kind, admission.nextEpoch());
@@ -115,7 +129,8 @@ public final class Decision {
         if (!partition.isMajorityOf(next.table())) {
             return waitForVotes();
         }
-        if (kind == Takeover.Kind.STARTUP && history.formed().isEmpty() && TakeoverPolicy.startsClean(partition)) {
+        if (kind == Takeover.Kind.STARTUP && history.formed().isEmpty() && partition.settings().cleanStart()
+                && TakeoverPolicy.startsClean(partition)) {
             return form(clockNumber(), next, victims(clockNumber()));
         }
         if (Takeovers.areOff(takeover.victims(), partition)) {

@@ -23,9 +23,9 @@ final class TakeoverPolicy {
         } else if (alone && partition.isTwoNode()) {
             return Takeover.Kind.WAITING;
         } else if (configured && (isComplete(partition) || partition.history().formed().isEmpty())) {
-            return partition.settings().cleanStart() && !isMajorityOfFile(partition) ? Takeover.Kind.ORDERED
+            return partition.settings().startsCold() && !isMajorityOfFile(partition) ? Takeover.Kind.ORDERED
                     : Takeover.Kind.STARTUP;
-        } else if (partition.settings().cleanStart() && !partition.hasMajority()) {
+        } else if (partition.settings().startsCold() && !partition.hasMajority()) {
             // The nodes with the majority could start again later, and would then fence nobody.
             return Takeover.Kind.NONE;
         } else if (configured && (expectsTooFew(partition) || hasMajorityWithDevice(partition))) {
@@ -38,19 +38,19 @@ final class TakeoverPolicy {
 
     /** Whether rule 3 is skipped. That is safe only where no minority takes over by itself. */
     static boolean startsClean(Partition partition) {
-        return partition.settings().cleanStart() && !partition.isTwoNode() && !waitsForAll(partition)
+        return partition.settings().startsCold() && !partition.isTwoNode() && !waitsForAll(partition)
                 && partition.expected() / 2 >= partition.settings().sum() / 2;
     }
 
     /**
      * Whether overridden nodes must stay off, because they could start again as a cluster of their own. They would then
-     * undo the order by fencing the members; with {@code clean_start}, they would not even fence them.
+     * undo the order by fencing the members; where rule 3 is skipped, they would not even fence them.
      */
     static boolean overrideLeavesOff(Partition partition) {
         var settings = partition.settings();
         int absent = settings.nodes().stream().filter(node -> !partition.names().contains(node.name()))
                 .mapToInt(node -> node.votes()).sum();
-        return !partition.isTwoNode() && (settings.cleanStart() || 2 * absent > settings.sum());
+        return !partition.isTwoNode() && (settings.startsCold() || 2 * absent > settings.sum());
     }
 
     static boolean waitsForAll(Partition partition) {

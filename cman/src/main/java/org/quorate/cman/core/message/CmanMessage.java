@@ -2,6 +2,7 @@ package org.quorate.cman.core.message;
 
 import java.util.List;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
 
 /** A message between cmands. All but {@link Submit} and {@link Ordered} may come twice or late without harm. */
 public sealed interface CmanMessage {
@@ -21,8 +22,16 @@ public sealed interface CmanMessage {
     /** Asks a member for its {@link Info} of this round, which did not come. */
     record AskInfo(ViewId view, int round) implements CmanMessage {}
 
-    /** The sender has stored the record that the exchange of this round came to. */
-    record Stored(ViewId view, int round) implements CmanMessage {}
+    /**
+     * The sender has stored the record that the exchange of this round came to.
+     *
+     * @param quiet how long the absent nodes have had no confirmation from it
+     */
+    record Stored(ViewId view, int round, QuietTimes quiet) implements CmanMessage {
+        public Stored {
+            quiet = quiet == null ? QuietTimes.NONE : quiet;
+        }
+    }
 
     /** Asks a member for its {@link Stored} of this round, which did not come. */
     record AskStored(ViewId view, int round) implements CmanMessage {}
@@ -57,4 +66,19 @@ public sealed interface CmanMessage {
 
     /** All members are to use this version of cluster.conf, or a newer one. */
     record Activate(int version) implements CmanMessage {}
+
+    /**
+     * Asks whether the sender's record is still the latest; answered with {@link Confirmed}, or not at all.
+     *
+     * @param record     the number of the record that it has installed
+     * @param askedNanos the time on its monotonic clock
+     */
+    record AskConfirmation(NodeName node, long record, long askedNanos) implements CmanMessage {}
+
+    /**
+     * The sender has stored no later record than the one that was asked about at that time.
+     *
+     * @param withDisk whether it is the master of a quorum disk of which the same is true
+     */
+    record Confirmed(long askedNanos, boolean withDisk) implements CmanMessage {}
 }

@@ -12,12 +12,18 @@ import org.quorate.wire.Positional;
  * @param expected         the votes that it expects, which {@code cman_tool join -e} may have set
  * @param cleanStart       whether a majority may start without switching off all absent nodes
  * @param lastNodeStanding whether nodes that left or are fenced lose their votes
+ * @param reliesOnWatchdog whether some node has only its watchdog, so that no takeover could switch it off
  */
 public record VoteSettings(List<ConfiguredNode> nodes, int disk, int own, int expected, boolean cleanStart,
-        boolean lastNodeStanding) implements Positional {
+        boolean lastNodeStanding, boolean reliesOnWatchdog) implements Positional {
 
     public VoteSettings {
         nodes = List.copyOf(nodes);
+    }
+
+    /** Whether a majority of the records may go on although all its members have restarted. */
+    public boolean startsCold() {
+        return cleanStart || reliesOnWatchdog;
     }
 
     /** The votes of all nodes and the disk. */

@@ -2,6 +2,7 @@ package org.quorate.cman.core.message;
 
 import java.util.List;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.wire.Positional;
 
@@ -19,19 +20,21 @@ import org.quorate.wire.Positional;
  * @param recordedIn   the number of the last epoch that it installed with a formed record; 0 for none
  * @param unrecordedIn the number of the last quorate epoch that it knows of by the former rules; 0 for none
  * @param services     the number of services that run on it
+ * @param watchdog     what it promises about its watchdog
  */
 public record VotingReport(VotingHistory history, boolean diskStores, VotingHistory disk, VoteSettings settings,
         List<Fencing> fencings, List<VoteChange> orders, TakeoverState takeover, List<NodeName> tookOverWith,
-        long recordedIn, long unrecordedIn, int services) implements Positional {
+        long recordedIn, long unrecordedIn, int services, SelfFencing watchdog) implements Positional {
 
     /** What a node of release 0.2.0 reports. */
     public static final VotingReport NONE = new VotingReport(VotingHistory.BLANK, false, VotingHistory.BLANK,
-            new VoteSettings(List.of(), 0, 0, 0, false, false), List.of(), List.of(), TakeoverState.NONE, List.of(),
-            0, 0, 0);
+            new VoteSettings(List.of(), 0, 0, 0, false, false, false), List.of(), List.of(), TakeoverState.NONE,
+            List.of(), 0, 0, 0, SelfFencing.NONE);
 
     public VotingReport {
         fencings = List.copyOf(fencings);
         orders = List.copyOf(orders);
         tookOverWith = List.copyOf(tookOverWith);
+        watchdog = watchdog == null ? SelfFencing.NONE : watchdog;
     }
 }

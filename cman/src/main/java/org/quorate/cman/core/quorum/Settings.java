@@ -3,6 +3,7 @@ package org.quorate.cman.core.quorum;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.ConfiguredNode;
@@ -10,6 +11,7 @@ import org.quorate.cman.core.message.VoteSettings;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.config.fence.WatchdogConfig;
 
 /**
  * The membership settings of one version of cluster.conf.
@@ -27,6 +29,8 @@ import org.quorate.config.QuorumDiskConfig;
  * @param waitForAll      whether nodes that start are quorate only once all have been together (votequorum(5))
  * @param disk            the quorum disk; {@link Disk#NONE} without one
  * @param lastNodeStanding whether nodes that left or are fenced lose their votes
+ * @param watchdog        the watchdog; empty without one
+ * @param reliesOnWatchdog whether some node has no fence method besides
  */
 public record Settings(
         int version,
@@ -41,7 +45,9 @@ public record Settings(
         Duration silence,
         boolean waitForAll,
         Disk disk,
-        boolean lastNodeStanding) {
+        boolean lastNodeStanding,
+        Optional<WatchdogConfig> watchdog,
+        boolean reliesOnWatchdog) {
     /** After which a missing message is asked for, unless a test says otherwise. */
     public static final Duration EXCHANGE_RETRY = Duration.ofMillis(200);
 
@@ -56,7 +62,7 @@ public record Settings(
     public Settings(int version, List<ConfiguredNode> nodes, int votes, int expectedVotes, boolean twoNode,
             boolean cleanStart, Duration shutdownTimeout, Duration devicePoll, Duration exchangeRetry) {
         this(version, nodes, votes, expectedVotes, twoNode, cleanStart, shutdownTimeout, devicePoll, exchangeRetry,
-                silence(devicePoll), false, Disk.NONE, false);
+                silence(devicePoll), false, Disk.NONE, false, Optional.empty(), false);
     }
 
     /** The settings that a cluster.conf gives one of its nodes. */
@@ -68,13 +74,14 @@ public record Settings(
         var cman = config.cman();
         return new Settings(config.version(), nodes, node.votes(), cman.expectedVotes(), cman.twoNode(),
                 config.cleanStartApplies(), cman.shutdownTimeout(), cman.quorumDevPoll(), EXCHANGE_RETRY,
-                silence(config.totem().token()), cman.waitForAll(), Disk.of(config), cman.lastNodeStanding());
+                silence(config.totem().token()), cman.waitForAll(), Disk.of(config), cman.lastNodeStanding(),
+                WatchdogConfig.of(config), WatchdogConfig.isReliedOn(config));
     }
 
     /** The same with other votes, as options of {@code cman_tool join} give them. */
     public Settings withVotes(int newVotes, int newExpectedVotes, boolean newTwoNode) {
         return new Settings(version, nodes, newVotes, newExpectedVotes, newTwoNode, cleanStart, shutdownTimeout,
-                devicePoll, exchangeRetry, silence, waitForAll, disk, lastNodeStanding);
+                devicePoll, exchangeRetry, silence, waitForAll, disk, lastNodeStanding, watchdog, reliesOnWatchdog);
     }
 
     /** How long a member may say nothing in an exchange: the token timeout, but no less than views may differ. */
@@ -101,6 +108,7 @@ public record Settings(
 
     /** The part that the other members need to know. */
     public VoteSettings forVoting() {
-        return new VoteSettings(nodes, disk.votes(), votes, expectedVotes, cleanStart, lastNodeStanding);
+        return new VoteSettings(nodes, disk.votes(), votes, expectedVotes, cleanStart, lastNodeStanding,
+                reliesOnWatchdog);
     }
 }

@@ -18,6 +18,8 @@ public final class LocalGroups {
     private final TreeMap<String, Long> joinings = new TreeMap<>();
     /** Groups whose local member holds state; a subset of the keys of {@link #owners}. */
     private final TreeSet<String> holding = new TreeSet<>();
+    /** Groups whose local member holds or may take a lock; a subset of {@link #holding}. */
+    private final TreeSet<String> locking = new TreeSet<>();
     /** The latest join number; only grows, also across restarts of cmand. */
     private long joined;
     /** The others have been told that this node holds nothing, and go by it. */
@@ -44,7 +46,7 @@ public final class LocalGroups {
             return false;
         }
         joinings.put(group, ++joined);
-        hold(client, group, stateful);
+        hold(client, group, stateful, false);
         return true;
     }
 
@@ -55,10 +57,12 @@ public final class LocalGroups {
         owners.remove(group);
         joinings.remove(group);
         holding.remove(group);
+        locking.remove(group);
         return true;
     }
 
-    public boolean hold(long client, String group, boolean held) {
+    /** Whether the program is in the group; a dormant one holds state, but no lock. */
+    public boolean hold(long client, String group, boolean held, boolean dormant) {
         if (!isOwner(client, group)) {
             return false;
         }
@@ -66,6 +70,11 @@ public final class LocalGroups {
             holding.add(group);
         } else {
             holding.remove(group);
+        }
+        if (held && !dormant) {
+            locking.add(group);
+        } else {
+            locking.remove(group);
         }
         return true;
     }
@@ -95,6 +104,11 @@ public final class LocalGroups {
     public boolean stateful() {
         assert owners.keySet().containsAll(holding) : "state is held in a group without a local member";
         return !holding.isEmpty();
+    }
+
+    /** Whether a program holds a lock, or wants to be free to take one. */
+    public boolean mayLock() {
+        return !locking.isEmpty();
     }
 
     SortedMap<String, Long> joinings() {

@@ -17,6 +17,7 @@ import org.quorate.cman.core.message.VoteSettings;
 import org.quorate.cman.core.message.VotingReport;
 import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.voting.Holder;
+import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.time.Moment;
@@ -43,6 +44,8 @@ public final class LocalVoting {
     private long unrecordedIn;
     /** The number of services that run here, as rgmanager last reported it. */
     private int services;
+    /** The promise about the watchdog that this node's reports make. */
+    private SelfFencing watchdog = SelfFencing.NONE;
 
     private record Reported(Fencing fencing, Moment when) {}
 
@@ -65,6 +68,18 @@ public final class LocalVoting {
     /** Records how many services run here. The next exchange tells the others, so it is no news. */
     public void runs(int count) {
         services = count;
+    }
+
+    /** The last record installed here; empty before the first, and under the former rules. */
+    public Optional<VotingRecord> installed() {
+        return installed;
+    }
+
+    /** Makes this promise in all later reports, and returns whether it is another one. */
+    public boolean promise(SelfFencing next) {
+        boolean changed = !watchdog.equals(next);
+        watchdog = next;
+        return changed;
     }
 
     /** Takes an administrator's order into the next report. It is void after the next epoch. */
@@ -137,6 +152,6 @@ public final class LocalVoting {
     VotingReport report(VoteSettings settings, Optional<VotingHistory> disk, Moment now) {
         return new VotingReport(history, disk.isPresent(), disk.orElse(VotingHistory.BLANK), settings,
                 fencings.stream().map(known -> known.fencing().aged(known.when().until(now))).toList(), orders,
-                takeover, tookOverWith, recordedIn, unrecordedIn, services);
+                takeover, tookOverWith, recordedIn, unrecordedIn, services, watchdog);
     }
 }

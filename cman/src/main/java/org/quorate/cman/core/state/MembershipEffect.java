@@ -5,6 +5,7 @@ import org.quorate.api.cman.CmanReply;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.config.fence.WatchdogConfig;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 
@@ -83,6 +84,31 @@ public sealed interface MembershipEffect {
         @Override
         public String line() {
             return "loading cluster.conf version " + version;
+        }
+    }
+
+    /** An operation on the watchdog device. All but the test are complete before the core gets its next event. */
+    sealed interface OfWatchdog extends MembershipEffect {}
+
+    /** Arms the device and disarms it again; answered like {@link ArmWatchdog}. */
+    record TestWatchdog(WatchdogConfig config) implements OfWatchdog {}
+
+    /** Answered with {@link MembershipEvent.WatchdogOpened} or {@link MembershipEvent.WatchdogFailed}. */
+    record ArmWatchdog(WatchdogConfig config) implements OfWatchdog {
+        @Override
+        public String line() {
+            return "arming the watchdog " + config.device();
+        }
+    }
+
+    /** Starts the timeout of the armed device anew. */
+    record FeedWatchdog() implements OfWatchdog {}
+
+    /** Stops the armed device. */
+    record DisarmWatchdog(String why) implements OfWatchdog {
+        @Override
+        public String line() {
+            return "disarming the watchdog: " + why;
         }
     }
 

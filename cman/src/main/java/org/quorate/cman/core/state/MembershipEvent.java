@@ -1,5 +1,6 @@
 package org.quorate.cman.core.state;
 
+import java.time.Duration;
 import java.util.List;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.cman.core.message.CmanMessage;
@@ -88,4 +89,24 @@ public sealed interface MembershipEvent {
 
     /** The wait for the remaining nodes after an outage may have ended. */
     record MergeOverdue() implements MembershipEvent {}
+
+    /** The watchdog's lease is to be renewed, and the device fed. */
+    record WatchdogDue() implements MembershipEvent {}
+
+    /** The watchdog of a victim may have reset it. */
+    record ResetDue() implements MembershipEvent {}
+
+    /**
+     * The watchdog has passed its test, or is armed.
+     *
+     * @param timeout the one that its driver has set
+     */
+    record WatchdogOpened(Duration timeout) implements MembershipEvent {}
+
+    /**
+     * The watchdog could not be tested or armed.
+     *
+     * @param why the cause and the remedy
+     */
+    record WatchdogFailed(String why) implements MembershipEvent {}
 }

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.api.cman.NodeName;
 import org.quorate.wire.Positional;
 
 /**
@@ -65,6 +66,12 @@ public record VotingHistory(List<VotingRecord> formed, List<VotingRecord> pendin
     /** Whether merging the other would add no record. */
     public boolean knowsAllOf(VotingHistory other) {
         return merge(List.of(this, other)).all().allMatch(record -> all().anyMatch(record::equals));
+    }
+
+    /** What an absent holder has promised. Any of the records that list it may be the last one that it installed. */
+    public SelfFencing watchdogOf(NodeName name) {
+        return all().filter(record -> record.holders().anyMatch(holder -> holder.name().equals(name)))
+                .map(record -> record.watchdogOf(name)).reduce(SelfFencing::weaker).orElse(SelfFencing.NONE);
     }
 
     public boolean isBlank() {

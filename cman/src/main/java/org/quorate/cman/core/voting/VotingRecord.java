@@ -1,6 +1,9 @@
 package org.quorate.cman.core.voting;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.api.cman.NodeName;
 import org.quorate.wire.Positional;
@@ -9,17 +12,31 @@ import org.quorate.wire.Positional;
  * A decision of a partition: who has votes from now on, and who may hold locks. It has formed once all members have
  * stored it.
  *
- * @param number  higher than that of every record that its members knew
- * @param votes   of which a later partition needs a majority
- * @param members in the order of their ids, without those that have said goodbye
- * @param victims the absent nodes that may still hold locks, in the order of their ids
+ * @param number    higher than that of every record that its members knew
+ * @param votes     of which a later partition needs a majority
+ * @param members   in the order of their ids, without those that have said goodbye
+ * @param victims   the absent nodes that may still hold locks, in the order of their ids
+ * @param watchdogs the promises of the holders that fence themselves, by name
  */
-public record VotingRecord(long number, VoteTable votes, List<Start> members, List<Holder> victims)
-        implements Positional {
+public record VotingRecord(long number, VoteTable votes, List<Start> members, List<Holder> victims,
+        SortedMap<String, SelfFencing> watchdogs) implements Positional {
 
     public VotingRecord {
         members = List.copyOf(members);
         victims = List.copyOf(victims);
+        var promised = watchdogs == null ? new TreeMap<String, SelfFencing>() : new TreeMap<>(watchdogs);
+        promised.values().removeIf(promise -> !promise.isPromised());
+        watchdogs = Collections.unmodifiableSortedMap(promised);
+    }
+
+    /** A record of nodes without watchdogs. */
+    public VotingRecord(long number, VoteTable votes, List<Start> members, List<Holder> victims) {
+        this(number, votes, members, victims, Collections.emptySortedMap());
+    }
+
+    /** What a holder has promised. */
+    public SelfFencing watchdogOf(NodeName name) {
+        return watchdogs.getOrDefault(name.name(), SelfFencing.NONE);
     }
 
     /** All that may hold locks. */
@@ -43,6 +60,7 @@ public record VotingRecord(long number, VoteTable votes, List<Start> members, Li
 
     /** Whether the other differs only in its number. */
     public boolean saysTheSame(VotingRecord other) {
-        return votes.equals(other.votes) && victims.equals(other.victims) && members.equals(other.members);
+        return votes.equals(other.votes) && victims.equals(other.victims) && members.equals(other.members)
+                && watchdogs.equals(other.watchdogs);
     }
 }

@@ -19,6 +19,7 @@ import org.quorate.api.cman.NodeName;
  * tie NAME
  * member ID INCARNATION NAME
  * victim ID INCARNATION SINCE NAME
+ * watchdog LEASE-MS TIMEOUT-MS NAME
  * </pre>
  */
 public final class VotingText {
@@ -40,6 +41,7 @@ public final class VotingText {
         }
         record.members().forEach(one -> line(text, "member", one.id(), one.incarnation(), one.name()));
         record.victims().forEach(one -> line(text, "victim", one.id(), one.incarnation(), one.since(), one.name()));
+        record.watchdogs().forEach((name, one) -> line(text, "watchdog", one.leaseMillis(), one.timeoutMillis(), name));
     }
 
     private static void line(StringBuilder text, Object... words) {
@@ -72,7 +74,10 @@ public final class VotingText {
                 new Start(new NodeId(Integer.parseInt(words[1])), new NodeName(words[3]), Long.parseLong(words[2])));
         var victims = words(lines, "victim", 5).map(words -> new Holder(new NodeId(Integer.parseInt(words[1])),
                 new NodeName(words[4]), Long.parseLong(words[2]), Long.parseLong(words[3])));
-        return new VotingRecord(Long.parseLong(head[1]), table, members.toList(), victims.toList());
+        var watchdogs = new TreeMap<String, SelfFencing>();
+        words(lines, "watchdog", 4).forEach(words ->
+                watchdogs.put(words[3], new SelfFencing(Long.parseLong(words[1]), Long.parseLong(words[2]))));
+        return new VotingRecord(Long.parseLong(head[1]), table, members.toList(), victims.toList(), watchdogs);
     }
 
     private static Stream<String[]> words(List<String> lines, String kind, int count) {

@@ -19,6 +19,7 @@ import org.quorate.cman.core.message.VotingReport;
 import org.quorate.cman.core.quorum.Admission;
 import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.Notation;
+import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.VotingHistory;
 
 /** The reports of one exchange, as the tables write them. */
@@ -85,7 +86,7 @@ final class Exchange {
         var voting = new VotingReport(history, false, VotingHistory.BLANK, settings, fencings,
                 overrides ? List.of(VoteChange.expected(1, Notation.id(node), 1)) : orders, takeover,
                 member.contains("^") ? List.of(Notation.name(node)) : List.of(), running ? 1 : 0, 0,
-                member.contains("$") ? 1 : 0);
+                member.contains("$") ? 1 : 0, SelfFencing.NONE);
         long last = 1 + Math.max(1, takeover.victims().stream().mapToLong(Holder::since).max().orElse(0));
         return new NodeReport(new Peer(member), Notation.id(node), Notation.name(node), member.contains("*") ? 2 : 1,
                 "test", 1, 1, settings.own(), settings.expected(), file.contains("two_node"), -1, 0, List.of(), running,
@@ -100,7 +101,7 @@ final class Exchange {
                 .mapToObj(i -> new ConfiguredNode(Notation.id('a' + i), Notation.name('a' + i), votes[i])).toList();
         int expected = value("expected_votes=").orElse(IntStream.of(votes).sum());
         return new VoteSettings(nodes, votes[nodes.size()], votes[node - 'a'], expected, file.contains("clean_start"),
-                file.contains("last_node_standing"));
+                file.contains("last_node_standing"), file.contains("watchdog"));
     }
 
     private Optional<Integer> value(String prefix) {

@@ -65,7 +65,8 @@ class VotingTextTest {
             return new VotingRecord(random.nextLong(), new VoteTable(votes, random.nextInt(3), random.nextInt(-2, 3),
                     random.nextBoolean() ? "" : name.name(), random.nextInt()),
                     Collections.nCopies(random.nextInt(3), new Start(id, name, random.nextLong())),
-                    Collections.nCopies(random.nextInt(3), new Holder(id, name, random.nextLong(), random.nextLong())));
+                    Collections.nCopies(random.nextInt(3), new Holder(id, name, random.nextLong(), random.nextLong())),
+                    new TreeMap<>(Map.of(name.name(), new SelfFencing(random.nextLong(), random.nextInt(3)))));
         }).limit(random.nextInt(3)).toList();
     }
 }

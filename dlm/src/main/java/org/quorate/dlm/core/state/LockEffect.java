@@ -48,10 +48,17 @@ public sealed interface LockEffect {
         }
     }
 
-    /** Says to cmand whether this node has what no other must be given. */
-    record HoldState(long number, boolean held) implements LockEffect {
+    /**
+     * Says to cmand whether this node has what no other must be given.
+     *
+     * @param dormant whether it has no lock, and gets none until cmand has confirmed a later one without this mark
+     */
+    record HoldState(long number, boolean held, boolean dormant) implements LockEffect {
         @Override
         public String line() {
+            if (dormant) {
+                return "this node has a lockspace open, but no lock and no right to one";
+            }
             return held ? "this node has locks open: if dlmd dies now, the node must be fenced"
                     : "this node has no locks open any more";
         }

@@ -22,6 +22,12 @@ public final class Lockspaces {
     private long holdConfirmed;
     /** The value of the latest HoldState; true whenever a lockspace is in use. */
     private boolean held;
+    /** Whether the latest HoldState was marked as dormant; only together with {@link #held}. */
+    private boolean toldDormant;
+    /** Whether this node has no lock and the epoch grants none. */
+    private boolean dormant = true;
+    /** Whether an opening has been answered since {@link #held} became true, so that a client may ask for locks. */
+    private boolean inUse;
     /** Whether a lockspace came or went since {@link #takeChange}. */
     private boolean changed;
     /** Whether this dlmd has finished a recovery; never reset. */
@@ -33,7 +39,7 @@ public final class Lockspaces {
         static final Created NEVER = new Created(0, false, 0);
     }
 
-    private record Opening(long client, long request, long after) {}
+    private record Opening(long client, long request) {}
 
     public Lockspaces(Outbox outbox) {
         this.outbox = outbox;
@@ -111,17 +117,30 @@ public final class Lockspaces {
         return was;
     }
 
-    /** Tells cmand if the first lockspace has come or the last one has gone. */
+    /** Tells cmand if the first lockspace has come, the last one has gone, or dormancy has begun or ended. */
     public void holdStateIfNeeded() {
-        if (references.isEmpty() == held) {
-            held = !held;
-            outbox.add(new LockEffect.HoldState(++holdAsked, held));
+        if (references.isEmpty() == held || toldDormant != (held && dormant)) {
+            held = !references.isEmpty();
+            toldDormant = held && dormant;
+            inUse &= held;
+            outbox.add(new LockEffect.HoldState(++holdAsked, held, toldDormant));
         }
+    }
+
+    /** Notes whether this node has no lock and can get none, and tells cmand of a change. */
+    public void followDormancy(boolean now) {
+        dormant = now;
+        holdStateIfNeeded();
+    }
+
+    /** Whether clients could get a lock that cmand does not expect yet. */
+    public boolean awaitsCmand() {
+        return inUse && !dormant && holdConfirmed < holdAsked;
     }
 
     /** Answers a request as soon as cmand knows that this node holds state. */
     public void confirm(long client, long request) {
-        openings.add(new Opening(client, request, holdAsked));
+        openings.add(new Opening(client, request));
         stateHeld(holdConfirmed);
     }
 
@@ -140,7 +159,8 @@ public final class Lockspaces {
     /** cmand has confirmed a HoldState. */
     public void stateHeld(long number) {
         holdConfirmed = Math.max(holdConfirmed, number);
-        while (!joining && !openings.isEmpty() && openings.getFirst().after() <= holdConfirmed) {
+        while (!joining && !openings.isEmpty() && holdConfirmed == holdAsked) {
+            inUse = held;
             var opening = openings.removeFirst();
             outbox.answer(opening.client(), opening.request(), new DlmReply.Done());
         }

@@ -11,6 +11,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
+import org.quorate.config.fence.WatchdogConfig;
 
 /**
  * The fencing settings that the core needs.
@@ -24,6 +25,7 @@ import org.quorate.config.fence.FenceMethod;
  * @param token         how long a member may be silent before it counts as failed
  * @param twoNode       whether both halves of a split cluster are quorate (cman(5) two_node)
  * @param lastTwoRace   whether the last two members of a larger cluster race too (cman(5) last_node_standing)
+ * @param watchdog      whether nodes fence themselves, which cmand waits for
  * @param nodes         all configured nodes
  * @param former        nodes that were configured before, with what was known of them then
  */
@@ -36,6 +38,7 @@ public record FencePolicy(
         Duration token,
         boolean twoNode,
         boolean lastTwoRace,
+        boolean watchdog,
         List<Node> nodes,
         List<Node> former) {
     private static final Duration LEAST_RETRY_DELAY = Duration.ofSeconds(3);
@@ -82,7 +85,8 @@ public record FencePolicy(
                 overrideTime.compareTo(LEAST_RETRY_DELAY) < 0 ? LEAST_RETRY_DELAY : overrideTime,
                 written ? Optional.of(config.fence().raceDelay()) : Optional.empty(),
                 token.multipliedBy(NOTICING_PERCENT).dividedBy(100), token, config.cman().twoNode(),
-                config.cman().lastNodeStanding(), config.nodes().stream().map(Node::of).toList(), List.of());
+                config.cman().lastNodeStanding(), WatchdogConfig.of(config).isPresent(),
+                config.nodes().stream().map(Node::of).toList(), List.of());
     }
 
     /** The same, which remembers the nodes that an earlier one had: one of them may be a victim. */
@@ -92,7 +96,7 @@ public record FencePolicy(
         earlier.former.stream().filter(node -> find(nodes, node.name()).isEmpty() && find(gone, node.name()).isEmpty())
                 .forEach(gone::add);
         return new FencePolicy(postJoinDelay, postFailDelay, retryDelay, raceDelay, noticing, token, twoNode,
-                lastTwoRace, nodes, gone);
+                lastTwoRace, watchdog, nodes, gone);
     }
 
     /** How many methods there are against a node; by its name, as its number may be another's by now. */

@@ -1,0 +1,126 @@
+package org.quorate.cman.core.watchdog;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.api.cman.CmanRequest;
+import org.quorate.cman.core.decision.RecordAgreement;
+import org.quorate.cman.core.message.NodeReport;
+import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.message.QuietTimes;
+import org.quorate.cman.core.quorum.Agreement;
+import org.quorate.cman.core.state.LocalMember;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.cman.core.voting.Holder;
+import org.quorate.cman.core.voting.SelfFencing;
+import org.quorate.cman.core.voting.Start;
+import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.time.Moment;
+
+/** The waits until victims have reset themselves or given up their locks. The end of one is news of fencing. */
+public final class ResetWaits {
+    private final LocalMember me;
+    private final Confirmations confirmations;
+    /** The end of the wait for each victim of {@link #last} that has made a promise. */
+    private final Map<Holder, Moment> ends = new LinkedHashMap<>();
+    /** The record that this node installed last. */
+    private Optional<VotingRecord> last = Optional.empty();
+    /** When it first did so; with {@link #last}. */
+    private Moment lastInstalled = Moment.START;
+
+    public ResetWaits(LocalMember me, Confirmations confirmations) {
+        this.me = me;
+        this.confirmations = confirmations;
+    }
+
+    /**
+     * Begins the waits for the new victims of an epoch.
+     *
+     * @param quiet what all members said when they had stored its record; empty if that had formed before
+     */
+    public List<MembershipEffect> epochInstalled(Agreement agreement, Map<Peer, QuietTimes> quiet, Moment now) {
+        if (!(agreement instanceof RecordAgreement recorded) || recorded.record().isEmpty()) {
+            return List.of();
+        }
+        var record = recorded.record().get();
+        var effects = new ArrayList<MembershipEffect>();
+        ends.keySet().retainAll(record.victims());
+        for (var victim : record.victims()) {
+            var promise = record.watchdogOf(victim.name());
+            boolean isNew = last.filter(one -> one.victims().contains(victim)).isEmpty();
+            if (isNew && promise.isPromised()) {
+                var wait = remaining(victim, promise, recorded, quiet, now);
+                ends.put(victim, now.plus(wait));
+                effects.add(new MembershipEffect.WakeAt(now.plus(wait), new MembershipEvent.ResetDue()));
+                effects.add(new MembershipEffect.Warn("waiting " + seconds(wait) + " s for the watchdog of "
+                        + victim.name()));
+            } else if (isNew && me.settings().watchdog().isPresent()) {
+                effects.add(new MembershipEffect.Warn(victim.name() + " ran without a watchdog: it needs a fence"
+                        + " device, or fence_ack_manual"));
+            }
+        }
+        lastInstalled = last.equals(recorded.record()) ? lastInstalled : now;
+        last = recorded.record();
+        return effects;
+    }
+
+    /**
+     * No majority confirms a victim once the record has formed, so the whole wait from now on is always enough. If it
+     * was a member of the record before, any majority that confirmed it since has a node or the disk in common with
+     * the members, who know when they last did so.
+     */
+    private Duration remaining(Holder victim, SelfFencing promise, RecordAgreement agreement,
+            Map<Peer, QuietTimes> quiet, Moment now) {
+        var before = last.filter(one -> agreement.history().formed().equals(List.of(one))
+                && one.hasMember(victim.name(), victim.incarnation()));
+        if (before.isEmpty() || quiet.isEmpty()) {
+            return promise.afterConfirmation();
+        }
+        long own = quiet.values().stream().mapToLong(QuietTimes::ownMillis).min().orElseThrow();
+        var wait = promise.afterConfirmation().minusMillis(Math.min(own, lastInstalled.until(now).toMillis()));
+        // As master, the victim had the disk's votes only until its successor came. Another master passed them on.
+        var afterMaster = isOnlyAbsent(victim, agreement) ? promise.afterLease() : promise.afterConfirmation();
+        var forDisk = agreement.diskStore().map(master -> afterMaster.minusMillis(quiet.get(master).diskMillis()));
+        return Stream.concat(Stream.of(wait, Duration.ZERO), forDisk.stream()).max(Duration::compareTo).orElseThrow();
+    }
+
+    private static boolean isOnlyAbsent(Holder victim, RecordAgreement agreement) {
+        var present = agreement.nodes().stream().map(NodeReport::name).toList();
+        return agreement.history().all().flatMap(record -> record.members().stream()).map(Start::name)
+                .allMatch(name -> name.equals(victim.name()) || present.contains(name));
+    }
+
+    /** Reports the victims whose wait is over. A takeover cannot wait: the absent nodes may have a majority. */
+    public void settle(Moment now) {
+        if (ends.isEmpty() || !hasRecord()) {
+            return;
+        }
+        long wallMillis = me.self().joinedAtMillis() + confirmations.uptime(now).toMillis();
+        ends.forEach((victim, end) -> {
+            var report = new CmanRequest.ReportFenced(victim.id(), me.epoch().number(), "watchdog");
+            if (!now.isBefore(end) && me.voting().fenced(report, me.self().id(), wallMillis, now)) {
+                me.hasNews();
+            }
+        });
+    }
+
+    private boolean hasRecord() {
+        return me.agreement().filter(one -> one instanceof RecordAgreement recorded && recorded.record().isPresent())
+                .isPresent();
+    }
+
+    /** The waits, each worded to follow "Waiting for:". */
+    public List<String> describe(Moment now) {
+        return ends.entrySet().stream().filter(_ -> hasRecord()).map(end -> "the watchdog of " + end.getKey().name()
+                + ", " + seconds(now.until(end.getValue())) + " s more").toList();
+    }
+
+    private static long seconds(Duration wait) {
+        return Math.max(0, Math.ceilDiv(wait.toMillis(), 1000));
+    }
+}

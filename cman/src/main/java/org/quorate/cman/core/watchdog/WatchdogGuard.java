@@ -1,0 +1,248 @@
+package org.quorate.cman.core.watchdog;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.cman.core.decision.RecordAgreement;
+import org.quorate.cman.core.quorum.Agreement;
+import org.quorate.cman.core.state.LocalMember;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.cman.core.voting.SelfFencing;
+import org.quorate.config.fence.WatchdogConfig;
+import org.quorate.time.Moment;
+
+/**
+ * This node's watchdog. It is armed before a program may take a lock, and fed only during the lease. It is disarmed
+ * when no lock is left, or when a record has formed without this node's promise.
+ *
+ * <p>Every change of the settings takes that last way: the promise is withdrawn, and then made anew.
+ */
+public final class WatchdogGuard {
+    /** Renewals and feeds in the shorter of lease and timeout. */
+    private static final int BEATS = 8;
+    private static final Duration RETEST = Duration.ofSeconds(5);
+
+    private final LocalMember me;
+    private final Confirmations confirmations;
+    /** The settings that {@link #device} is about; replaced only while this node is not {@link #bound}. */
+    private Optional<WatchdogConfig> inUse = Optional.empty();
+    /** The state of the device; UNUSED exactly while {@link #inUse} is empty. */
+    private Device device = Device.UNUSED;
+    /** What this node can promise with the device; NONE unless that has passed its test. */
+    private SelfFencing terms = SelfFencing.NONE;
+    /** The promise that reports make now. */
+    private SelfFencing promised = SelfFencing.NONE;
+    /** Whether other nodes may rely on a promise: from making one until an epoch without it is in force. */
+    private boolean bound;
+    /** Whether a program was told that it may hold state, and still does. */
+    private boolean opened;
+    /** Whether a program was told that it may take locks, and has not taken that back; implies {@link #opened}. */
+    private boolean locking;
+    /** The answers that wait for the watchdog, in their order. */
+    private final List<MembershipEffect> answers = new ArrayList<>();
+    /** Why the device last failed; empty once it has passed a test. */
+    private String problem = "";
+    /** When a failed device is tested again. */
+    private Moment retest = Moment.START;
+    /** Whether a WatchdogDue timer is pending; there is at most one. */
+    private boolean timing;
+    /** Whether the armed device was not fed at the last beat. */
+    private boolean starving;
+
+    private enum Device { UNUSED, TESTING, FAILED, READY, ARMING, ARMED }
+
+    public WatchdogGuard(LocalMember me, Confirmations confirmations) {
+        this.me = me;
+        this.confirmations = confirmations;
+        me.voting().promise(nominal());
+    }
+
+    /** Holds back the answer to a change of state until {@link #follow} finds that the node may have it. */
+    public void answerWhenSafe(MembershipEffect answer) {
+        answers.add(answer);
+    }
+
+    /** Brings device, promise and answers in line with the state of this node; it follows each event. */
+    public List<MembershipEffect> follow(Moment now) {
+        opened &= me.groups().stateful();
+        locking &= me.groups().mayLock();
+        var effects = new ArrayList<MembershipEffect>();
+        if (!isCurrent() && !bound && device != Device.TESTING && device != Device.ARMING) {
+            adoptSettings(effects);
+        }
+        boolean wanted = isCurrent() && me.groups().mayLock() && (!locking || device == Device.READY) && isLeased(now);
+        if (device == Device.READY && wanted) {
+            device = Device.ARMING;
+            effects.add(new MembershipEffect.ArmWatchdog(inUse.orElseThrow()));
+        } else if (device == Device.ARMED && !locking && !wanted) {
+            disarm("this node holds no lock", effects);
+        }
+        promise();
+        if (!answers.isEmpty()) {
+            answer(now, effects);
+        }
+        if (inUse.isPresent() && !timing) {
+            timing = true;
+            var shorter = Stream.of(inUse.get().lease(), inUse.get().timeout()).min(Duration::compareTo).orElseThrow();
+            effects.add(new MembershipEffect.WakeAt(now.plus(shorter.dividedBy(BEATS)),
+                    new MembershipEvent.WatchdogDue()));
+        }
+        return effects;
+    }
+
+    /** The former rules have no records, and so neither leases nor promises. */
+    private Optional<WatchdogConfig> configured() {
+        return me.settings().watchdog().filter(_ -> !me.followsFormerRules());
+    }
+
+    private boolean isCurrent() {
+        return inUse.equals(configured());
+    }
+
+    private boolean isLeased(Moment now) {
+        return terms.isPromised() && confirmations.holdLease(Duration.ofMillis(terms.leaseMillis()), now);
+    }
+
+    private void adoptSettings(List<MembershipEffect> effects) {
+        if (device == Device.ARMED) {
+            disarm(me.followsFormerRules() ? "a member runs an older release" : "its settings have changed", effects);
+        }
+        inUse = configured();
+        terms = SelfFencing.NONE;
+        problem = "";
+        device = inUse.isPresent() ? Device.TESTING : Device.UNUSED;
+        inUse.ifPresent(config -> effects.add(new MembershipEffect.TestWatchdog(config)));
+    }
+
+    private void disarm(String why, List<MembershipEffect> effects) {
+        device = Device.READY;
+        starving = false;
+        effects.add(new MembershipEffect.DisarmWatchdog(why));
+    }
+
+    /**
+     * A node that took its locks before the watchdog was configured promises nothing until that is armed. One without
+     * locks needs no device to keep its promise.
+     */
+    private void promise() {
+        boolean keeps = isCurrent() && (device == Device.ARMED || !locking);
+        promised = !keeps ? SelfFencing.NONE : terms.isPromised() ? terms : nominal();
+        bound |= promised.isPromised();
+        if (me.voting().promise(promised)) {
+            me.hasNews();
+        }
+    }
+
+    private SelfFencing nominal() {
+        return configured().map(config -> termsOf(config, config.timeout())).orElse(SelfFencing.NONE);
+    }
+
+    private static SelfFencing termsOf(WatchdogConfig config, Duration timeout) {
+        return new SelfFencing(config.lease().toMillis(), timeout.toMillis());
+    }
+
+    private void answer(Moment now, List<MembershipEffect> effects) {
+        if (mayAnswer(now)) {
+            opened = me.groups().stateful();
+            locking = me.groups().mayLock();
+            effects.addAll(answers);
+            answers.clear();
+        } else if (isCurrent() && device == Device.FAILED && opened && me.groups().mayLock() && !locking) {
+            // The lock daemons of all nodes would wait for this answer.
+            effects.add(new MembershipEffect.Die("this node cannot take locks again: " + problem));
+        }
+    }
+
+    /** The lease is checked after the device is armed, since nothing limits a stall before that. */
+    private boolean mayAnswer(Moment now) {
+        if (!me.groups().stateful() || isCurrent() && device == Device.UNUSED) {
+            return true;
+        }
+        if (!me.groups().mayLock()) {
+            return isCurrent() && terms.isPromised();
+        }
+        return isCurrent() && device == Device.ARMED && isLeased(now) && me.voting().installed()
+                .filter(record -> record.watchdogOf(me.self().name()).equals(terms)).isPresent();
+    }
+
+    /** Renews the lease, and feeds the device if the lease holds. */
+    public List<MembershipEffect> beat(Moment now) {
+        timing = false;
+        if (device == Device.FAILED && !now.isBefore(retest)) {
+            device = Device.TESTING;
+            return List.of(new MembershipEffect.TestWatchdog(inUse.orElseThrow()));
+        }
+        var effects = new ArrayList<>(renew(now));
+        if (device != Device.ARMED) {
+            return effects;
+        }
+        boolean starved = starving;
+        starving = !isLeased(now);
+        if (!starving) {
+            effects.addFirst(new MembershipEffect.FeedWatchdog());
+        }
+        if (starving != starved) {
+            // An epoch without quorum may be waiting for the quorum disk.
+            me.hasNews();
+            effects.add(new MembershipEffect.Warn(starving ? "no majority has confirmed this node for "
+                    + terms.leaseMillis() + " ms: the watchdog resets it within " + terms.timeoutMillis()
+                    + " ms, unless it releases all locks" : "a majority confirms this node again"));
+        }
+        return effects;
+    }
+
+    private List<MembershipEffect> renew(Moment now) {
+        return terms.isPromised() ? confirmations.ask(now) : List.of();
+    }
+
+    public List<MembershipEffect> epochInstalled(Agreement agreement, Moment now) {
+        boolean decides = agreement instanceof RecordAgreement recorded ? recorded.record().isPresent()
+                : agreement.quorate();
+        bound &= !decides || promised.isPromised() || agreement.nodes().stream().anyMatch(node ->
+                node.peer().equals(me.self().peer()) && node.voting().watchdog().isPromised());
+        return renew(now);
+    }
+
+    /** The device has passed its test, or is armed. */
+    public List<MembershipEffect> opened(Duration timeout, Moment now) {
+        problem = "";
+        terms = termsOf(inUse.orElseThrow(), timeout);
+        device = device == Device.ARMING ? Device.ARMED : Device.READY;
+        return renew(now);
+    }
+
+    /** The device cannot be used. */
+    public List<MembershipEffect> failed(String why, Moment now) {
+        boolean news = !why.equals(problem);
+        device = Device.FAILED;
+        terms = SelfFencing.NONE;
+        problem = why;
+        retest = now.plus(RETEST);
+        return news ? List.of(new MembershipEffect.Warn(consequence() + ": " + why)) : List.of();
+    }
+
+    private String consequence() {
+        return locking ? "this node's services cannot be recovered by its watchdog" : "this node runs no service";
+    }
+
+    public boolean isArmed() {
+        return device == Device.ARMED;
+    }
+
+    /** Whether the device is about to reset this node. */
+    public boolean isStarving() {
+        return starving;
+    }
+
+    /** What is wrong with the watchdog, worded to follow "Waiting for:". */
+    public Optional<String> describe() {
+        if (me.settings().watchdog().isPresent() && me.followsFormerRules()) {
+            return Optional.of("all members to be upgraded; the watchdog is off until then");
+        }
+        return Optional.of(problem).filter(text -> !text.isEmpty())
+                .map(text -> "a working watchdog, without which " + consequence() + ": " + text);
+    }
+}

@@ -1,0 +1,191 @@
+package org.quorate.systemtest.trio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.demo.site.Links;
+import org.quorate.demo.site.Output;
+import org.quorate.systemtest.kit.Build;
+import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.TwoOwners;
+
+/** Three nodes without fence devices, whose watchdogs really reset them. The logs are in {@code target/watchdog}. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("installed")
+class WatchdogTest {
+    private static final String WATCHDOG = "<fence_daemon watchdog=\"/run/watchdog\" watchdog_timeout=\"4\"/>";
+    private static final String CONF = """
+            <cluster name="trio" config_version="1">
+              <totem token="3000"/>
+              %s
+              <clusternodes>
+                <clusternode name="amcluster1" nodeid="1"/>
+                <clusternode name="amcluster2" nodeid="2"/>
+                <clusternode name="amcluster3" nodeid="3"/>
+              </clusternodes>
+              <rm><service name="web"><script name="web" file="/etc/init.d/worker-web"/></service></rm>
+            </cluster>
+            """.formatted(WATCHDOG);
+    private static final String WEB = "work:web";
+
+    @TempDir
+    private static Path folder;
+    private static Trio trio;
+
+    @BeforeAll
+    static void boot() throws IOException {
+        Needs.root();
+        Needs.programs("gcc");
+        assumeTrue(Files.exists(Path.of("/dev/fuse")) && Files.exists(Path.of("/usr/include/fuse3")), "needs FUSE 3");
+        trio = Trio.boot(folder, disk -> {
+            Output.of(Duration.ofSeconds(60), List.of("gcc", "-Wall", "-Werror", "-I/usr/include/fuse3", "-o",
+                    disk.resolve("usr/sbin/blade-watchdog").toString(),
+                    Build.HOME.resolve("system-tests/src/test/site/watchdog.c").toString(), "-lfuse3")).text();
+            Files.writeString(disk.resolve("etc/cluster/cluster.conf"), CONF);
+            var start = disk.resolve("etc/init.d/cluster.sh");
+            Files.writeString(start, Files.readString(start)
+                    .replace("virsh serve", ": > /run/watchdog; blade-watchdog /run/watchdog"));
+        });
+        trio.settle();
+    }
+
+    @AfterEach
+    void nothingWasOnTwoNodes() {
+        TwoOwners.assertNone(trio.counter().twice());
+    }
+
+    @AfterAll
+    static void close() throws IOException {
+        if (trio != null) {
+            try (Trio ending = trio) {
+                ending.report(Path.of("target", "watchdog"));
+            }
+        }
+    }
+
+    private static int owner() {
+        trio.settle();
+        trio.pid(WEB);
+        return trio.where(WEB).getFirst();
+    }
+
+    /** What the device of a node has done, over all its boots; empty while the node is being reset. */
+    private static List<String> device(int node) {
+        return trio.at(node, "cat", "/var/log/watchdog.log").out().lines().toList();
+    }
+
+    private static long resets() {
+        return IntStream.rangeClosed(1, 3).mapToLong(node -> device(node).stream().filter("fired"::equals).count())
+                .sum();
+    }
+
+    private static void awaitDevices(String state) {
+        trio.await("all watchdogs are " + state, () -> IntStream.rangeClosed(1, 3).mapToObj(WatchdogTest::device)
+                .allMatch(lines -> !lines.isEmpty() && lines.getLast().equals(state)));
+    }
+
+    private static String waits(int node) {
+        return trio.at(node, "clustat").err();
+    }
+
+    @Test
+    @Order(1)
+    void aNodeWhoseCmandHangsIsResetBeforeItsServiceMoves() {
+        int victim = owner();
+        int other = victim % 3 + 1;
+        trio.await("it is armed", () -> trio.at(victim, "cman_tool", "status").out().contains("Watchdog"));
+        trio.blade(victim).links(Links.NONE);
+        trio.blade(victim).signal("cmand", "STOP");
+
+        trio.await("the others wait", () -> waits(other).contains("the watchdog of amcluster" + victim));
+        trio.await("it runs elsewhere", () -> trio.where(WEB).stream().anyMatch(node -> node != victim));
+
+        assertThat(device(victim)).contains("fired");
+        assertThat(trio.at(other, "cat", "/var/log/cluster/cmand.log").text())
+                .contains("amcluster" + victim + " is fenced (watchdog");
+        trio.blade(victim).links(Links.BOTH);
+    }
+
+    @Test
+    @Order(2)
+    @Tag("nightly")
+    void anOutageOfTheSwitchResetsNobody() {
+        owner();
+        long resets = resets();
+
+        IntStream.rangeClosed(1, 3).forEach(node -> trio.blade(node).links(Links.NONE));
+        awaitDevices("disarmed");
+        assertThat(trio.where(WEB)).isEmpty();
+        IntStream.rangeClosed(1, 3).forEach(node -> trio.blade(node).links(Links.BOTH));
+
+        owner();
+        awaitDevices("armed");
+        assertThat(resets()).isEqualTo(resets);
+    }
+
+    @Test
+    @Order(3)
+    @Tag("nightly")
+    void aKilledCmandLeavesItsWatchdogArmed() {
+        int victim = owner();
+
+        trio.blade(victim).signal("cmand", "KILL");
+
+        trio.await("it is reset", () -> String.join(" ", device(victim)).contains("abandoned fired"));
+        owner();
+    }
+
+    @Test
+    @Order(4)
+    @Tag("nightly")
+    void updatesChangeAndRemoveItUnderARunningService() {
+        owner();
+        long resets = resets();
+        int pid = trio.pid(WEB);
+
+        trio.update("watchdog_timeout=\"4\"", "watchdog_timeout=\"300\"");
+        trio.await("the refusal", () -> waits(1).contains("does not accept a timeout of 300 s; set watchdog_timeout"));
+        trio.update(WATCHDOG.replace("\"4\"", "\"300\""), "<fence_daemon/>");
+        awaitDevices("disarmed");
+        trio.update("<fence_daemon/>", WATCHDOG);
+        trio.await("it is armed", () -> trio.at(1, "cman_tool", "status").out().contains("Watchdog"));
+
+        assertThat(trio.pid(WEB)).isEqualTo(pid);
+        assertThat(resets()).isEqualTo(resets);
+    }
+
+    @Test
+    @Order(5)
+    @Tag("nightly")
+    void aCleanStopDisarmsItAndABusyDeviceKeepsServicesAway() {
+        owner();
+        trio.at(3, "/etc/init.d/cluster.sh", "stop").text();
+        assertThat(device(3)).endsWith("disarmed");
+
+        trio.at(3, "sh", "-c", """
+                setsid sh -c 'exec > /run/watchdog; while [ ! -e /run/enough ]; do printf V; sleep 0.5; done' \\
+                    < /dev/null > /dev/null 2>&1 &
+                for s in ccsd cman fenced rgmanager; do /etc/init.d/$s start || exit 1; done""").text();
+
+        trio.await("it says why", () -> waits(3).contains("this node runs no service: /run/watchdog is in use"));
+        assertThat(trio.clusvcadm(1, "-r", "web", "-m", "amcluster3").status()).isNotZero();
+        assertThat(trio.where(WEB)).doesNotContain(3);
+        trio.put(3, "/run/enough", "");
+        trio.settle();
+    }
+}
