@@ -64,6 +64,15 @@ public final class PeerSockets {
     }
 
     /**
+     * A link over a socket that the caller has connected, and closes if this fails.
+     *
+     * @throws IOException when the peer is gone, or has another key
+     */
+    public Connection over(Socket connected) throws IOException {
+        return connection(connected, true);
+    }
+
+    /**
      * Listens on an address and port.
      *
      * @throws IOException when the port is taken
