@@ -4,10 +4,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.quorate.api.cman.CmanClient;
+import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmProtocol;
 import org.quorate.config.ClusterConfig;
@@ -51,6 +53,7 @@ public final class Dlmd {
         // At once: who hears nothing of new epochs must not grant anything any more.
         return open(context.paths(), config.name(), tuning(config), Transport.available(),
                 ThisNode.sockets(context.paths(), config), DlmProtocol.PORT,
+                Optional.of(new SecondLinkSource(context.paths(), config)),
                 why -> context.halt(ExitStatus.FAILED, "lost the connection to cmand: " + why));
     }
 
@@ -68,19 +71,30 @@ public final class Dlmd {
         }
     }
 
+    /** Opens a dlmd that reads no cluster.conf, and so has no second link. */
+    static Closeable open(Paths paths, String cluster, Tuning tuning, Transport transport, PeerSockets sockets,
+            int port, Consumer<String> orphan) throws StartFailure {
+        return open(paths, cluster, tuning, transport, sockets, port, Optional.empty(), orphan);
+    }
+
     /**
      * Opens all links and joins the group.
      *
      * @param port   that all dlmds use
      * @param orphan called with the reason when cmand is gone
      */
-    static Closeable open(Paths paths, String cluster, Tuning tuning, Transport transport, PeerSockets sockets,
-            int port, Consumer<String> orphan) throws StartFailure {
+    private static Closeable open(Paths paths, String cluster, Tuning tuning, Transport transport, PeerSockets sockets,
+            int port, Optional<SecondLinkSource> second, Consumer<String> orphan) throws StartFailure {
         var loop = new AtomicReference<DlmdLoop>();
         var ending = new AtomicBoolean();
         CmanClient cman;
         try {
-            cman = CmanClient.connect(paths, "dlmd", event -> loop.get().told(event), why -> {
+            cman = CmanClient.connect(paths, "dlmd", event -> {
+                if (event instanceof CmanEvent.ConfigurationActive) {
+                    second.ifPresent(SecondLinkSource::changed);
+                }
+                loop.get().told(event);
+            }, why -> {
                 if (!ending.get()) {
                     orphan.accept(why);
                 }
@@ -98,7 +112,11 @@ public final class Dlmd {
             var local = new InetSocketAddress(InetAddress.ofLiteral(status.addresses().getFirst()), port);
             var peers = new Peers(reactor, sockets, local, self, loop.get()::handle, loop.get()::handle);
             loop.get().start(cman, peers);
+            second.ifPresent(source -> source.begin(peers));
             cman.subscribe(true);
+            // An update between reading cluster.conf and subscribing was told to nobody here.
+            int version = cman.status().configVersion();
+            second.ifPresent(source -> source.activeIs(version));
             cman.joinGroup(EpochMembers.GROUP, false);
             var server = reactor.listen(paths.socket("dlmd"), () -> loop.get().programs().newConnection(self));
             return () -> {
@@ -106,6 +124,7 @@ public final class Dlmd {
                 server.close();
                 loop.get().disconnectPrograms();
                 leave(loop.get(), cman);
+                second.ifPresent(SecondLinkSource::close);
                 peers.close();
                 loop.get().close();
                 cman.close();

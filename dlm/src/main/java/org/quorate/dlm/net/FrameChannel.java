@@ -62,6 +62,9 @@ public abstract class FrameChannel extends ByteToMessageDecoder {
     /** Called once, also if the connection never opened, and never from within another call. */
     protected abstract void ended();
 
+    /** A ping has arrived; unless it is answered, it only keeps the connection alive. */
+    protected void pinged() {}
+
     /** Output has drained, so {@link #isWritable} is true again. */
     protected void drained() {}
 
@@ -184,7 +187,7 @@ public abstract class FrameChannel extends ByteToMessageDecoder {
         }
         switch (frame.kind()) {
             case REQUEST, EVENT -> received(frame);
-            case PING -> { /* only keeps the connection alive */ }
+            case PING -> pinged();
             case REPLY, ERROR -> throw new MalformedFrameException("a reply without a request");
         }
     }

@@ -1,17 +1,12 @@
 package org.quorate.dlm.peer;
 
-import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.EnumSet;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.state.LinkState;
 import org.quorate.dlm.net.FrameChannel;
 import org.quorate.dlm.net.Reactor;
-import org.quorate.wire.Frame;
 import org.quorate.wire.Hello;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,51 +14,45 @@ import org.slf4j.LoggerFactory;
 /**
  * The outgoing messages to one node. Those of the current epoch are kept until the node confirms them, and are sent
  * again after a reconnect; the receiver drops duplicates by their sequence numbers.
+ *
+ * <p>With a second link both routes stay open and are probed. Changing to the other is then a reconnect without a
+ * handshake, so a needless change does no harm.
  */
-final class PeerLink {
-    /** Replaces {@code OPENING_LIMIT} until one connection has worked: on a loaded node the first handshake is slow. */
-    static final Duration FIRST_OPENING_LIMIT = Duration.ofSeconds(45);
-
+final class PeerLink implements Route.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
-    private static final long FIRST_PAUSE_MILLIS = 5;
-    private static final long LONGEST_PAUSE_MILLIS = 500;
 
-    /** For connecting, the handshake and the first confirmation together. */
-    private static final Duration OPENING_LIMIT = Duration.ofSeconds(12);
-    /** A handshake that takes longer is logged. */
-    private static final Duration SLOW = Duration.ofSeconds(3);
-
-    private final Reactor reactor;
-    private final Hello self;
     private final Supplier<String> name;
-    private final Consumer<FrameChannel> dialer;
+    private final Dialer dialer;
     private final Consumer<LinkState> states;
+    private final Route first;
+    private final Route second;
     private final ArrayDeque<SequencedMessage> unsent = new ArrayDeque<>();
     private final ArrayDeque<SequencedMessage> unconfirmed = new ArrayDeque<>();
 
-    /** The connection that is open, being opened or about to be; null if there is none. */
-    private Outgoing connection;
-    private long pauseMillis;
+    /** The route that has been given all of {@link #unconfirmed}, if it is ready. */
+    private Route active;
+    private boolean twoLinks;
     private long epoch;
     private long lastSequence;
-    private boolean hasWorked;
-    /** The faults logged since the link last worked; each is logged once. */
-    private final Set<LinkState> logged = EnumSet.noneOf(LinkState.class);
+
+    /** Connects a channel to the node on link 1 or 2, or closes it. */
+    interface Dialer {
+        void dial(int link, FrameChannel connection);
+    }
 
     /**
      * Creates a link that connects when it has something to send.
      *
      * @param name   the node's current name
-     * @param dialer connects a channel to the node, or closes it
      * @param states told how far each attempt comes
      */
-    PeerLink(Reactor reactor, Hello self, Supplier<String> name, Consumer<FrameChannel> dialer,
-            Consumer<LinkState> states) {
+    PeerLink(Reactor reactor, Hello self, Supplier<String> name, Dialer dialer, Consumer<LinkState> states) {
         this.states = states;
-        this.reactor = reactor;
-        this.self = self;
         this.name = name;
         this.dialer = dialer;
+        first = new Route(reactor, self, 1, this);
+        second = new Route(reactor, self, 2, this);
+        active = first;
     }
 
     /** Sends a message. A new epoch discards those of the previous one. */
@@ -75,138 +64,116 @@ final class PeerLink {
             unconfirmed.clear();
         }
         unsent.add(new SequencedMessage(epoch, ++lastSequence, message));
-        if (connection == null) {
-            connect(Duration.ZERO);
-        } else {
-            connection.drained();
+        first.open();
+        drained(active);
+    }
+
+    /** Says whether there is a second link, or that its addresses have changed. */
+    void useSecond(boolean available) {
+        twoLinks = available;
+        second.close();
+        if (available) {
+            first.open();
+            second.open();
         }
     }
 
-    private void connect(Duration pause) {
-        var attempt = new Outgoing();
-        connection = attempt;
-        reactor.schedule(pause, () -> dialer.accept(attempt));
-        reactor.schedule(pause.plus(openingLimit()), () -> {
-            if (!attempt.ready) {
-                attempt.close();
-            }
-        });
-    }
-
-    private Duration openingLimit() {
-        return hasWorked ? OPENING_LIMIT : FIRST_OPENING_LIMIT;
-    }
-
-    private void logOnce(LinkState fault) {
-        if (logged.add(fault)) {
-            LOG.warn("cannot reach dlmd of {}: {}", name.get(), fault.text());
+    /** Probes both routes and chooses one. To be called {@link RouteProbe#TICKS} times in a token timeout. */
+    void tick() {
+        if (!twoLinks) {
+            return;
         }
+        var standby = other(active);
+        var inUse = active.tick();
+        var spare = standby.tick();
+        if (inUse.isEmpty() || spare.isEmpty()) {
+            return;
+        }
+        if (inUse.get().yieldsTo(spare.get(), standby == first)) {
+            activate(standby);
+        } else if (spare.get().isDeadBeside(inUse.get())) {
+            standby.giveUp();
+        }
+    }
+
+    private Route other(Route route) {
+        return route == first ? second : first;
+    }
+
+    private void activate(Route route) {
+        if (route != active) {
+            LOG.debug("sending to dlmd of {} on link {}", name.get(), route == first ? 1 : 2);
+        }
+        active = route;
+        while (!unconfirmed.isEmpty()) {
+            unsent.addFirst(unconfirmed.removeLast());
+        }
+        drained(route);
     }
 
     void close() {
+        twoLinks = false;
         unsent.clear();
         unconfirmed.clear();
-        if (connection != null) {
-            connection.close();
+        first.close();
+        second.close();
+    }
+
+    @Override
+    public String node() {
+        return name.get();
+    }
+
+    @Override
+    public boolean hasTwoLinks() {
+        return twoLinks;
+    }
+
+    @Override
+    public boolean wants(Route route) {
+        return twoLinks || (route == first && !(unsent.isEmpty() && unconfirmed.isEmpty()));
+    }
+
+    @Override
+    public void dial(int link, FrameChannel connection) {
+        dialer.dial(link, connection);
+    }
+
+    @Override
+    public void confirmed(SequencedMessage.Received received) {
+        while (received.epoch() == epoch && !unconfirmed.isEmpty()
+                && unconfirmed.peek().sequence() <= received.sequence()) {
+            unconfirmed.remove();
         }
     }
 
-    private final class Outgoing extends FrameChannel {
-        /** Whether the receiver has said what it already has. Nothing is sent before. */
-        private boolean ready;
-        /** How far this attempt has come; null before its connect has ended. */
-        private LinkState state;
-        private boolean slow;
-
-        Outgoing() {
-            super(reactor, self);
-        }
-
-        @Override
-        protected int admit() throws IOException {
-            enter(LinkState.HANDSHAKING);
-            reactor.schedule(SLOW, () -> {
-                if (connection == this && !ready) {
-                    slow = true;
-                    logOnce(LinkState.HANDSHAKING);
-                }
-            });
-            return super.admit();
-        }
-
-        @Override
-        protected Duration greetingLimit() {
-            return openingLimit();
-        }
-
-        @Override
-        protected void unreachable(boolean timedOut) {
-            enter(timedOut ? LinkState.NO_ANSWER : LinkState.REFUSED);
-        }
-
-        private void enter(LinkState next) {
-            state = next;
-            states.accept(next);
-        }
-
-        @Override
-        protected void opened(Hello other) throws IOException {
-            if (!other.node().equals(name.get())) {
-                throw new IOException(remoteAddress() + " answers as " + other.node() + ", not as " + name.get());
+    /** The core hears of the better route. A blocked second link says nothing: the peer may not have one. */
+    @Override
+    public void entered(Route route, LinkState state) {
+        var other = other(route);
+        if (state == LinkState.CONNECTED) {
+            if (route == active || !active.isReady()) {
+                activate(route);
             }
+            states.accept(state);
+        } else if (!other.isReady() && !(state.isBlocked() && (route == second || other.isHandshaking()))) {
+            states.accept(state);
         }
+    }
 
-        @Override
-        protected void received(Frame frame) throws IOException {
-            var received = PeerLayout.PROTOCOL.events().message(frame);
-            pauseMillis = 0;
-            while (received.epoch() == epoch && !unconfirmed.isEmpty()
-                    && unconfirmed.peek().sequence() <= received.sequence()) {
-                unconfirmed.remove();
-            }
-            if (!ready) {
-                ready = true;
-                hasWorked = true;
-                if (!logged.isEmpty()) {
-                    LOG.info("connected to dlmd of {}", name.get());
-                    logged.clear();
-                }
-                while (!unconfirmed.isEmpty()) {
-                    unsent.addFirst(unconfirmed.removeLast());
-                }
-                drained();
-                enter(LinkState.CONNECTED);
-            }
+    @Override
+    public void drained(Route route) {
+        while (route == active && !unsent.isEmpty() && route.isWritable()) {
+            var next = unsent.remove();
+            unconfirmed.add(next);
+            route.send(next);
         }
+    }
 
-        @Override
-        protected void drained() {
-            while (ready && !unsent.isEmpty() && isWritable()) {
-                var next = unsent.remove();
-                unconfirmed.add(next);
-                var frame = PeerLayout.PROTOCOL.requests().frame(Frame.Kind.EVENT, 0, next);
-                if (next.message().isUrgent()) {
-                    send(frame);
-                } else {
-                    sendLazily(frame);
-                }
-            }
-        }
-
-        @Override
-        protected void ended() {
-            connection = null;
-            if (!unsent.isEmpty() || !unconfirmed.isEmpty()) {
-                if (state == LinkState.HANDSHAKING && !slow) {
-                    enter(LinkState.CLOSED);
-                }
-                // A few quick failures are normal when a dlmd exits: the epoch without it is on its way.
-                if (state == LinkState.NO_ANSWER || state != null && pauseMillis == LONGEST_PAUSE_MILLIS) {
-                    logOnce(state);
-                }
-                pauseMillis = Math.clamp(2 * pauseMillis, FIRST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS);
-                connect(Duration.ofMillis(pauseMillis));
-            }
+    @Override
+    public void ended(Route route) {
+        if (route == active && other(route).isReady()) {
+            activate(other(route));
         }
     }
 }

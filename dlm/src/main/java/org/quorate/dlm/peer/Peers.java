@@ -2,8 +2,10 @@ package org.quorate.dlm.peer;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +13,7 @@ import java.util.function.Consumer;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
+import org.quorate.config.host.LinkAddresses;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LockEvent;
@@ -20,6 +23,7 @@ import org.quorate.dlm.peer.SequencedMessage.Received;
 import org.quorate.wire.Frame;
 import org.quorate.wire.Hello;
 import org.quorate.wire.peer.PeerSockets;
+import org.quorate.wire.server.LinkListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +35,8 @@ public final class Peers implements Closeable {
     private static final int CONFIRMED = 256;
     private static final Received NOTHING = new Received(0, 0);
 
+    private static final Duration SHORTEST_TICK = Duration.ofMillis(10);
+
     private final Reactor reactor;
     private final PeerSockets sockets;
     private final InetSocketAddress local;
@@ -38,12 +44,15 @@ public final class Peers implements Closeable {
     private final Consumer<LockEvent.Heard> receiver;
     private final Consumer<LockEvent.LinkChanged> linkStates;
     private final Closeable listener;
+    private final LinkListener secondListener;
     private final Map<NodeId, PeerLink> links = new HashMap<>();
 
     /** The last message delivered from each node, over whichever connection. */
     private final Map<NodeId, Received> delivered = new HashMap<>();
     private final Map<String, Member> members = new HashMap<>();
     private Epoch epoch = Epoch.NONE;
+    private LinkAddresses addresses = LinkAddresses.NONE;
+    private boolean ticking;
 
     /**
      * Starts listening.
@@ -61,7 +70,39 @@ public final class Peers implements Closeable {
         this.self = self;
         this.receiver = receiver;
         this.linkStates = linkStates;
-        listener = reactor.listen(local, sockets, Incoming::new);
+        LinkListener.Opener opener =
+                own -> reactor.listen(new InetSocketAddress(own, local.getPort()), sockets, Incoming::new);
+        listener = LinkListener.required(local.getAddress(), opener);
+        secondListener = new LinkListener(opener);
+    }
+
+    /** Adds, changes or removes the second link. Not for the reactor's thread. */
+    public void use(LinkAddresses next, Duration token) {
+        // Before listening, so that the first connection finds its address known.
+        reactor.execute(() -> {
+            var before = addresses;
+            addresses = next;
+            links.values().stream().filter(link -> !ends(before, link.node()).equals(ends(next, link.node())))
+                    .forEach(link -> link.useSecond(!ends(next, link.node()).isEmpty()));
+            if (!ticking) {
+                tick(Collections.max(List.of(token.dividedBy(RouteProbe.TICKS), SHORTEST_TICK)));
+            }
+        });
+        secondListener.listenOn(next.second(self.node()));
+    }
+
+    /** This node's and a peer's address on the second link; empty unless both have one. */
+    private List<InetAddress> ends(LinkAddresses known, String peer) {
+        return known.second(self.node()).flatMap(own -> known.second(peer).map(other -> List.of(own, other)))
+                .orElse(List.of());
+    }
+
+    private void tick(Duration interval) {
+        ticking = !addresses.isEmpty();
+        if (ticking) {
+            List.copyOf(links.values()).forEach(PeerLink::tick);
+            reactor.schedule(interval, () -> tick(interval));
+        }
     }
 
     /** Enters an epoch, and closes the links to dlmds that are not in it. */
@@ -84,16 +125,24 @@ public final class Peers implements Closeable {
     }
 
     private PeerLink link(NodeId to) {
-        return new PeerLink(reactor, self, () -> epoch.member(to).map(member -> member.name().name()).orElse(""),
-                connection -> dial(to, connection), state -> linkStates.accept(new LockEvent.LinkChanged(to, state)));
+        var link = new PeerLink(reactor, self, () -> nameOf(to), (number, connection) -> dial(to, number, connection),
+                state -> linkStates.accept(new LockEvent.LinkChanged(to, state)));
+        link.useSecond(!ends(addresses, nameOf(to)).isEmpty());
+        return link;
     }
 
-    private void dial(NodeId to, FrameChannel connection) {
-        var addresses = epoch.member(to).map(Member::addresses).orElse(List.of());
-        if (addresses.isEmpty()) {
+    private String nameOf(NodeId node) {
+        return epoch.member(node).map(member -> member.name().name()).orElse("");
+    }
+
+    private void dial(NodeId to, int link, FrameChannel connection) {
+        List<InetAddress> ends = link == 2 ? ends(addresses, nameOf(to))
+                : epoch.member(to).flatMap(member -> member.addresses().stream().findFirst())
+                        .map(first -> List.of(local.getAddress(), InetAddress.ofLiteral(first))).orElse(List.of());
+        if (ends.isEmpty()) {
             connection.close();
         } else {
-            reactor.connect(local.getAddress(), new InetSocketAddress(addresses.getFirst(), local.getPort()), sockets,
+            reactor.connect(ends.getFirst(), new InetSocketAddress(ends.getLast(), local.getPort()), sockets,
                     connection);
         }
     }
@@ -101,12 +150,14 @@ public final class Peers implements Closeable {
     /** Stops listening. Connections end with the reactor. */
     @Override
     public void close() throws IOException {
+        secondListener.close();
         listener.close();
     }
 
     private final class Incoming extends FrameChannel {
         private String name;
         private String address;
+        private InetAddress remote;
 
         Incoming() {
             super(reactor, self);
@@ -114,13 +165,19 @@ public final class Peers implements Closeable {
 
         @Override
         protected Duration greetingLimit() {
-            return PeerLink.FIRST_OPENING_LIMIT;
+            return Route.FIRST_OPENING_LIMIT;
         }
 
         @Override
         protected void opened(Hello other) {
             name = other.node();
             address = remoteAddress();
+            remote = InetAddress.ofLiteral(address);
+            pinged();
+        }
+
+        @Override
+        protected void pinged() {
             var member = members.get(name);
             confirm(member == null ? NOTHING : delivered.getOrDefault(member.id(), NOTHING));
         }
@@ -129,7 +186,7 @@ public final class Peers implements Closeable {
         protected void received(Frame frame) throws IOException {
             var next = PeerLayout.PROTOCOL.requests().message(frame);
             var from = members.get(name);
-            if (from == null || !from.addresses().isEmpty() && !from.addresses().contains(address)) {
+            if (from == null || !comesFrom(from)) {
                 // It may be in an epoch that we have not heard of yet; it will reconnect.
                 throw new IOException(name + " at " + address + " is not a member");
             }
@@ -151,6 +208,11 @@ public final class Peers implements Closeable {
                 confirm(received);
             }
             receiver.accept(new LockEvent.Heard(from.id(), next.epoch(), next.message()));
+        }
+
+        private boolean comesFrom(Member member) {
+            return member.addresses().isEmpty() || member.addresses().contains(address)
+                    || addresses.second(name).filter(second -> second.equals(remote)).isPresent();
         }
 
         private void confirm(Received received) {

@@ -1,6 +1,6 @@
 /**
  * Messages between dlmds over TCP: a link to each other node that loses and doubles nothing within an epoch, however
- * often its connection breaks, and the acceptor at which the other nodes' links come in.
+ * often its connection breaks or changes to the other network, and the acceptors at which those of other nodes come in.
  *
  * <p><b>Must not know:</b> what the messages mean.
  */

@@ -37,6 +37,7 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.dlm.LockMode;
+import org.quorate.config.host.LinkAddresses;
 import org.quorate.dlm.FreePort;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.state.EpochMembers;
@@ -166,6 +167,43 @@ class PeersTest {
             assertThat(heard.poll(10, TimeUnit.SECONDS)).isEqualTo(
                     new LockEvent.Heard(ONE, 8, new PeerMessage.Ready()));
         }
+    }
+
+    @Test
+    void twoLinesThatBreakInTurnLoseAndDoubleNothing() throws Exception {
+        int lineAt = FreePort.find();
+        int realAt = FreePort.find();
+        var heard = new LinkedBlockingQueue<LockEvent.Heard>();
+        var both = epoch(7, member(ONE, "127.0.0.31"), member(TWO, "127.0.0.32"));
+        var links = new LinkAddresses(new TreeMap<>(Map.of("node1", at("127.0.0.33"), "node2", at("127.0.0.34"))));
+        try (var receiver = peers(PeerSockets.open(), new InetSocketAddress("127.0.0.32", realAt), node(TWO),
+                        heard::add);
+                var first = line("127.0.0.32", lineAt, realAt, 3000);
+                var second = line("127.0.0.34", lineAt, realAt, 5000);
+                var sender = peers(PeerSockets.open(), new InetSocketAddress("127.0.0.31", lineAt), node(ONE),
+                        _ -> { })) {
+            for (var peers : List.of(receiver, sender)) {
+                peers.use(links, Duration.ofSeconds(1));
+                reactor.executeAndWait(() -> peers.enter(both));
+            }
+            for (int i = 0; i < 3000; i++) {
+                var message = new PeerMessage.Blocking(i, LockMode.EX);
+                reactor.execute(() -> sender.send(TWO, 7, message));
+            }
+            for (int i = 0; i < 3000; i++) {
+                assertThat(heard.poll(10, TimeUnit.SECONDS)).isEqualTo(
+                        new LockEvent.Heard(ONE, 7, new PeerMessage.Blocking(i, LockMode.EX)));
+            }
+            assertThat(List.of(first.breaks.get(), second.breaks.get())).allMatch(breaks -> breaks > 2);
+        }
+    }
+
+    private static BreakingLine line(String address, int port, int realPort, int bytes) throws IOException {
+        return new BreakingLine(new InetSocketAddress(address, port), new InetSocketAddress(address, realPort), bytes);
+    }
+
+    private static LinkAddresses.Node at(String second) {
+        return new LinkAddresses.Node(second, Optional.empty(), Optional.of(InetAddress.ofLiteral(second)), "");
     }
 
     @Test
