@@ -20,7 +20,6 @@ import org.quorate.daemon.NodeWait;
 import org.quorate.daemon.StartFailure;
 import org.quorate.daemon.ThisNode;
 import org.quorate.wire.Hello;
-import org.quorate.wire.server.Acceptor;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.LocalAcceptor;
 import org.slf4j.Logger;
@@ -50,22 +49,31 @@ public final class Ccsd {
         var sockets = ThisNode.sockets(context.paths(), local.config());
         var self = new Hello(Hello.PROTOCOL, local.config().name(), node.node().name(), "ccsd");
         var peers = new PeerClient(sockets, self, InetAddress::getByName);
+        var network = new PeerNetwork(node.node().name(), peers);
+        network.begin(local.config());
         var others = local.config().nodes().stream().filter(other -> other.id() != node.node().id()).toList();
         var start = StartupChoice.alone(local, origin.basis(), node.node().name(), history)
                 .search(others, peers, store, history, context.paths());
         Logs.use(start.active().config().logging().of("ccsd"));
 
         var loop = new CcsdLoop(node.id(), node.node().name(), start, store, history, peers, context.paths()).start();
-        var peerAcceptor = listen(() -> sockets.listen(new InetSocketAddress(node.address(), CcsProtocol.PORT)));
-        var peerServer = FrameServer.open(peerAcceptor, CcsProtocol.PEER, self, loop.peers());
-        var localAcceptor = listen(() -> LocalAcceptor.at(context.paths().socket("ccsd")));
-        var localServer = FrameServer.open(localAcceptor, CcsProtocol.LOCAL, self, loop.programs());
+        Closeable localServer;
+        try {
+            network.listen(node.address(), own -> FrameServer.open(
+                    sockets.listen(new InetSocketAddress(own, CcsProtocol.PORT)), CcsProtocol.PEER, self,
+                    loop.peers()));
+            localServer = FrameServer.open(LocalAcceptor.at(context.paths().socket("ccsd")), CcsProtocol.LOCAL, self,
+                    loop.programs());
+            network.follow(context.paths(), () -> loop.active().document().config());
+        } catch (IOException taken) {
+            throw new StartFailure(ExitStatus.FAILED, taken.getMessage());
+        }
         var discovery = discovery();
         start.behind().forEach(older -> Thread.ofVirtual().name("offer-" + older)
                 .start(() -> offer(start, older, peers)));
         return () -> {
             localServer.close();
-            peerServer.close();
+            network.close();
             discovery.close();
             loop.close();
         };
@@ -97,18 +105,6 @@ public final class Ccsd {
         } catch (IOException gone) {
             LOG.info("cannot tell {} that there is version {}: {}", older, start.active().config().version(),
                     gone.getMessage());
-        }
-    }
-
-    private interface Opening {
-        Acceptor open() throws IOException;
-    }
-
-    private static Acceptor listen(Opening opening) throws StartFailure {
-        try {
-            return opening.open();
-        } catch (IOException taken) {
-            throw new StartFailure(ExitStatus.FAILED, taken.getMessage());
         }
     }
 }

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.quorate.api.ccs.CcsEvent;
 import org.quorate.api.ccs.CcsPeerReply;
 import org.quorate.api.ccs.CcsPeerRequest;
 import org.quorate.api.ccs.CcsProtocol;
@@ -23,7 +22,9 @@ import org.quorate.ccsd.core.Basis;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.file.Document.UnusableException;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.host.LinkAddresses;
 import org.quorate.time.Clock;
+import org.quorate.wire.Connection;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
@@ -45,6 +46,7 @@ public final class PeerClient {
     private final Hello self;
     private final Addresses addresses;
     private final PeerSearch search = new PeerSearch();
+    private volatile LinkAddresses links = LinkAddresses.NONE;
 
     /**
      * What another node has in force.
@@ -74,14 +76,9 @@ public final class PeerClient {
         InetAddress of(String node) throws UnknownHostException;
     }
 
-    /** One question to one node, on a link that is made for it. */
+    /** One question to one node, on a connection that is made for it within the limit. */
     private interface Question<T> {
-        T ask(String node, Link link) throws IOException;
-    }
-
-    /** How a question gets its link. */
-    private interface Link {
-        FrameClient<CcsPeerRequest, CcsPeerReply, CcsEvent> open() throws IOException;
+        T ask(String node, Duration limit) throws IOException;
     }
 
     /** What became of a question. */
@@ -93,18 +90,23 @@ public final class PeerClient {
         this.addresses = addresses;
     }
 
+    /** Adds, changes or removes the second link. */
+    public void use(LinkAddresses next) {
+        links = next;
+    }
+
     /**
      * What a node has in force.
      *
      * @throws IOException when it does not answer, or with something unusable
      */
     public Held fetch(String node) throws IOException {
-        return fetch(node, () -> link(node), Optional.empty());
+        return fetch(node, CONNECT_LIMIT, Optional.empty());
     }
 
-    private static Held fetch(String node, Link by, Optional<Document> own) throws IOException {
-        try (var link = by.open()) {
-            var held = (CcsPeerReply.Held) link.call(new CcsPeerRequest.Fetch(), ANSWER_LIMIT);
+    private Held fetch(String node, Duration limit, Optional<Document> own) throws IOException {
+        try {
+            var held = (CcsPeerReply.Held) call(node, limit, new CcsPeerRequest.Fetch());
             var same = own.filter(document -> Arrays.equals(document.bytes(), held.document()));
             return new Held(node, held.quorate(),
                     same.isPresent() ? same.get() : Document.of(held.document(), node + ":cluster.conf"),
@@ -123,9 +125,7 @@ public final class PeerClient {
      * @throws IOException      when it does not answer
      */
     public List<String> stage(String node, CcsPeerRequest.Stage stage) throws IOException, RefusedException {
-        try (var link = link(node)) {
-            return ((CcsPeerReply.Staged) link.call(stage, ANSWER_LIMIT)).lacks();
-        }
+        return ((CcsPeerReply.Staged) call(node, CONNECT_LIMIT, stage)).lacks();
     }
 
     /**
@@ -134,9 +134,9 @@ public final class PeerClient {
      * @throws IOException when it does not answer
      */
     public void offer(String node, Document document, Basis basis) throws IOException {
-        try (var link = link(node)) {
+        try {
             // An answer, so that the connection does not end before the offer is read.
-            link.call(new CcsPeerRequest.Offer(document.bytes(), basis.epoch(), basis.agreed()), ANSWER_LIMIT);
+            call(node, CONNECT_LIMIT, new CcsPeerRequest.Offer(document.bytes(), basis.epoch(), basis.agreed()));
         } catch (RefusedException unwanted) {
             throw new IOException(unwanted.getMessage(), unwanted);
         }
@@ -153,20 +153,20 @@ public final class PeerClient {
         Collections.shuffle(shuffled);
         return search.run(shuffled, own, Clock.MONOTONIC.now(), chosen ->
                 askAll(nodes.stream().filter(chosen::contains).toList(), limit,
-                        (node, link) -> fetch(node, link, Optional.of(own)))
+                        (node, within) -> fetch(node, within, Optional.of(own)))
                         .stream().flatMap(answer -> answer.said().stream()).toList());
     }
 
     /** What each of these nodes has; of one that does not answer within the limit, that. */
     public List<NodeState> states(List<NodeConfig> nodes, Duration limit) {
-        return askAll(nodes, limit, PeerClient::state).stream()
+        return askAll(nodes, limit, this::state).stream()
                 .map(answer -> answer.said().orElseGet(() -> NodeState.silent(answer.node(), answer.silence())))
                 .toList();
     }
 
-    private static NodeState state(String node, Link by) throws IOException {
-        try (var link = by.open()) {
-            return ((CcsPeerReply.State) link.call(new CcsPeerRequest.StateQuery(), ANSWER_LIMIT)).state();
+    private NodeState state(String node, Duration limit) throws IOException {
+        try {
+            return ((CcsPeerReply.State) call(node, limit, new CcsPeerRequest.StateQuery())).state();
         } catch (RefusedException refused) {
             throw new IOException(refused.getMessage(), refused);
         }
@@ -198,7 +198,7 @@ public final class PeerClient {
 
     private <T> Answer<T> tryToAsk(String node, Duration limit, Question<T> question) {
         try {
-            return new Answer<>(node, Optional.of(question.ask(node, () -> link(node, limit))), "");
+            return new Answer<>(node, Optional.of(question.ask(node, limit)), "");
         } catch (UnknownHostException nameless) {
             return new Answer<>(node, Optional.empty(), "its name does not resolve");
         } catch (IOException silent) {
@@ -207,14 +207,26 @@ public final class PeerClient {
         }
     }
 
-    private FrameClient<CcsPeerRequest, CcsPeerReply, CcsEvent> link(String node) throws IOException {
-        return link(node, CONNECT_LIMIT);
+    private CcsPeerReply call(String node, Duration limit, CcsPeerRequest request)
+            throws IOException, RefusedException {
+        var known = links.node(node);
+        var second = known.flatMap(LinkAddresses.Node::second).map(PeerClient::port);
+        if (second.isEmpty()) {
+            return call(sockets.connect(port(addresses.of(node)), Optional.empty(), limit), request);
+        }
+        // No look-up now: the name server may be on the lost link.
+        var first = known.flatMap(LinkAddresses.Node::first).map(PeerClient::port);
+        return first.isEmpty() ? call(sockets.connect(second.get(), Optional.empty(), limit), request)
+                : new EitherLink(first.get(), second.get()).run(limit, socket -> call(sockets.over(socket), request));
     }
 
-    private FrameClient<CcsPeerRequest, CcsPeerReply, CcsEvent> link(String node, Duration limit)
-            throws IOException {
-        var address = new InetSocketAddress(addresses.of(node), CcsProtocol.PORT);
-        return FrameClient.over(sockets.connect(address, Optional.empty(), limit), CcsProtocol.PEER, self,
-                Listener.none());
+    private CcsPeerReply call(Connection connection, CcsPeerRequest request) throws IOException, RefusedException {
+        try (var client = FrameClient.over(connection, CcsProtocol.PEER, self, Listener.none())) {
+            return client.call(request, ANSWER_LIMIT);
+        }
+    }
+
+    private static InetSocketAddress port(InetAddress address) {
+        return new InetSocketAddress(address, CcsProtocol.PORT);
     }
 }

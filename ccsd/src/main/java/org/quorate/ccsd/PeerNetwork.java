@@ -1,0 +1,72 @@
+package org.quorate.ccsd;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.quorate.api.ccs.CcsClient;
+import org.quorate.ccsd.peer.PeerClient;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.host.LinkAddresses;
+import org.quorate.config.host.LinkResolver;
+import org.quorate.system.Paths;
+import org.quorate.wire.server.LinkListener;
+
+/** ccsd's links to the other nodes. The second one follows the active cluster.conf. */
+final class PeerNetwork implements Closeable {
+    private final String self;
+    private final PeerClient peers;
+    private final LinkResolver resolver = new LinkResolver(this::use);
+    private Optional<InetAddress> ownSecond = Optional.empty();
+    private Optional<Closeable> first = Optional.empty();
+    private Optional<LinkListener> second = Optional.empty();
+    private Optional<CcsClient> subscription = Optional.empty();
+
+    PeerNetwork(String self, PeerClient peers) {
+        this.self = self;
+        this.peers = peers;
+    }
+
+    /** Lets requests to other nodes take the second link of this configuration. */
+    void begin(ClusterConfig config) {
+        resolver.begin(config);
+    }
+
+    /**
+     * Takes the requests of other nodes on both links.
+     *
+     * @throws IOException if the port is in use on the first
+     */
+    synchronized void listen(InetAddress own, LinkListener.Opener server) throws IOException {
+        first = Optional.of(LinkListener.required(own, server));
+        second = Optional.of(new LinkListener(server));
+        second.get().listenOn(ownSecond);
+    }
+
+    /** Hears of updates as any local program does, so the local socket must be open. */
+    void follow(Paths paths, Supplier<ClusterConfig> active) throws IOException {
+        subscription = Optional.of(CcsClient.subscribe(paths, "ccsd", _ -> update(active), () -> { }));
+        update(active);
+    }
+
+    /** One at a time, so that an older one cannot come last. */
+    private synchronized void update(Supplier<ClusterConfig> active) {
+        resolver.follow(active.get());
+    }
+
+    private synchronized void use(LinkAddresses addresses) {
+        peers.use(addresses);
+        ownSecond = addresses.second(self);
+        second.ifPresent(listener -> listener.listenOn(ownSecond));
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        resolver.close();
+        second.ifPresent(LinkListener::close);
+        try (var _ = subscription.orElse(null); var _ = first.orElse(null)) {
+            first = Optional.empty();
+        }
+    }
+}
