@@ -22,6 +22,7 @@ import org.quorate.cman.group.GroupSettings;
 import org.quorate.cman.group.Hosts;
 import org.quorate.cman.group.JGroupsGroup;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.host.LinkResolver;
 import org.quorate.config.host.LocalHost;
 import org.quorate.config.network.Transport;
 import org.quorate.config.validation.UnusedSettings;
@@ -78,12 +79,15 @@ public final class Cmand {
         var votes = new VotingFile(context.paths(), config.name(), node.name(),
                 why -> context.halt(ExitStatus.FAILED, why));
         var address = overrides.group().orElseGet(() -> config.cman().groupAddress(node.address()));
-        var network = Network.of(node, address);
         int port = overrides.port().orElse(config.cman().multicast().port());
+        var second = JGroupsGroup.secondLink(node.node().name(), port);
+        var altNames = new LinkResolver(second::use);
+        altNames.begin(config);
+        var network = Network.of(node, address, second);
         var hosts = new Hosts(network.source(), port, LocalHost.ofSystem().resolver());
         var group = JGroupsGroup.prepare(new GroupSettings(config.name(), node.node().name(), network.device(),
                 network.source(), node.address(), address, transport(config), config.nodes().size(), hosts, port,
-                config.cman().multicast().ttl(), config.totem().token(), key(context.paths(), config)));
+                config.cman().multicast().ttl(), config.totem().token(), key(context.paths(), config)), second);
         var self = new LocalIdentity(group.self(), node.id(), node.name(), memory.incarnation(), config.name(),
                 config.cman().clusterId().value(), List.of(node.address().getHostAddress()),
                 List.of(address.getHostAddress()), System.currentTimeMillis(), memory.remembered(), votes.read(),
@@ -95,6 +99,7 @@ public final class Cmand {
         var lookUps = AddressRefresher.begin(hosts, config);
         follower.begin(ConfigurationLink.follow(context.paths(), config, (newer, replaced) -> {
             Logs.use(newer.logging().of("cmand"));
+            altNames.follow(newer);
             lookUps.follow(newer);
             // By name first: the newer file may give this node's id to another one.
             newer.node(node.node().name()).or(() -> newer.node(node.node().id())).ifPresent(same ->
@@ -110,6 +115,7 @@ public final class Cmand {
         return () -> {
             rejoin.remove();
             follower.close();
+            altNames.close();
             server.close();
             loop.close();
             memory.close();

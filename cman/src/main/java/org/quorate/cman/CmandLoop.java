@@ -202,7 +202,11 @@ final class CmandLoop implements Closeable {
     private void answer(long client, long request, CmanReply reply) {
         var session = clients.get(client);
         if (session != null && request != 0) {
-            session.reply(request, reply instanceof CmanReply.Status status ? withObstacle(status) : reply);
+            session.reply(request, switch (reply) {
+                case CmanReply.Status status -> withObstacle(status);
+                case CmanReply.Nodes nodes -> group.links().addTo(nodes);
+                default -> reply;
+            });
         }
     }
 

@@ -7,6 +7,8 @@ import java.net.NetworkInterface;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.cman.link.Interfaces;
+import org.quorate.cman.link.SecondLink;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.network.NodeMulticast;
@@ -19,20 +21,28 @@ import org.quorate.daemon.ThisNode;
  *
  * @param device that heartbeats go over
  * @param source address of it to send from
+ * @param second the second link, which is enough to join
  */
-record Network(NetworkInterface device, InetAddress source) {
+record Network(NetworkInterface device, InetAddress source, SecondLink second) {
     private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
 
     /** The interface that cluster.conf names, or the one with the node's address. */
-    static Network of(ThisNode node, InetAddress group) throws StartFailure, IOException {
+    static Network of(ThisNode node, InetAddress group, SecondLink second) throws StartFailure, IOException {
         var wanted = node.node().multicast().flatMap(NodeMulticast::networkInterface);
         var device = wanted.isPresent() ? NetworkInterface.getByName(wanted.get())
                 : NetworkInterface.getByInetAddress(node.address());
+        var alternative = second.ownAddress();
+        if (device == null && wanted.isEmpty() && alternative.isPresent()) {
+            var other = NetworkInterface.getByInetAddress(alternative.get());
+            if (other != null) {
+                return new Network(other, node.address(), second);
+            }
+        }
         if (device == null) {
             throw new StartFailure(ExitStatus.BAD_CONFIGURATION, "cluster.conf: clusternode " + node.node().name()
                     + ": multicast interface " + wanted.orElse("") + " does not exist on this host");
         }
-        return new Network(device, source(device, node, group));
+        return new Network(device, source(device, node, group), second);
     }
 
     /** The address of the interface to send from: the node's own where it lies there, else one of the same family. */
@@ -46,19 +56,9 @@ record Network(NetworkInterface device, InetAddress source) {
                         + "; bring it up, or correct cluster.conf"));
     }
 
-    /** Why nothing can be sent now, in words for the log; none when the interface is up and has a link. */
+    /** Why nothing can be sent now, in words for the log; none when either link's interface is up and has a link. */
     Optional<String> obstacle() {
-        try {
-            var now = NetworkInterface.getByInetAddress(source);
-            if (now == null) {
-                return Optional.of("no interface has the address " + source.getHostAddress() + " any more");
-            }
-            return now.isUp() ? Optional.empty()
-                    : Optional.of(now.getName() + " with " + source.getHostAddress() + " has no link; check the cable"
-                            + " and the switch, or run 'ip link set " + now.getName() + " up'");
-        } catch (IOException unknown) {
-            return Optional.of("the interfaces cannot be read: " + unknown.getMessage());
-        }
+        return Interfaces.obstacle(source).filter(_ -> !second.isUsable());
     }
 
     /** Waits until nothing is in the way. */

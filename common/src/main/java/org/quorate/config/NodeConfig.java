@@ -14,7 +14,7 @@ import org.quorate.config.network.NodeMulticast;
  * @param id        1 or more; in a file of RHEL 4, which gives none, the node's place in it
  * @param votes     0 to 255; 1 unless written
  * @param weight    share of the lock resources mastered there; 1 unless written
- * @param altName   on the second ring
+ * @param altName   on the second link
  * @param multicast heartbeats by an interface of this node's own
  * @param methods   ways to fence it, tried in this order until one succeeds
  * @param unfence   devices that let it back in, in this order

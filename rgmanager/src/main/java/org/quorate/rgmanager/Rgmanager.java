@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.quorate.agents.OcfFolder;
@@ -20,6 +21,7 @@ import org.quorate.daemon.StartFailure;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.notice.LinkWatch;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
 import org.quorate.rgmanager.watch.MainProcesses;
@@ -43,6 +45,7 @@ public final class Rgmanager {
     private final LogSettingsFile logSheet;
     private final AtomicReference<ServicesLoop> loop = new AtomicReference<>();
 
+    private volatile Optional<LinkWatch> links = Optional.empty();
     private volatile boolean closing;
 
     private Rgmanager(Context context) {
@@ -74,7 +77,8 @@ public final class Rgmanager {
         var before = source.services(last);
         var cman = cman();
         try {
-            loop.set(new ServicesLoop(cman.status().nodeId(), before, source::considered));
+            int self = cman.status().nodeId();
+            loop.set(new ServicesLoop(self, before, source::considered));
             var locks = locks();
             var active = new ActiveMark(context.paths());
             active.set();
@@ -83,6 +87,8 @@ public final class Rgmanager {
             var processes = new MainProcesses(context.paths().runFolder().resolve(PROCESSES), this::tell);
             var scripts = new EventScripts(context.paths().agentFolder(), context.paths().runFolder());
             var notifier = new Notifier(context.paths().root());
+            links = Optional.of(new LinkWatch(self, cman.group().client(), notifier));
+            links.get().use(cluster);
             loop.get().start(new ServicesLoop.Links(cman, locks, agents, processes, scripts, notifier, file, active,
                     source, fenced, machine(options), new DumpFile(context.paths().stateFolder().resolve(DUMP)),
                     this::ended));
@@ -103,6 +109,7 @@ public final class Rgmanager {
                 loop.get().close();
                 processes.close();
                 scripts.close();
+                links.ifPresent(LinkWatch::close);
                 notifier.close();
                 server.close();
                 fenced.close();
@@ -224,6 +231,7 @@ public final class Rgmanager {
         try {
             var cluster = source.cluster();
             logSheet.use(cluster.logging().of("rgmanager"));
+            links.ifPresent(watch -> watch.use(cluster));
             if (cluster.rm().disabled()) {
                 context.stop(ExitStatus.OK, "version " + version + " of cluster.conf disables rgmanager");
                 return;

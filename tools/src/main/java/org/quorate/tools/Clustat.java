@@ -213,6 +213,7 @@ public final class Clustat {
         if (!xml && member == null && service == null) {
             // Not on standard output, where scripts search for node names.
             out.flush();
+            view.lostLinks(times).forEach(link -> err.println("Warning: " + link));
             view.waits().forEach(wait -> err.println("Waiting for: " + wait));
         }
         return statusOf(view);

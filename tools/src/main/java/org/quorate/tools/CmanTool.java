@@ -61,10 +61,10 @@ public final class CmanTool {
             votes              -v <votes> [-n <name>]
             wait               [-q] [-t <seconds>]
             status             print the state of the cluster
-            nodes              print the nodes
+            nodes              print the nodes, and their links if there are two
               -a, -f           add addresses (-a) or the last fencing (-f)
               -n <name>        print only these nodes
-              -F <columns>     id,name,type,addr,votes,exp,state
+              -F <columns>     id,name,type,addr,votes,exp,state,links
             services           print the groups of this node's daemons
             debug              not supported; set <logging debug="on"/> in cluster.conf
             version            print the versions of cman and of cluster.conf

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.api.cman.Link;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -62,6 +63,23 @@ class ClustatTest {
 
     private String printed() {
         return out.text();
+    }
+
+    @Test
+    void warnsOfALostLinkAndKeepsItsText() throws IOException {
+        cluster.links(new Link(1, "amcluster2", "10.0.0.2", Link.DOWN, 1236074142_000L, "check the cable"),
+                new Link(2, "am2-b", "10.0.1.2", Link.UP, 0, ""));
+        serve(true, SERVICES);
+
+        assertThat(clustat()).isZero();
+        assertThat(printed()).doesNotContain("link");
+        assertThat(err.text())
+                .isEqualTo("Warning: link 1 to amcluster2 is down since 2009-03-03 09:55:42: check the cable\n");
+        clustat("-x");
+        assertThat(printed()).contains("nodeid=\"0x00000001\"/>", "nodeid=\"0x00000002\" links=\"down,up\"/>");
+        clustat("--json");
+        assertThat(printed().replaceAll("\\s", "")).containsOnlyOnce("\"links\"").contains("{\"number\":2,"
+                + "\"name\":\"am2-b\",\"address\":\"10.0.1.2\",\"state\":\"up\",\"since\":0,\"problem\":\"\"}");
     }
 
     private static String visible(String text) {

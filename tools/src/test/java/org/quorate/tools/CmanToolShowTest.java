@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.Link;
 
 /** The output of cman_tool's status commands. */
 @Timeout(20)
@@ -84,6 +85,24 @@ class CmanToolShowTest {
                    1   M      8   2009-03-03 09:51:10  amcluster1
                    2   M     12   2009-03-03 09:51:22  amcluster2
                 """);
+    }
+
+    @Test
+    void nodesShowsTheLinksOfMembers() throws Exception {
+        var links = List.of(new Link(1, "", "", Link.DOWN, 0, ""), new Link(2, "", "10.0.1.1", Link.UP, 0, ""));
+        terminal.nodes = List.of(node(0, "/dev/mapper/quorum", "Member", 0, at(52, 1)),
+                node(1, "am1", "Member", 8, at(51, 10)).withLinks(links),
+                node(2, "amcluster2", "Dead", 12, 0).withLinks(links));
+        terminal.cmand();
+        assertThat(terminal.run("nodes")).isZero();
+        assertThat(terminal.out()).isEqualTo("""
+                Node  Sts   Inc   Joined               Name        Links
+                   0   M      0   2009-03-03 09:52:01  /dev/mapper/quorum
+                   1   M      8   2009-03-03 09:51:10  am1         down, up
+                   2   X     12                        amcluster2
+                """);
+        assertThat(terminal.run("status")).isZero();
+        assertThat(terminal.out()).endsWith("Node addresses: 192.168.56.11 10.0.1.1 \n");
     }
 
     @Test

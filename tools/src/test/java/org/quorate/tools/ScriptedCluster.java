@@ -13,6 +13,7 @@ import org.quorate.api.cman.CmanProtocol;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Link;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
@@ -49,6 +50,12 @@ final class ScriptedCluster implements Closeable {
 
     ScriptedCluster node(int id, String name, boolean member) {
         nodes.add(new CmanReply.Node(id, name, member ? "Member" : "Dead", 1, 1, 1, 0, List.of(), 0, "", false));
+        return this;
+    }
+
+    /** Gives the last node these links. */
+    ScriptedCluster links(Link... two) {
+        nodes.add(nodes.removeLast().withLinks(List.of(two)));
         return this;
     }
 

@@ -116,6 +116,7 @@ public sealed interface CmanReply {
      * @param lastFencedMillis wall-clock time of its last fencing as this node saw it; 0 if never
      * @param lastFencedHow how, and by which node
      * @param victim        whether it failed and is not fenced yet
+     * @param links         the two links to it; empty if the cluster has no second link
      */
     record Node(
             int id,
@@ -128,7 +129,25 @@ public sealed interface CmanReply {
             List<String> addresses,
             long lastFencedMillis,
             String lastFencedHow,
-            boolean victim) {}
+            boolean victim,
+            List<Link> links) {
+        public Node {
+            links = links == null ? List.of() : List.copyOf(links);
+        }
+
+        /** A node of a cluster without a second link. */
+        public Node(int id, String name, String state, long incarnation, int votes, int expected, long joinedAtMillis,
+                List<String> addresses, long lastFencedMillis, String lastFencedHow, boolean victim) {
+            this(id, name, state, incarnation, votes, expected, joinedAtMillis, addresses, lastFencedMillis,
+                    lastFencedHow, victim, List.of());
+        }
+
+        /** The same node with these links. */
+        public Node withLinks(List<Link> two) {
+            return new Node(id, name, state, incarnation, votes, expected, joinedAtMillis, addresses, lastFencedMillis,
+                    lastFencedHow, victim, two);
+        }
+    }
 
     /**
      * This node's partition, known before the epoch for it is installed; see {@link CmanRequest.AwaitPartition}.

@@ -11,9 +11,11 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
@@ -23,7 +25,11 @@ import org.jgroups.protocols.UDP;
 import org.jgroups.stack.IpAddress;
 import org.jgroups.util.MaxOneThreadPerSender;
 import org.jgroups.util.MessageBatch;
+import org.jgroups.util.NameCache;
 import org.jgroups.util.Util;
+import org.quorate.cman.link.Interfaces;
+import org.quorate.cman.link.QueuedSender;
+import org.quorate.cman.link.SecondLink;
 import org.quorate.config.network.Transport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +37,8 @@ import org.slf4j.event.Level;
 
 /**
  * UDP on one port, whichever way the datagrams take: multicast, broadcast, or to each node. It knows the IP address of
- * whoever sent something, also of strangers.
+ * whoever sent something, also of strangers. With a second link, every datagram is also sent there; the layers above
+ * drop the later copy.
  */
 final class Datagrams extends UDP {
     private static final Logger LOG = LoggerFactory.getLogger(Datagrams.class);
@@ -44,7 +51,11 @@ final class Datagrams extends UDP {
     private static final int MOST_SENDERS = 1024;
     private static final int LINK_SECONDS = 1;
 
+    private static final ScopedValue<Integer> ARRIVAL_LINK = ScopedValue.newInstance();
+
     private final GroupSettings settings;
+    private final SecondLink second;
+    private final QueuedSender firstSender = new QueuedSender();
     /** Where datagrams of the thread that receives one come from. */
     private final ThreadLocal<IpAddress> receiving = new ThreadLocal<>();
     /** Where each sender was heard from last; strangers cannot make it grow beyond a limit. */
@@ -67,10 +78,15 @@ final class Datagrams extends UDP {
     /** The subnet's own, for transport udpb; null for others. */
     private InetAddress broadcast;
     /** Whether the last datagram to all was sent; only the first of a series of failures is a warning. */
-    private boolean sending = true;
+    private volatile boolean sending = true;
+    /** Whether the node has started on the second link alone, and the first has no sockets yet. */
+    private volatile boolean firstIsLate;
+    private volatile Runnable whenFirstOpens = () -> { };
+    private boolean stopped;
 
-    Datagrams(GroupSettings settings) {
+    Datagrams(GroupSettings settings, SecondLink second) {
         this.settings = settings;
+        this.second = second;
         id = ClassConfigurator.getProtocolId(UDP.class);
         message_processing_policy = null;
         msg_processing_policy = new OriginsNoted();
@@ -100,17 +116,37 @@ final class Datagrams extends UDP {
         return settings.transport() != Transport.UDPU;
     }
 
+    /** Whether the first link is not open yet; if so, {@code then} runs once it is. */
+    synchronized boolean awaitsFirstLink(Runnable then) {
+        whenFirstOpens = then;
+        return firstIsLate;
+    }
+
     @Override
     protected void createSockets() throws Exception {
+        var obstacle = second.addresses().isEmpty() ? Optional.<String>empty() : Interfaces.obstacle(settings.source());
+        firstIsLate = obstacle.isPresent();
+        if (firstIsLate) {
+            LOG.warn("starting on the second link alone: {}", obstacle.get());
+        } else {
+            createFirstSockets();
+        }
+    }
+
+    private void createFirstSockets() throws Exception {
+        // JGroups keeps the addresses that had a link when it last looked.
+        Util.resetCachedAddresses(true, true);
         super.createSockets();
         if (settings.transport() == Transport.UDPB) {
-            broadcast = settings.heartbeats().getInterfaceAddresses().stream()
+            var device = Objects.requireNonNullElse(NetworkInterface.getByInetAddress(settings.source()),
+                    settings.heartbeats());
+            broadcast = device.getInterfaceAddresses().stream()
                     .filter(own -> settings.source().equals(own.getAddress()))
                     .filter(own -> own.getAddress() instanceof Inet4Address)
                     .findFirst()
                     .map(Datagrams::broadcast)
                     .orElseThrow(() -> new IOException(settings.source().getHostAddress() + " on "
-                            + settings.heartbeats().getName() + " has no broadcast address"));
+                            + device.getName() + " has no broadcast address"));
             mcast_sock = new MulticastSocket(new InetSocketAddress(broadcast, settings.port()));
             setBufferSize(mcast_sock, SOCKET_BYTES, SOCKET_BYTES);
         }
@@ -138,13 +174,56 @@ final class Datagrams extends UDP {
         getTimer().scheduleWithFixedDelay(this::lookAtLink, LINK_SECONDS, LINK_SECONDS, TimeUnit.SECONDS, true);
     }
 
+    @Override
+    protected PacketReceiver[] createReceivers(int count, DatagramSocket socket, String name) {
+        return super.createReceivers(socket == null ? 0 : count, socket, name);
+    }
+
+    /** The others know this node by its address on the first link, even while that is down. */
+    @Override
+    protected IpAddress createLocalAddress() {
+        return firstIsLate ? new IpAddress(settings.source(), settings.port()) : super.createLocalAddress();
+    }
+
+    @Override
+    protected void handleConnect() throws Exception {
+        super.handleConnect();
+        second.start((from, data, length) -> ScopedValue.where(ARRIVAL_LINK, 2)
+                .run(() -> receive(new IpAddress(from.getAddress(), from.getPort()), data, 0, length)));
+    }
+
+    private synchronized void openFirstLink() {
+        if (stopped || Interfaces.obstacle(settings.source()).isPresent()) {
+            return;
+        }
+        try {
+            createFirstSockets();
+        } catch (Exception failed) {
+            closeFirstSockets();
+            LOG.atLevel(deaf ? Level.DEBUG : Level.WARN).log("cannot open the first link: {}; retrying every second",
+                    failed.getMessage());
+            deaf = true;
+            return;
+        }
+        ucast_receivers = createReceivers(1, sock, "unicast receiver");
+        mcast_receivers = createReceivers(1, mcast_sock, "multicast receiver");
+        startUcastReceiverThreads();
+        startMcastReceiverThreads();
+        listening = link.index();
+        deaf = false;
+        firstIsLate = false;
+        whenFirstOpens.run();
+    }
+
     private void lookAtLink() {
         var before = link;
         link = Link.of(settings.source());
         if (!link.equals(before)) {
             logLink();
         }
-        if (link.index() == 0) {
+        if (firstIsLate) {
+            openFirstLink();
+        } else if (link.index() == 0) {
             listening = 0;
         } else if (settings.transport() == Transport.UDP && link.up() && link.index() != listening) {
             listenAgain();
@@ -153,10 +232,11 @@ final class Datagrams extends UDP {
 
     private void logLink() {
         var address = settings.source().getHostAddress();
+        var result = "this node cannot receive heartbeats" + (second.addresses().isEmpty() ? "" : " on link 1");
         if (link.index() == 0) {
-            LOG.warn("no interface has the address {} any more: this node cannot receive heartbeats", address);
+            LOG.warn("no interface has the address {} any more: {}", address, result);
         } else if (!link.up()) {
-            LOG.warn("the interface with {} has no link: this node cannot receive heartbeats", address);
+            LOG.warn("the interface with {} has no link: {}", address, result);
         } else {
             LOG.info("the interface with {} has its link again", address);
         }
@@ -216,6 +296,13 @@ final class Datagrams extends UDP {
 
     @Override
     protected synchronized void destroySockets() {
+        stopped = true;
+        firstSender.close();
+        second.close();
+        closeFirstSockets();
+    }
+
+    private void closeFirstSockets() {
         // JGroups would first leave the group, which fails with an AssertionError if the interface is gone.
         Util.close(mcast_sock);
         mcast_sock = null;
@@ -238,12 +325,37 @@ final class Datagrams extends UDP {
         super.sendTo(origin == null ? to : origin, data, offset, length);
     }
 
+    @Override
+    public void doSend(byte[] data, int offset, int length, Address to) throws Exception {
+        if (!second.addresses().isEmpty()) {
+            second.send(nodeOf(to), data, offset, length);
+            if (!firstIsLate) {
+                var copy = Arrays.copyOfRange(data, offset, offset + length);
+                firstSender.send(() -> sendQueued(copy, to));
+            }
+        } else if (!firstIsLate) {
+            sendOnFirst(data, offset, length, to);
+        }
+    }
+
+    private Optional<String> nodeOf(Address to) {
+        return to instanceof IpAddress at ? second.addresses().nodeAt(at.getIpAddress())
+                : Optional.ofNullable(to).map(NameCache::get);
+    }
+
+    private void sendQueued(byte[] data, Address to) {
+        try {
+            sendOnFirst(data, 0, data.length, to);
+        } catch (Exception failed) {
+            LOG.debug("cannot send on the first link: {}", failed.getMessage());
+        }
+    }
+
     /**
      * A datagram that the kernel refuses (interface down, firewall) counts as lost. JGroups would also skip the
      * delivery to this node, and a node that does not hear itself cannot fence or recover.
      */
-    @Override
-    public void doSend(byte[] data, int offset, int length, Address to) throws Exception {
+    private void sendOnFirst(byte[] data, int offset, int length, Address to) throws Exception {
         try {
             super.doSend(data, offset, length, to);
             sending |= to == null;
@@ -298,6 +410,7 @@ final class Datagrams extends UDP {
         @Override
         public boolean process(Message message, boolean oob) {
             note(message.getSrc());
+            noteBeat(message.getSrc(), message);
             if (oob && message.isFlagSet(Heartbeats.MARK)) {
                 // Cheaper than waking another thread, and a backlog of deliveries cannot delay it.
                 passMessageUp(message, true, message.getDest() == null, true);
@@ -309,7 +422,15 @@ final class Datagrams extends UDP {
         @Override
         public boolean process(MessageBatch batch, boolean oob) {
             note(batch.sender());
+            batch.forEach(message -> noteBeat(batch.sender(), message));
             return super.process(batch, oob);
+        }
+
+        private void noteBeat(Address sender, Message message) {
+            if (sender != null && message.isFlagSet(Heartbeats.MARK) && !second.addresses().isEmpty()) {
+                Optional.ofNullable(NameCache.get(sender))
+                        .ifPresent(node -> second.status().arrived(node, ARRIVAL_LINK.orElse(1)));
+            }
         }
 
         private void note(Address sender) {

@@ -12,7 +12,8 @@ import org.quorate.config.network.Transport;
  *
  * @param cluster     name of the cluster: others on the same address and port are not heard
  * @param node        name of this node, for the log
- * @param heartbeats  the interface on which multicast goes out and comes in
+ * @param heartbeats  the interface on which multicast goes out and comes in; that of the second link if no interface
+ *                    has the source address yet
  * @param source      the address of that interface to send from
  * @param nodeAddress this node's own address, on which the ring of sockets listens
  * @param group       multicast address

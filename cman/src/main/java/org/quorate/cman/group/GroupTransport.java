@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.util.List;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.link.LinkStatus;
 
 /** The transport for messages to the other cmands. */
 public interface GroupTransport extends Closeable {
@@ -21,6 +22,9 @@ public interface GroupTransport extends Closeable {
 
     /** The addresses that recently sent messages with a different cluster key. */
     List<String> keyMismatches();
+
+    /** The state of the links to the members. */
+    LinkStatus links();
 
     /** Leaves: the others see it at once, without having to find out. */
     @Override

@@ -1,24 +1,29 @@
 package org.quorate.cman.group;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.Message;
+import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.FD_ALL3;
 import org.jgroups.protocols.FailureDetection;
 import org.jgroups.util.MessageBatch;
+import org.jgroups.util.NameCache;
+import org.quorate.cman.link.LinkStatus;
 
 /**
  * Finds members that are silent for the token timeout, within a twentieth of it. Beats are as large as what every path
  * must let through, so that one which lets only small datagrams pass counts as silent. To neighbours with JGroups' own
- * {@code FD_ALL3} it is one of them.
+ * {@code FD_ALL3} it is one of them. With a second link, the padding of a beat belongs to {@link LinkStatus}.
  */
 final class Heartbeats extends FailureDetection {
     /** Losing a few is no failure. */
@@ -37,10 +42,13 @@ final class Heartbeats extends FailureDetection {
 
     private final Map<Address, Silence> silences = new ConcurrentHashMap<>();
     private final long lookMillis;
+    private final LinkStatus links;
+    private volatile List<Address> view = List.of();
     /** Is told of each member that falls silent, long before that counts as failure. */
     private volatile Consumer<Address> whenQuiet = member -> { };
 
-    Heartbeats(Duration token, int nodes) {
+    Heartbeats(Duration token, int nodes, LinkStatus links) {
+        this.links = links;
         id = ClassConfigurator.getProtocolId(FD_ALL3.class);
         timeout = token.toMillis();
         interval = Math.max(1, timeout / (nodes > MANY_NODES ? BEATS_PER_TOKEN / 2 : BEATS_PER_TOKEN));
@@ -55,6 +63,26 @@ final class Heartbeats extends FailureDetection {
     boolean isQuiet(Address member) {
         var silence = silences.get(member);
         return silence != null && silence.isTold();
+    }
+
+    /** Waits until a member should have been heard twice since a {@link System#nanoTime}; whether it has not been. */
+    boolean staysSilent(Address member, long sinceNanos) throws InterruptedException {
+        long beat = TimeUnit.MILLISECONDS.toNanos(interval);
+        TimeUnit.NANOSECONDS.sleep(sinceNanos + 3 * beat - System.nanoTime());
+        var silence = silences.get(member);
+        return silence != null && silence.lasts(2 * beat);
+    }
+
+    @Override
+    protected void handleViewChange(View next) {
+        view = next.getMembers();
+        links.follow(others());
+        super.handleViewChange(next);
+    }
+
+    private List<String> others() {
+        return view.stream().filter(member -> !member.equals(local_addr)).map(NameCache::get).filter(Objects::nonNull)
+                .toList();
     }
 
     @Override
@@ -112,14 +140,14 @@ final class Heartbeats extends FailureDetection {
     @Override
     public Object up(Message message) {
         boolean beat = message.getHeader(id) != null;
-        hear(message.getSrc(), message.getLength(), beat);
+        hear(message.getSrc(), message, beat);
         return beat ? null : up_prot.up(message);
     }
 
     @Override
     public void up(MessageBatch batch) {
         for (var message : batch) {
-            hear(batch.sender(), message.getLength(), message.getHeader(id) != null);
+            hear(batch.sender(), message, message.getHeader(id) != null);
         }
         batch.removeIf(HAS_HEADER, true);
         if (!batch.isEmpty()) {
@@ -127,9 +155,14 @@ final class Heartbeats extends FailureDetection {
         }
     }
 
-    private void hear(Address sender, int bytes, boolean beat) {
+    private void hear(Address sender, Message message, boolean beat) {
+        boolean large = message.getLength() >= BEAT_BYTES;
+        String node = beat && large ? NameCache.get(sender) : null;
+        if (node != null) {
+            links.read(node, ByteBuffer.wrap(message.getArray(), message.getOffset(), message.getLength()));
+        }
         var silence = silences.get(sender);
-        if (silence == null || silence.counts(bytes >= BEAT_BYTES, beat)) {
+        if (silence == null || silence.counts(large, beat)) {
             update(sender, beat, false);
             if (has_suspected_mbrs) {
                 unsuspect(sender);
@@ -150,7 +183,11 @@ final class Heartbeats extends FailureDetection {
     }
 
     private void beat() {
-        down_prot.down(new BytesMessage(null, new byte[BEAT_BYTES])
+        var padding = new byte[BEAT_BYTES];
+        // A member's name may become known only after the view.
+        links.follow(others());
+        links.beat(padding);
+        down_prot.down(new BytesMessage(null, padding)
                 .setFlag(Message.Flag.OOB, MARK)
                 .setFlag(Message.TransientFlag.DONT_LOOPBACK)
                 .putHeader(id, new HeartbeatHeader()));

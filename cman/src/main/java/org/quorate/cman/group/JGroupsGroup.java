@@ -31,6 +31,8 @@ import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.message.ViewId;
 import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.cman.link.LinkStatus;
+import org.quorate.cman.link.SecondLink;
 import org.quorate.config.network.Transport;
 import org.quorate.wire.MalformedFrameException;
 import org.slf4j.Logger;
@@ -66,13 +68,15 @@ public final class JGroupsGroup implements GroupTransport {
 
     private final JChannel channel;
     private final GroupSettings settings;
+    private final SecondLink second;
     private final Map<Peer, Address> addresses = new ConcurrentHashMap<>();
     private final Peer self;
     private final ViewPause pause;
     /** Whether the log has the first message that is not understood: one is enough. */
     private final AtomicBoolean toldOfUnknown = new AtomicBoolean();
 
-    private JGroupsGroup(JChannel channel, GroupSettings settings, UUID address) {
+    private JGroupsGroup(JChannel channel, GroupSettings settings, SecondLink second, UUID address) {
+        this.second = second;
         this.channel = channel;
         this.settings = settings;
         this.self = peer(address);
@@ -88,21 +92,35 @@ public final class JGroupsGroup implements GroupTransport {
      * @throws IOException when the address or interface cannot be used
      */
     public static JGroupsGroup prepare(GroupSettings settings) throws IOException {
+        return prepare(settings, secondLink(settings.node(), settings.port()));
+    }
+
+    /**
+     * The same with a second link, which may be configured now or later. The channel opens and closes it.
+     *
+     * @throws IOException when the address or interface cannot be used
+     */
+    public static JGroupsGroup prepare(GroupSettings settings, SecondLink second) throws IOException {
         try {
             OwnName.answeredBy(settings.source(), Util::getIpStackType);
             var address = UUID.randomUUID();
-            var channel = new JChannel(stack(settings));
+            var channel = new JChannel(stack(settings, second));
             channel.setName(settings.node());
             channel.addAddressGenerator(() -> address);
-            return new JGroupsGroup(channel, settings, address);
+            return new JGroupsGroup(channel, settings, second, address);
         } catch (Exception failed) {
             throw new IOException(failed.getMessage(), failed);
         }
     }
 
-    private static List<Protocol> stack(GroupSettings settings) throws Exception {
+    /** A second link, not configured yet, with the ports of the first. */
+    public static SecondLink secondLink(String node, int port) {
+        return new SecondLink(node, port, port + SocketRing.PORTS_ABOVE);
+    }
+
+    private static List<Protocol> stack(GroupSettings settings, SecondLink second) throws Exception {
         var stack = new ArrayList<Protocol>();
-        var datagrams = new Datagrams(settings);
+        var datagrams = new Datagrams(settings, second);
         stack.add(datagrams);
         settings.key().map(key -> new Seal(key, datagrams::origin)).ifPresent(stack::add);
         long resend = Math.clamp(settings.nodes() * RESEND_MILLIS_A_NODE, RESEND_MILLIS,
@@ -114,8 +132,8 @@ public final class JGroupsGroup implements GroupTransport {
                         : new PING(),
                 new MERGE3().setMinInterval(LEAST_MERGE_MILLIS)
                         .setMaxInterval(Math.max(MOST_MERGE_MILLIS, settings.nodes() * MERGE_MILLIS_A_NODE)),
-                new SocketRing(settings),
-                new Heartbeats(settings.token(), settings.nodes()),
+                new SocketRing(settings, second),
+                new Heartbeats(settings.token(), settings.nodes(), second.status()),
                 // What one member has missed is sent again to that member, not to all.
                 new NAKACK2().useMcastXmit(false).setXmitInterval(resend).logDiscardMessages(false),
                 new UNICAST3().setXmitInterval(resend),
@@ -173,8 +191,6 @@ public final class JGroupsGroup implements GroupTransport {
             }
         });
         try {
-            // JGroups keeps the addresses that had a link when it was loaded.
-            Util.resetCachedAddresses(true, true);
             channel.connect(settings.cluster());
         } catch (Exception failed) {
             throw new IOException("cannot send heartbeats on " + settings.heartbeats().getName() + " to "
@@ -229,6 +245,11 @@ public final class JGroupsGroup implements GroupTransport {
     public List<String> keyMismatches() {
         Seal seal = channel.getProtocolStack().findProtocol(Seal.class);
         return seal == null ? List.of() : seal.keyMismatches();
+    }
+
+    @Override
+    public LinkStatus links() {
+        return second.status();
     }
 
     private void send(Address to, CmanMessage message) {

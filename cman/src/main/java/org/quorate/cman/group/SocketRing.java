@@ -8,17 +8,23 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.jgroups.Address;
 import org.jgroups.Event;
+import org.jgroups.View;
 import org.jgroups.blocks.cs.Connection;
 import org.jgroups.blocks.cs.NioServer;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.FD_SOCK2;
 import org.jgroups.stack.IpAddress;
+import org.jgroups.util.NameCache;
+import org.quorate.api.cman.Link;
+import org.quorate.cman.link.SecondLink;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +32,8 @@ import org.slf4j.LoggerFactory;
  * Each member holds a TCP connection to the next one, whose end shows a dead process at once. Anybody can open and
  * close such connections, though, and a live member may be slow to answer. So the end of one is only a reason to look,
  * by {@link ProcessCheck}. Whoever is not found dead is left to {@link Heartbeats}.
+ *
+ * <p>With a second link there is a ring on each, and a member is checked on both ({@link TwoLinkCheck}).
  *
  * <p>To neighbours with JGroups' own {@code FD_SOCK2} it is one of them.
  */
@@ -46,6 +54,9 @@ final class SocketRing extends FD_SOCK2 {
 
     private final int port;
     private final Duration token;
+    private final SecondLink second;
+    /** Whether this node listens on the first link; it does not before that has been up once. */
+    private volatile boolean listening;
     /** Members that are being looked at. */
     private final Set<Address> checked = ConcurrentHashMap.newKeySet();
     /** Members that this node was once connected to. */
@@ -56,13 +67,55 @@ final class SocketRing extends FD_SOCK2 {
     private final Executor connector =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("ring-connector").factory());
 
-    SocketRing(GroupSettings settings) {
+    SocketRing(GroupSettings settings, SecondLink second) {
+        this.second = second;
         id = ClassConfigurator.getProtocolId(FD_SOCK2.class);
         port = settings.port();
         token = settings.token();
         offset = PORTS_ABOVE;
         connect_timeout = Math.toIntExact(token.toMillis());
         setBindAddress(settings.source());
+    }
+
+    @Override
+    public void start() throws Exception {
+        timer = getTransport().getTimer();
+        if (!((Datagrams) getTransport()).awaitsFirstLink(this::startLate)) {
+            super.start();
+            listening = true;
+        }
+    }
+
+    private void startLate() {
+        try {
+            super.start();
+            listening = true;
+            connectToNextPingDest(null);
+        } catch (Exception taken) {
+            LOG.warn("cannot listen on TCP port {} of the first link: {}; free it and restart cman", port + PORTS_ABOVE,
+                    taken.getMessage());
+        }
+    }
+
+    @Override
+    protected void handleView(View view) {
+        super.handleView(view);
+        var next = Optional.ofNullable(members.getNext(local_addr)).filter(member -> !member.equals(local_addr));
+        second.watch(next.map(NameCache::get), () -> next.ifPresent(this::closedOnSecondLink));
+    }
+
+    /** Not through {@link #check}, which may be waiting for the first link. */
+    private void closedOnSecondLink(Address member) {
+        try {
+            var at = physical(member);
+            var other = secondAddress(member);
+            if (at != null && other.isPresent() && askBoth(member, at, other.get()).verdict() == ProcessCheck.DEAD
+                    && members.contains(member) && !shutting_down) {
+                super.broadcastSuspectMessage(new ArrayList<>(List.of(member)));
+            }
+        } catch (InterruptedException anotherView) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Members of older versions have any port, and probe a few more above it. */
@@ -75,7 +128,7 @@ final class SocketRing extends FD_SOCK2 {
     @Override
     protected void connectToNextPingDest(Address suspected) {
         connector.execute(() -> {
-            if (!shutting_down) {
+            if (listening && !shutting_down) {
                 super.connectToNextPingDest(suspected);
             }
         });
@@ -167,10 +220,15 @@ final class SocketRing extends FD_SOCK2 {
         if (at == null) {
             return;
         }
-        switch (ask(member, at)) {
+        var other = secondAddress(member);
+        var both = other.map(address -> askBoth(member, at, address));
+        switch (both.isPresent() ? both.get().verdict() : ask(member, at)) {
             case DEAD -> super.broadcastSuspectMessage(new ArrayList<>(List.of(member)));
             case ALIVE -> {
                 unreachable.remove(member);
+                if (both.isPresent() && !both.get().isAliveOnFirst()) {
+                    Thread.sleep(token);
+                }
                 watchAgain(member);
             }
             case UNREACHABLE -> {
@@ -192,12 +250,38 @@ final class SocketRing extends FD_SOCK2 {
         return ProcessCheck.of(at.getIpAddress(), at.getPort(), ports, reached.contains(member), token);
     }
 
+    /** A member's address on the second link, unless it is known not to use one. */
+    private Optional<InetAddress> secondAddress(Address member) {
+        return Optional.ofNullable(NameCache.get(member))
+                .filter(node -> !second.status().state(node, 2).equals(Link.UNUSED))
+                .flatMap(second.addresses()::second);
+    }
+
+    private TwoLinkCheck askBoth(Address member, IpAddress at, InetAddress other) {
+        String node = Objects.toString(NameCache.get(member), "");
+        var ports = Arrays.stream(computeBindPorts(at.getPort())).boxed().toList();
+        var limit = token.dividedBy(4);
+        long began = System.nanoTime();
+        return new TwoLinkCheck(
+                () -> ProcessCheck.of(at.getIpAddress(), at.getPort(), ports, reached.contains(member), limit),
+                () -> ProcessCheck.of(other, port, List.of(port + PORTS_ABOVE), true, limit),
+                link -> second.status().state(node, link).equals(Link.DOWN),
+                () -> stack.<Heartbeats>findProtocol(Heartbeats.class).staysSilent(member, began));
+    }
+
+    /** Whether a member's host answers on the port of ccsd or dlmd, on either link. */
+    private boolean answersByTcp(Address member) {
+        var first = Optional.ofNullable(physical(member)).map(IpAddress::getIpAddress);
+        return Stream.concat(first.stream(), secondAddress(member).stream()).anyMatch(address ->
+                ProcessCheck.answersOnAny(address, OTHER_PORTS, token.dividedBy(OTHER_PORTS.size())));
+    }
+
     /** Without the ring's port alone the cluster works, without any TCP it does not: then the path counts as broken. */
     private boolean hasNoTcp(Address member, InetAddress address) {
         if (!members.contains(member)) {
             return false;
         }
-        if (ProcessCheck.answersOnAny(address, OTHER_PORTS, token.dividedBy(OTHER_PORTS.size()))) {
+        if (answersByTcp(member)) {
             if (unreachable.add(member)) {
                 LOG.warn("{} cannot be reached on TCP port {}, so a crash of its cmand is detected only after the token"
                         + " timeout; check the firewall", address.getHostAddress(),
@@ -220,9 +304,8 @@ final class SocketRing extends FD_SOCK2 {
     /** A node that reaches nobody by TCP is the broken one and accuses nobody. Of two members the older decides. */
     private boolean reachesOthersThan(Address member) {
         var others = members.getMembers().stream().filter(one -> !one.equals(member) && !one.equals(local_addr))
-                .map(this::physical).filter(Objects::nonNull).toList();
-        return others.isEmpty() ? members.isCoord(local_addr) : others.stream().anyMatch(at ->
-                ProcessCheck.answersOnAny(at.getIpAddress(), OTHER_PORTS, token.dividedBy(OTHER_PORTS.size())));
+                .filter(one -> physical(one) != null).toList();
+        return others.isEmpty() ? members.isCoord(local_addr) : others.stream().anyMatch(this::answersByTcp);
     }
 
     private void watchAgain(Address member) {

@@ -7,7 +7,7 @@ import org.quorate.config.xml.Range;
 import org.quorate.config.xml.Section;
 
 /**
- * A node on the second ring: {@code clusternode/altname}.
+ * A node on the second link: {@code clusternode/altname}. Only the name has an effect.
  *
  * @param name  host name or address on the second network
  * @param port  if another than that of {@code altmulticast}

@@ -36,7 +36,7 @@ final class MembershipSections {
                         port | int 2..65535 | 5405 | cluster | UDP port; cman/@port overrides it
                         ttl | int 0..255 | 1 | cluster | multicast time to live, in hops
                         """),
-                ElementRule.of("altmulticast", AT_MOST_ONCE, "cmand", "second ring; ignored", """
+                ElementRule.of("altmulticast", AT_MOST_ONCE, "cmand", "ignored: the second link uses unicast", """
                         addr | multicast address | derived | old never | destination of cluster messages
                         port | int 2..65535 | 5405, with broadcast 5407 | old never | receive port
                         ttl | int 0..255 | that of multicast | old never | multicast time to live, in hops
@@ -81,8 +81,8 @@ final class MembershipSections {
     }
 
     static ElementRule clusternodes() {
-        ElementRule altname = ElementRule.of("altname", AT_MOST_ONCE, "cmand", "address on a second ring; ignored", """
-                name | host name | - | required old never | the node's name or address on that ring
+        ElementRule altname = ElementRule.of("altname", AT_MOST_ONCE, "cmand", "second link; on all nodes or none", """
+                name | host name | - | required now | the node's name or address on the second network
                 port | int 2..65535 | altmulticast/@port | old never | receive port
                 mcast | multicast address | altmulticast/@addr | old never | destination of cluster messages
                 ttl | int 0..255 | altmulticast/@ttl | old never | multicast time to live, in hops

@@ -31,11 +31,12 @@ final class SecondRingRules {
         rules.apart();
     }
 
+    /** No error: {@code ccs --addalt} changes one node at a time, and validates after each. */
     private void complete() {
         long named = config.nodes().stream().filter(node -> node.altName().isPresent()).count();
         if (named > 0 && named < config.nodes().size()) {
             clusternodes.warning("altname-partial", "altname on " + named + " of " + config.nodes().size()
-                    + " nodes: the second ring is incomplete", "give every node one, or none");
+                    + " nodes: no node uses the second link", "give every node one, or none");
         }
         if (named == 0 && !config.nodes().isEmpty()) {
             for (Section ring : cman.children("altmulticast")) {

@@ -78,6 +78,16 @@ public final class StatusWatch implements Closeable {
         }
     }
 
+    /** The nodes with their links, over the connection that {@link #read} has opened; none if there is none. */
+    public synchronized List<CmanReply.Node> links() {
+        try {
+            return cman == null ? List.of() : cman.nodes();
+        } catch (IOException | RefusedException absent) {
+            LOG.debug("cmand: {}", absent.getMessage());
+            return List.of();
+        }
+    }
+
     private ServiceView services() {
         try {
             if (rgmanager == null || !rgmanager.isOpen()) {

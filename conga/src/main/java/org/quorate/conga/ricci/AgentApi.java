@@ -43,7 +43,8 @@ final class AgentApi implements Router.Endpoint {
                 call -> node.status().poll(call.parameter("tag"), call.parameter("patch").equals("true")));
         router.add("GET", V1 + "explain", Access.READ, call -> node.status().explain(call.parameter("service")));
         router.action("GET", "/metrics", Access.READ, call -> call.send(200,
-                "text/plain; version=0.0.4; charset=utf-8", Metrics.of(node.status().read()).getBytes(UTF_8)));
+                "text/plain; version=0.0.4; charset=utf-8",
+                Metrics.of(node.status().read(), node.status().links()).getBytes(UTF_8)));
         router.add("GET", V1 + "inventory", Access.READ, _ -> Inventory.of(node.paths(), node.tasks().packageSets()));
         router.add("GET", V1 + "log", Access.FULL, _ -> node.log());
         router.add("POST", V1 + "tasks", Access.FULL, this::startTask);

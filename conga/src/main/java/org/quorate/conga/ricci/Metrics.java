@@ -1,8 +1,10 @@
 package org.quorate.conga.ricci;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import org.quorate.api.cman.CmanReply;
 import org.quorate.conga.node.NodeStatus;
 
 /** A node's status in the text format of Prometheus. */
@@ -11,7 +13,7 @@ final class Metrics {
 
     private Metrics() {}
 
-    static String of(NodeStatus status) {
+    static String of(NodeStatus status, List<CmanReply.Node> linked) {
         var out = new Metrics();
         out.gauge("member", "Whether this node is a member.", bit(status.member()));
         out.gauge("quorate", "Whether this node's partition is quorate.", bit(status.quorum().quorate()));
@@ -23,6 +25,7 @@ final class Metrics {
                 one -> bit(one.state().equals("member")));
         out.gauges("node_awaiting_fence", "Whether a node has failed and is not fenced yet.", status.nodes(), node,
                 one -> bit(one.state().equals("lost")));
+        out.links(linked);
         Function<NodeStatus.Service, String> service = one -> label("service", one.name());
         out.gauges("service_state", "A service's state and owner, as labels.", status.services(),
                 one -> String.join(",", service.apply(one), label("state", status.stateOf(one)),
@@ -30,6 +33,16 @@ final class Metrics {
         out.gauges("service_restarts", "Restarts by recovery.", status.services(), service,
                 NodeStatus.Service::restarts);
         return out.text.toString();
+    }
+
+    private void links(List<CmanReply.Node> nodes) {
+        var known = nodes.stream().flatMap(node -> node.links().stream().filter(link -> link.isUp() || link.isDown())
+                .map(link -> Map.entry(node.name(), link))).toList();
+        if (!known.isEmpty()) {
+            gauges("link_up", "Whether heartbeats pass both ways on link 1 or 2 to a member.", known,
+                    one -> label("node", one.getKey()) + "," + label("link", Integer.toString(one.getValue().number())),
+                    one -> bit(one.getValue().isUp()));
+        }
     }
 
     private void gauge(String name, String help, int value) {

@@ -37,7 +37,8 @@ public final class CmanStatusText {
         line(text, "Node name: " + status.nodeName());
         line(text, "Node ID: " + status.nodeId());
         line(text, "Multicast addresses: " + each(status.multicast()));
-        line(text, "Node addresses: " + each(status.addresses()));
+        line(text, "Node addresses: " + each(nodes.stream().filter(node -> node.id() == status.nodeId()).findFirst()
+                .map(own -> LinkText.withSecond(status.addresses(), own)).orElse(status.addresses())));
         var disallowed = nodes.stream()
                 .filter(n -> n.state().equals("Disallowed"))
                 .map(CmanReply.Node::name)

@@ -9,6 +9,7 @@ import org.quorate.tools.cli.Printf;
 /** The output of {@code cman_tool nodes}, exact to the byte. */
 public final class NodesText {
     private static final String NO_TIME = " ".repeat(19);
+    private static final String NAME = "Name";
     private static final int MOST_COLUMNS = 10;
 
     private final ClockText times;
@@ -36,20 +37,29 @@ public final class NodesText {
             text.append("NOTE: There are ").append(disallowed).append(" disallowed nodes,\n")
                     .append("      members list may seem inconsistent across the cluster\n");
         }
-        text.append("Node  Sts   Inc   Joined               Name\n");
+        boolean linked = nodes.stream().anyMatch(node -> !node.links().isEmpty());
+        int width = nodes.stream().filter(node -> !node.links().isEmpty()).mapToInt(node -> node.name().length())
+                .reduce(NAME.length(), Math::max);
+        text.append("Node  Sts   Inc   Joined               ").append(padded(NAME, width, linked ? "Links" : ""))
+                .append('\n');
         for (var node : nodes) {
+            String links = letter(node) == 'M' ? LinkText.states(node.links(), ", ") : "";
             text.append(Printf.format("%4d   %c  %5d   %s  %s\n", node.id(), letter(node),
-                    node.incarnation(), joined(node), node.name()));
+                    node.incarnation(), joined(node), padded(node.name(), width, links)));
             if (fencing) {
                 text.append(lastFenced(node));
             }
             if (addresses) {
                 text.append("       Addresses: ");
-                node.addresses().forEach(address -> text.append(address).append(' '));
+                LinkText.withSecond(node.addresses(), node).forEach(address -> text.append(address).append(' '));
                 text.append('\n');
             }
         }
         return text.toString();
+    }
+
+    private static String padded(String name, int width, String next) {
+        return next.isEmpty() ? name : name + " ".repeat(width - name.length() + 2) + next;
     }
 
     private String lastFenced(CmanReply.Node node) {
@@ -81,6 +91,7 @@ public final class NodesText {
             case "name" -> node.name() + " ";
             case "type" -> letter(node) + " ";
             case "addr" -> String.join(",", node.addresses()) + " ";
+            case "links" -> node.links().isEmpty() ? "" : LinkText.states(node.links(), ",") + " ";
             case "votes" -> node.votes() + " ";
             case "exp" -> node.expected() + " ";
             case "state" -> node.state() + " ";

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.api.cman.Link;
 import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -45,9 +46,18 @@ public final class ClustatJson {
     }
 
     private static Map<String, Object> member(ClusterView.Node node) {
-        return object("id", node.id(), "name", node.name(), "online", node.online(), "local", node.local(),
-                "configured", !node.estranged(), "rgmanager", node.manager(), "master", node.master(),
-                "quorumDisk", node.disk(), "maintenance", node.maintenance());
+        var member = new LinkedHashMap<>(object("id", node.id(), "name", node.name(), "online", node.online(),
+                "local", node.local(), "configured", !node.estranged(), "rgmanager", node.manager(),
+                "master", node.master(), "quorumDisk", node.disk(), "maintenance", node.maintenance()));
+        if (!node.links().isEmpty()) {
+            member.put("links", node.links().stream().map(ClustatJson::link).toList());
+        }
+        return member;
+    }
+
+    private static Map<String, Object> link(Link link) {
+        return object("number", link.number(), "name", link.name(), "address", link.address(), "state", link.state(),
+                "since", link.sinceMillis() / 1000, "problem", link.problem());
     }
 
     private Map<String, Object> service(ServiceRecord record) {

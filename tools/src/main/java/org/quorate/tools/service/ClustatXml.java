@@ -3,6 +3,7 @@ package org.quorate.tools.service;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Printf;
+import org.quorate.tools.cman.LinkText;
 
 /** The cluster as XML, version 4.1.1 of clustat's own form. */
 public final class ClustatXml {
@@ -53,9 +54,10 @@ public final class ClustatXml {
 
     private void node(ClusterView.Node node) {
         line("    <node name=\"%s\" state=\"%d\" local=\"%d\" estranged=\"%d\" rgmanager=\"%d\" rgmanager_master=\"%d\""
-                + " qdisk=\"%d\" nodeid=\"0x%08x\"%s/>", escaped(node.name()), number(node.online()),
+                + " qdisk=\"%d\" nodeid=\"0x%08x\"%s%s/>", escaped(node.name()), number(node.online()),
                 number(node.local()), number(node.estranged()), number(node.manager()), number(node.master()),
-                number(node.disk()), node.id(), node.maintenance() ? " maintenance=\"1\"" : "");
+                number(node.disk()), node.id(), node.maintenance() ? " maintenance=\"1\"" : "",
+                node.links().isEmpty() ? "" : " links=\"" + LinkText.states(node.links(), ",") + '"');
     }
 
     private void group(ServiceRecord service) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.Link;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.RgEvent;
 import org.quorate.api.rgmanager.RgProtocol;
@@ -17,7 +18,9 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cman.ClusterWaits;
+import org.quorate.tools.cman.LinkText;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
@@ -52,9 +55,10 @@ public record ClusterView(CmanReply.Status status, List<Node> members, Optional<
      * @param worker    whether another one decides for all
      * @param disk      whether it is the quorum disk
      * @param maintenance whether it gets no services
+     * @param links     the two links to it; empty if the cluster has no second link
      */
     public record Node(int id, String name, boolean online, boolean local, boolean estranged, boolean manager,
-            boolean master, boolean worker, boolean disk, boolean maintenance) {}
+            boolean master, boolean worker, boolean disk, boolean maintenance, List<Link> links) {}
 
     /**
      * What this node and the cluster are, as cmand says; it is all that {@code -Q} and {@code -I} need.
@@ -114,13 +118,13 @@ public record ClusterView(CmanReply.Status status, List<Node> members, Optional<
             boolean manager = managers.nodes().contains(node.id());
             members.add(new Node(node.id(), node.name(), node.state().equals(MEMBER), node.id() == status.nodeId(),
                     false, manager, manager && node.id() == master, manager && master != 0 && node.id() != master,
-                    node.id() == 0, managers.maintained().contains(node.id())));
+                    node.id() == 0, managers.maintained().contains(node.id()), node.links()));
         }
         for (var member : status.present().members()) {
             int id = member.id().number();
             if (nodes.stream().noneMatch(n -> n.id() == id)) {
                 members.add(new Node(id, member.name().name(), true, id == status.nodeId(), true,
-                        managers.nodes().contains(id), false, false, false, false));
+                        managers.nodes().contains(id), false, false, false, false, List.of()));
             }
         }
         return members;
@@ -148,6 +152,12 @@ public record ClusterView(CmanReply.Status status, List<Node> members, Optional<
     /** The reasons why services cannot start, each with its remedy. */
     public List<String> waits() {
         return ClusterWaits.of(status, !ready);
+    }
+
+    /** The links that are down, each with its remedy. */
+    public List<String> lostLinks(ClockText times) {
+        return members.stream()
+                .flatMap(node -> LinkText.warnings(node.name(), node.local(), node.links(), times).stream()).toList();
     }
 
     /** The node with this name. */

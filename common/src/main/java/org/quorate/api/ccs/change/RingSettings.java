@@ -19,16 +19,13 @@ public final class RingSettings {
         compare(names, "transport", cman.transport(), otherCman.transport());
         compare(names, "port", cman.multicast().port(), otherCman.multicast().port());
         compare(names, "multicast", cman.multicast().address(), otherCman.multicast().address());
-        compare(names, "altmulticast", cman.altMulticast(), otherCman.altMulticast());
         compare(names, "keyfile", List.of(cman.keyfile(), one.totem().keyfile()),
                 List.of(otherCman.keyfile(), other.totem().keyfile()));
         compare(names, "secauth", one.totem().secauth(), other.totem().secauth());
         compare(names, "token", one.totem().token(), other.totem().token());
         for (var node : one.nodes()) {
-            other.node(node.name()).ifPresent(same -> {
-                compare(names, "altname of " + node.name(), node.altName(), same.altName());
-                compare(names, "interface of " + node.name(), node.multicast(), same.multicast());
-            });
+            other.node(node.name()).ifPresent(same ->
+                    compare(names, "interface of " + node.name(), node.multicast(), same.multicast()));
         }
         return List.copyOf(names);
     }

@@ -1,0 +1,29 @@
+package org.quorate.conga.ricci;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.Link;
+import org.quorate.conga.node.NodeStatus;
+
+class MetricsTest {
+    private static final NodeStatus STATUS = NodeStatus.stopped(List.of());
+
+    private static CmanReply.Node node(String name, String first, String second) {
+        return new CmanReply.Node(1, name, "Member", 1, 1, 1, 0, List.of(), 0, "", false,
+                List.of(new Link(1, name, "", first, 0, ""), new Link(2, name + "-b", "", second, 0, "")));
+    }
+
+    @Test
+    void hasAGaugeForEachLinkWhoseStateIsKnown() {
+        String text = Metrics.of(STATUS, List.of(node("n2", Link.DOWN, Link.UP), node("n3", Link.UP, Link.UNUSED),
+                node("n4", Link.UNKNOWN, Link.UNKNOWN)));
+
+        assertThat(text.lines().filter(line -> line.startsWith("quorate_link_up"))).containsExactly(
+                "quorate_link_up{node=\"n2\",link=\"1\"} 0", "quorate_link_up{node=\"n2\",link=\"2\"} 1",
+                "quorate_link_up{node=\"n3\",link=\"1\"} 1");
+        assertThat(Metrics.of(STATUS, List.of(node("n2", "", "").withLinks(List.of())))).doesNotContain("link");
+    }
+}
