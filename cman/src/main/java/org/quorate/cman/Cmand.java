@@ -99,6 +99,7 @@ public final class Cmand {
         var lookUps = AddressRefresher.begin(hosts, config);
         follower.begin(ConfigurationLink.follow(context.paths(), config, (newer, replaced) -> {
             Logs.use(newer.logging().of("cmand"));
+            group.useToken(newer.totem().token());
             altNames.follow(newer);
             lookUps.follow(newer);
             // By name first: the newer file may give this node's id to another one.

@@ -53,7 +53,7 @@ public final class Dlmd {
         // At once: who hears nothing of new epochs must not grant anything any more.
         return open(context.paths(), config.name(), tuning(config), Transport.available(),
                 ThisNode.sockets(context.paths(), config), DlmProtocol.PORT,
-                Optional.of(new SecondLinkSource(context.paths(), config)),
+                Optional.of(new ConfigurationFollower(context.paths(), config)),
                 why -> context.halt(ExitStatus.FAILED, "lost the connection to cmand: " + why));
     }
 
@@ -71,7 +71,7 @@ public final class Dlmd {
         }
     }
 
-    /** Opens a dlmd that reads no cluster.conf, and so has no second link. */
+    /** Opens a dlmd that reads no cluster.conf, and so has no second link and follows no update. */
     static Closeable open(Paths paths, String cluster, Tuning tuning, Transport transport, PeerSockets sockets,
             int port, Consumer<String> orphan) throws StartFailure {
         return open(paths, cluster, tuning, transport, sockets, port, Optional.empty(), orphan);
@@ -84,14 +84,14 @@ public final class Dlmd {
      * @param orphan called with the reason when cmand is gone
      */
     private static Closeable open(Paths paths, String cluster, Tuning tuning, Transport transport, PeerSockets sockets,
-            int port, Optional<SecondLinkSource> second, Consumer<String> orphan) throws StartFailure {
+            int port, Optional<ConfigurationFollower> follower, Consumer<String> orphan) throws StartFailure {
         var loop = new AtomicReference<DlmdLoop>();
         var ending = new AtomicBoolean();
         CmanClient cman;
         try {
             cman = CmanClient.connect(paths, "dlmd", event -> {
                 if (event instanceof CmanEvent.ConfigurationActive) {
-                    second.ifPresent(SecondLinkSource::changed);
+                    follower.ifPresent(ConfigurationFollower::changed);
                 }
                 loop.get().told(event);
             }, why -> {
@@ -112,11 +112,11 @@ public final class Dlmd {
             var local = new InetSocketAddress(InetAddress.ofLiteral(status.addresses().getFirst()), port);
             var peers = new Peers(reactor, sockets, local, self, loop.get()::handle, loop.get()::handle);
             loop.get().start(cman, peers);
-            second.ifPresent(source -> source.begin(peers));
+            follower.ifPresent(one -> one.begin(peers, loop.get()::post));
             cman.subscribe(true);
             // An update between reading cluster.conf and subscribing was told to nobody here.
             int version = cman.status().configVersion();
-            second.ifPresent(source -> source.activeIs(version));
+            follower.ifPresent(one -> one.activeIs(version));
             cman.joinGroup(EpochMembers.GROUP, false);
             var server = reactor.listen(paths.socket("dlmd"), () -> loop.get().programs().newConnection(self));
             return () -> {
@@ -124,7 +124,7 @@ public final class Dlmd {
                 server.close();
                 loop.get().disconnectPrograms();
                 leave(loop.get(), cman);
-                second.ifPresent(SecondLinkSource::close);
+                follower.ifPresent(ConfigurationFollower::close);
                 peers.close();
                 loop.get().close();
                 cman.close();

@@ -103,7 +103,8 @@ final class DlmdLoop implements Closeable {
         }
     }
 
-    private void post(LockEvent event) {
+    /** Queues an event for the core. Any thread may call this. */
+    void post(LockEvent event) {
         reactor.execute(() -> handle(event));
     }
 

@@ -22,7 +22,7 @@ import org.quorate.config.network.Transport;
  * @param hosts       all nodes, for unicast
  * @param port        UDP port of all nodes
  * @param ttl         hops
- * @param token       silence after which a node is lost
+ * @param token       silence after which a node is lost, until an update changes it
  * @param key         to seal messages with; none where the configuration wants them open
  */
 public record GroupSettings(

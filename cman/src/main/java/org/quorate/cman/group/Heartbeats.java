@@ -19,11 +19,15 @@ import org.jgroups.protocols.FailureDetection;
 import org.jgroups.util.MessageBatch;
 import org.jgroups.util.NameCache;
 import org.quorate.cman.link.LinkStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds members that are silent for the token timeout, within a twentieth of it. Beats are as large as what every path
  * must let through, so that one which lets only small datagrams pass counts as silent. To neighbours with JGroups' own
- * {@code FD_ALL3} it is one of them. With a second link, the padding of a beat belongs to {@link LinkStatus}.
+ * {@code FD_ALL3} it is one of them.
+ *
+ * <p>The padding of a beat has its sender's token timeout in milliseconds, then what {@link LinkStatus} says.
  */
 final class Heartbeats extends FailureDetection {
     /** Losing a few is no failure. */
@@ -40,8 +44,14 @@ final class Heartbeats extends FailureDetection {
     /** Lets the transport recognise a sealed heartbeat. No other out-of-band message has this flag. */
     static final Message.Flag MARK = Message.Flag.NO_TOTAL_ORDER;
 
+    private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
+
     private final Map<Address, Silence> silences = new ConcurrentHashMap<>();
-    private final long lookMillis;
+    private final TokenTimeouts<Address> tokens;
+    private final int beats;
+    /** The silence after which a member has failed. */
+    private volatile long limitMillis;
+    private volatile long lookMillis;
     private final LinkStatus links;
     private volatile List<Address> view = List.of();
     /** Is told of each member that falls silent, long before that counts as failure. */
@@ -50,9 +60,53 @@ final class Heartbeats extends FailureDetection {
     Heartbeats(Duration token, int nodes, LinkStatus links) {
         this.links = links;
         id = ClassConfigurator.getProtocolId(FD_ALL3.class);
-        timeout = token.toMillis();
-        interval = Math.max(1, timeout / (nodes > MANY_NODES ? BEATS_PER_TOKEN / 2 : BEATS_PER_TOKEN));
-        lookMillis = Math.max(1, timeout / LOOKS_PER_TOKEN);
+        tokens = new TokenTimeouts<>(token.toMillis());
+        beats = nodes > MANY_NODES ? BEATS_PER_TOKEN / 2 : BEATS_PER_TOKEN;
+        limitMillis = token.toMillis();
+        retune();
+    }
+
+    /** This node's cluster.conf has this token timeout now. */
+    void useToken(Duration token) {
+        if (token.toMillis() != tokens.own()) {
+            tokens.use(token.toMillis());
+            retune();
+        }
+    }
+
+    /** The token timeout in force. */
+    Duration token() {
+        return Duration.ofMillis(limitMillis);
+    }
+
+    private void retune() {
+        lock.lock();
+        try {
+            long longest = tokens.longest();
+            if (longest != limitMillis) {
+                LOG.info("the token timeout is now {} ms", longest);
+                limitMillis = longest;
+            }
+            timeout = longest;
+            long shortest = tokens.shortest();
+            long pace = Math.max(1, shortest / beats);
+            lookMillis = Math.max(1, shortest / LOOKS_PER_TOKEN);
+            boolean restart = pace != interval && isHeartbeatSenderRunning();
+            interval = pace;
+            if (restart) {
+                stopHeartbeatSender();
+                stopTimeoutChecker();
+                startHeartbeatSender();
+                startTimeoutChecker();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The longest time between two beats of any member. */
+    private long slowestBeatNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(limitMillis) / beats;
     }
 
     void whenQuiet(Consumer<Address> then) {
@@ -67,7 +121,7 @@ final class Heartbeats extends FailureDetection {
 
     /** Waits until a member should have been heard twice since a {@link System#nanoTime}; whether it has not been. */
     boolean staysSilent(Address member, long sinceNanos) throws InterruptedException {
-        long beat = TimeUnit.MILLISECONDS.toNanos(interval);
+        long beat = slowestBeatNanos();
         TimeUnit.NANOSECONDS.sleep(sinceNanos + 3 * beat - System.nanoTime());
         var silence = silences.get(member);
         return silence != null && silence.lasts(2 * beat);
@@ -77,6 +131,8 @@ final class Heartbeats extends FailureDetection {
     protected void handleViewChange(View next) {
         view = next.getMembers();
         links.follow(others());
+        tokens.follow(view.stream().filter(member -> !member.equals(local_addr)).toList());
+        retune();
         super.handleViewChange(next);
     }
 
@@ -97,7 +153,7 @@ final class Heartbeats extends FailureDetection {
 
     @Override
     protected String getTimeoutCheckerInfo() {
-        return "silence of " + timeout + " ms";
+        return "silence of " + limitMillis + " ms";
     }
 
     @Override
@@ -115,15 +171,15 @@ final class Heartbeats extends FailureDetection {
     protected <T> boolean needsToBeSuspected(Address member, T value) {
         var silence = (Silence) value;
         silence.look(System.nanoTime(), TimeUnit.MILLISECONDS.toNanos(2 * lookMillis));
-        if (silence.begins((long) (TimeUnit.MILLISECONDS.toNanos(interval) * QUIET_BEATS))) {
+        if (silence.begins((long) (slowestBeatNanos() * QUIET_BEATS))) {
             whenQuiet.accept(member);
         }
-        return silence.lasts(TimeUnit.MILLISECONDS.toNanos(timeout));
+        return silence.lasts(TimeUnit.MILLISECONDS.toNanos(limitMillis));
     }
 
     @Override
     protected void suspect(List<Address> suspects) {
-        if (!waitsForMore(silences.values(), TimeUnit.MILLISECONDS.toNanos(timeout))) {
+        if (!waitsForMore(silences.values(), TimeUnit.MILLISECONDS.toNanos(limitMillis))) {
             super.suspect(suspects);
         }
     }
@@ -157,16 +213,26 @@ final class Heartbeats extends FailureDetection {
 
     private void hear(Address sender, Message message, boolean beat) {
         boolean large = message.getLength() >= BEAT_BYTES;
-        String node = beat && large ? NameCache.get(sender) : null;
-        if (node != null) {
-            links.read(node, ByteBuffer.wrap(message.getArray(), message.getOffset(), message.getLength()));
-        }
         var silence = silences.get(sender);
         if (silence == null || silence.counts(large, beat)) {
             update(sender, beat, false);
             if (has_suspected_mbrs) {
                 unsuspect(sender);
             }
+        }
+        // After its silence is broken, which may be longer than the timeout that it announces.
+        if (beat && large) {
+            read(sender, ByteBuffer.wrap(message.getArray(), message.getOffset(), message.getLength()));
+        }
+    }
+
+    private void read(Address sender, ByteBuffer padding) {
+        if (tokens.heard(sender, padding.getLong())) {
+            retune();
+        }
+        String node = NameCache.get(sender);
+        if (node != null) {
+            links.read(node, padding);
         }
     }
 
@@ -186,7 +252,7 @@ final class Heartbeats extends FailureDetection {
         var padding = new byte[BEAT_BYTES];
         // A member's name may become known only after the view.
         links.follow(others());
-        links.beat(padding);
+        links.beat(ByteBuffer.wrap(padding).putLong(tokens.own()));
         down_prot.down(new BytesMessage(null, padding)
                 .setFlag(Message.Flag.OOB, MARK)
                 .setFlag(Message.TransientFlag.DONT_LOOPBACK)

@@ -1,6 +1,7 @@
 package org.quorate.cman.group;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -125,6 +126,7 @@ public final class JGroupsGroup implements GroupTransport {
         settings.key().map(key -> new Seal(key, datagrams::origin)).ifPresent(stack::add);
         long resend = Math.clamp(settings.nodes() * RESEND_MILLIS_A_NODE, RESEND_MILLIS,
                 Math.max(RESEND_MILLIS, settings.token().toMillis() / 10));
+        var heartbeats = new Heartbeats(settings.token(), settings.nodes(), second.status());
         stack.addAll(List.of(
                 new StallGuard(System::nanoTime),
                 settings.transport() == Transport.UDPU
@@ -132,8 +134,8 @@ public final class JGroupsGroup implements GroupTransport {
                         : new PING(),
                 new MERGE3().setMinInterval(LEAST_MERGE_MILLIS)
                         .setMaxInterval(Math.max(MOST_MERGE_MILLIS, settings.nodes() * MERGE_MILLIS_A_NODE)),
-                new SocketRing(settings, second),
-                new Heartbeats(settings.token(), settings.nodes(), second.status()),
+                new SocketRing(settings, second, heartbeats),
+                heartbeats,
                 // What one member has missed is sent again to that member, not to all.
                 new NAKACK2().useMcastXmit(false).setXmitInterval(resend).logDiscardMessages(false),
                 new UNICAST3().setXmitInterval(resend),
@@ -197,6 +199,11 @@ public final class JGroupsGroup implements GroupTransport {
                     + settings.group().getHostAddress() + " port " + settings.port() + ": " + failed.getMessage(),
                     failed);
         }
+    }
+
+    /** Follows the token timeout of a newer cluster.conf. A shorter one is in force once all members have it. */
+    public void useToken(Duration token) {
+        channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class).useToken(token);
     }
 
     private MembershipEvent.ViewInstalled installed(View view) {

@@ -53,7 +53,7 @@ final class SocketRing extends FD_SOCK2 {
     private static final ScopedValue<Address> SENDER = ScopedValue.newInstance();
 
     private final int port;
-    private final Duration token;
+    private final Heartbeats heartbeats;
     private final SecondLink second;
     /** Whether this node listens on the first link; it does not before that has been up once. */
     private volatile boolean listening;
@@ -67,13 +67,12 @@ final class SocketRing extends FD_SOCK2 {
     private final Executor connector =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("ring-connector").factory());
 
-    SocketRing(GroupSettings settings, SecondLink second) {
+    SocketRing(GroupSettings settings, SecondLink second, Heartbeats heartbeats) {
         this.second = second;
         id = ClassConfigurator.getProtocolId(FD_SOCK2.class);
         port = settings.port();
-        token = settings.token();
+        this.heartbeats = heartbeats;
         offset = PORTS_ABOVE;
-        connect_timeout = Math.toIntExact(token.toMillis());
         setBindAddress(settings.source());
     }
 
@@ -129,6 +128,7 @@ final class SocketRing extends FD_SOCK2 {
     protected void connectToNextPingDest(Address suspected) {
         connector.execute(() -> {
             if (listening && !shutting_down) {
+                connect_timeout = Math.toIntExact(token().toMillis());
                 super.connectToNextPingDest(suspected);
             }
         });
@@ -227,7 +227,7 @@ final class SocketRing extends FD_SOCK2 {
             case ALIVE -> {
                 unreachable.remove(member);
                 if (both.isPresent() && !both.get().isAliveOnFirst()) {
-                    Thread.sleep(token);
+                    Thread.sleep(token());
                 }
                 watchAgain(member);
             }
@@ -235,10 +235,14 @@ final class SocketRing extends FD_SOCK2 {
                 if (hasNoTcp(member, at.getIpAddress())) {
                     super.broadcastSuspectMessage(new ArrayList<>(List.of(member)));
                 }
-                Thread.sleep(token);
+                Thread.sleep(token());
                 watchAgain(member);
             }
         }
+    }
+
+    private Duration token() {
+        return heartbeats.token();
     }
 
     private IpAddress physical(Address member) {
@@ -247,7 +251,7 @@ final class SocketRing extends FD_SOCK2 {
 
     private ProcessCheck ask(Address member, IpAddress at) {
         var ports = Arrays.stream(computeBindPorts(at.getPort())).boxed().toList();
-        return ProcessCheck.of(at.getIpAddress(), at.getPort(), ports, reached.contains(member), token);
+        return ProcessCheck.of(at.getIpAddress(), at.getPort(), ports, reached.contains(member), token());
     }
 
     /** A member's address on the second link, unless it is known not to use one. */
@@ -260,20 +264,20 @@ final class SocketRing extends FD_SOCK2 {
     private TwoLinkCheck askBoth(Address member, IpAddress at, InetAddress other) {
         String node = Objects.toString(NameCache.get(member), "");
         var ports = Arrays.stream(computeBindPorts(at.getPort())).boxed().toList();
-        var limit = token.dividedBy(4);
+        var limit = token().dividedBy(4);
         long began = System.nanoTime();
         return new TwoLinkCheck(
                 () -> ProcessCheck.of(at.getIpAddress(), at.getPort(), ports, reached.contains(member), limit),
                 () -> ProcessCheck.of(other, port, List.of(port + PORTS_ABOVE), true, limit),
                 link -> second.status().state(node, link).equals(Link.DOWN),
-                () -> stack.<Heartbeats>findProtocol(Heartbeats.class).staysSilent(member, began));
+                () -> heartbeats.staysSilent(member, began));
     }
 
     /** Whether a member's host answers on the port of ccsd or dlmd, on either link. */
     private boolean answersByTcp(Address member) {
         var first = Optional.ofNullable(physical(member)).map(IpAddress::getIpAddress);
         return Stream.concat(first.stream(), secondAddress(member).stream()).anyMatch(address ->
-                ProcessCheck.answersOnAny(address, OTHER_PORTS, token.dividedBy(OTHER_PORTS.size())));
+                ProcessCheck.answersOnAny(address, OTHER_PORTS, token().dividedBy(OTHER_PORTS.size())));
     }
 
     /** Without the ring's port alone the cluster works, without any TCP it does not: then the path counts as broken. */

@@ -55,11 +55,11 @@ public final class LinkStatus {
         health.read(node, padding);
     }
 
-    /** This node is about to send a heartbeat with this padding, which stays zero without a second link. */
-    public void beat(byte[] padding) {
+    /** This node is about to send a heartbeat with the rest of this padding, which stays zero without a second link. */
+    public void beat(ByteBuffer padding) {
         if (!addresses.get().isEmpty()) {
             health.tick(System.currentTimeMillis()).forEach(this::log);
-            health.write(ByteBuffer.wrap(padding));
+            health.write(padding);
         }
     }
 

@@ -52,7 +52,7 @@ final class MembershipSections {
 
     static ElementRule totem() {
         return ElementRule.of("totem", AT_MOST_ONCE, "cmand", "failure detection and encryption", """
-                token | ms 1.. | 10000 | cluster | token timeout: a member that is silent this long has failed
+                token | ms 1.. | 10000 | now | token timeout: a member that is silent this long has failed
                 join | ms 0.. | 60 | old never | wait for join messages
                 consensus | ms 0.. | token + 2000; two nodes: token / 5 | old never | time to agree on a view
                 fail_recv_const | int 1.. | 2500 | old never | rotations without a message before a new view

@@ -115,6 +115,7 @@ public final class LockDaemon {
             case Told _ -> { /* of an epoch that is over */ }
             case LookDue(var number) -> rollCall.look(number, now);
             case LinkChanged(var peer, var state) -> rollCall.linkChanged(peer, state);
+            case LockEvent.RoundChanged(var round) -> rollCall.useRound(round);
         }
         settleDown(now);
         return outbox.drain();

@@ -1,6 +1,5 @@
 package org.quorate.dlm.core;
 
-import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -15,7 +14,6 @@ import org.quorate.time.Moment;
  * on a loaded node, loading classes and a first TLS handshake take far longer than a ping.
  */
 final class PeerConnections {
-    private final Duration extraTime;
     /** The dlmds of the current epoch. */
     private EpochMembers roster = EpochMembers.NONE;
     /** The end of the extra time of each dlmd in {@code roster} with which no exchange has been completed yet. */
@@ -23,16 +21,13 @@ final class PeerConnections {
     /** The last state that the shell has reported; kept only for dlmds of {@code roster}. */
     private final SortedMap<NodeId, LinkState> links = new TreeMap<>();
 
-    PeerConnections(Duration extraTime) {
-        this.extraTime = extraTime;
-    }
-
-    void install(EpochMembers next, Moment now) {
+    /** The dlmds that are new in this epoch have extra time until the given moment. */
+    void install(EpochMembers next, Moment extraTimeEnd) {
         unmet.keySet().retainAll(next.members().keySet());
         links.keySet().retainAll(next.members().keySet());
         next.members().forEach((node, joining) -> {
             if (!joining.equals(roster.members().get(node))) {
-                unmet.put(node, now.plus(extraTime));
+                unmet.put(node, extraTimeEnd);
             }
         });
         roster = next;

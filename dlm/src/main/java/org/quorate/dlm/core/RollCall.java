@@ -34,8 +34,9 @@ final class RollCall {
     private final LocalLocks localLocks;
     private final Pings pings;
     private final PeerConnections connections;
-    private final Duration length;
 
+    /** The length of a round; it follows the token timeout. */
+    private Duration length;
     /** Whether timer number {@link #looks} is pending and still wanted. */
     private boolean looking;
     /** The number of the latest LookDue timer; only grows, and earlier timers are ignored. */
@@ -66,12 +67,18 @@ final class RollCall {
         this.localLocks = localLocks;
         this.length = length;
         pings = new Pings(outbox, recovery);
-        connections = new PeerConnections(length.multipliedBy(FIRST_EXCHANGE_ROUNDS));
+        connections = new PeerConnections();
+    }
+
+    /** Later rounds have this length. So has the present one, if that makes it longer. */
+    void useRound(Duration next) {
+        looking &= next.compareTo(length) <= 0;
+        length = next;
     }
 
     /** A new epoch: what was said is void. */
     void install(Moment now) {
-        connections.install(recovery.roster(), now);
+        connections.install(recovery.roster(), now.plus(length.multipliedBy(FIRST_EXCHANGE_ROUNDS)));
         looking = false;
         phase = recovery.phase();
         awaited = recovery.awaited();

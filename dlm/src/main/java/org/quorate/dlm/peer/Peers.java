@@ -53,6 +53,7 @@ public final class Peers implements Closeable {
     private Epoch epoch = Epoch.NONE;
     private LinkAddresses addresses = LinkAddresses.NONE;
     private boolean ticking;
+    private volatile Duration tickInterval = SHORTEST_TICK;
 
     /**
      * Starts listening.
@@ -76,8 +77,13 @@ public final class Peers implements Closeable {
         secondListener = new LinkListener(opener);
     }
 
+    /** Sets the token timeout, a part of which a connection may be silent before the other link is taken. */
+    public void useToken(Duration token) {
+        tickInterval = Collections.max(List.of(token.dividedBy(RouteProbe.TICKS), SHORTEST_TICK));
+    }
+
     /** Adds, changes or removes the second link. Not for the reactor's thread. */
-    public void use(LinkAddresses next, Duration token) {
+    public void use(LinkAddresses next) {
         // Before listening, so that the first connection finds its address known.
         reactor.execute(() -> {
             var before = addresses;
@@ -85,7 +91,7 @@ public final class Peers implements Closeable {
             links.values().stream().filter(link -> !ends(before, link.node()).equals(ends(next, link.node())))
                     .forEach(link -> link.useSecond(!ends(next, link.node()).isEmpty()));
             if (!ticking) {
-                tick(Collections.max(List.of(token.dividedBy(RouteProbe.TICKS), SHORTEST_TICK)));
+                tick();
             }
         });
         secondListener.listenOn(next.second(self.node()));
@@ -97,11 +103,11 @@ public final class Peers implements Closeable {
                 .orElse(List.of());
     }
 
-    private void tick(Duration interval) {
+    private void tick() {
         ticking = !addresses.isEmpty();
         if (ticking) {
             List.copyOf(links.values()).forEach(PeerLink::tick);
-            reactor.schedule(interval, () -> tick(interval));
+            reactor.schedule(tickInterval, this::tick);
         }
     }
 

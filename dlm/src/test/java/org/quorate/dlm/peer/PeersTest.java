@@ -183,7 +183,8 @@ class PeersTest {
                 var sender = peers(PeerSockets.open(), new InetSocketAddress("127.0.0.31", lineAt), node(ONE),
                         _ -> { })) {
             for (var peers : List.of(receiver, sender)) {
-                peers.use(links, Duration.ofSeconds(1));
+                peers.useToken(Duration.ofSeconds(1));
+                peers.use(links);
                 reactor.executeAndWait(() -> peers.enter(both));
             }
             for (int i = 0; i < 3000; i++) {

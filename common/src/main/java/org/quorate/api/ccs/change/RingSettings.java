@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.QuorumDiskConfig;
 
 /** The settings by which nodes find and hear each other: all members must have the same, so all must be stopped. */
 public final class RingSettings {
@@ -22,7 +23,11 @@ public final class RingSettings {
         compare(names, "keyfile", List.of(cman.keyfile(), one.totem().keyfile()),
                 List.of(otherCman.keyfile(), other.totem().keyfile()));
         compare(names, "secauth", one.totem().secauth(), other.totem().secauth());
-        compare(names, "token", one.totem().token(), other.totem().token());
+        if (!one.totem().token().equals(other.totem().token())) {
+            // The token timeout itself follows an update, but a running qdiskd keeps what it has derived from it.
+            QuorumDiskConfig.of(one).ifPresent(disk -> QuorumDiskConfig.of(other).ifPresent(same ->
+                    compare(names, "tko of the quorum disk", disk.timing().tko(), same.timing().tko())));
+        }
         for (var node : one.nodes()) {
             other.node(node.name()).ifPresent(same ->
                     compare(names, "interface of " + node.name(), node.multicast(), same.multicast()));

@@ -160,9 +160,22 @@ class ClusterChangeTest {
                 .map(id -> "<clusternode name='n" + id + "' nodeid='" + id + "'/>").reduce("", String::concat)
                 + "</clusternodes></cluster>").getBytes(StandardCharsets.UTF_8)).config().orElseThrow();
         assertThat(RingSettings.differences(now, now)).isEmpty();
-        assertThat(RingSettings.differences(now, next)).containsExactly("port", "multicast", "token");
+        assertThat(RingSettings.differences(now, next)).containsExactly("port", "multicast");
         assertThat(new ClusterChange(epoch(List.of(), 1, 2, 3), now, next).notices()).singleElement().asString()
                 .startsWith("These settings take effect only after all nodes have been stopped at the same time: port,"
-                        + " multicast, token.");
+                        + " multicast.");
+    }
+
+    @Test
+    void aTokenNeedsAFullStopOnlyIfTheQuorumDiskDerivesItsTimingFromIt() {
+        assertThat(RingSettings.differences(withDisk(20000, ""), withDisk(30000, "")))
+                .containsExactly("tko of the quorum disk");
+        assertThat(RingSettings.differences(withDisk(20000, "tko='5'"), withDisk(30000, "tko='5'"))).isEmpty();
+    }
+
+    private static ClusterConfig withDisk(int token, String timing) {
+        return ClusterConfig.read(("<cluster name='a' config_version='1'><totem token='" + token + "'/><quorumd "
+                + "label='q' " + timing + "/><clusternodes><clusternode name='n1' nodeid='1'/></clusternodes>"
+                + "</cluster>").getBytes(StandardCharsets.UTF_8)).config().orElseThrow();
     }
 }

@@ -1,5 +1,6 @@
 package org.quorate.dlm.core.state;
 
+import java.time.Duration;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmRequest;
@@ -53,6 +54,9 @@ public sealed interface LockEvent {
 
     /** An attempt to connect to another dlmd has come this far. */
     record LinkChanged(NodeId peer, LinkState state) implements LockEvent {}
+
+    /** An update has changed the token timeout, and with it the length of a round of the roll call. */
+    record RoundChanged(Duration round) implements LockEvent {}
 
     /** It is time to look who keeps this node waiting; the number is that of the looking. */
     record LookDue(long number) implements LockEvent {}

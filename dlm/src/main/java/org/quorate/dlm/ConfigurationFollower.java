@@ -2,31 +2,40 @@ package org.quorate.dlm;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.host.LinkResolver;
 import org.quorate.daemon.ConfigInForce;
+import org.quorate.dlm.core.Tuning;
+import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.peer.Peers;
 import org.quorate.system.Paths;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives {@link Peers} the second link of the active cluster.conf, at the start and after each update. */
-final class SecondLinkSource implements Closeable {
-    private static final Logger LOG = LoggerFactory.getLogger(SecondLinkSource.class);
+/** Applies what an update can change in dlmd: the second link and the token timeout. */
+final class ConfigurationFollower implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigurationFollower.class);
 
     private final ConfigInForce source;
     private final ClusterConfig first;
     private volatile Optional<LinkResolver> resolver = Optional.empty();
+    private volatile Consumer<Duration> useToken = _ -> { };
 
-    SecondLinkSource(Paths paths, ClusterConfig first) {
+    ConfigurationFollower(Paths paths, ClusterConfig first) {
         source = new ConfigInForce(paths, "dlmd", LOG::info);
         this.first = first;
     }
 
-    /** The token timeout stays that of the start, as for all else in dlmd. */
-    void begin(Peers peers) {
-        var begun = new LinkResolver(addresses -> peers.use(addresses, first.totem().token()));
+    void begin(Peers peers, Consumer<LockEvent> core) {
+        useToken = token -> {
+            peers.useToken(token);
+            core.accept(new LockEvent.RoundChanged(Tuning.of(token).round()));
+        };
+        peers.useToken(first.totem().token());
+        var begun = new LinkResolver(peers::use);
         begun.begin(first);
         resolver = Optional.of(begun);
     }
@@ -47,9 +56,10 @@ final class SecondLinkSource implements Closeable {
     private synchronized void read() {
         try {
             var config = source.read();
+            useToken.accept(config.totem().token());
             resolver.ifPresent(begun -> begun.follow(config));
         } catch (IOException useless) {
-            LOG.warn("cannot read the new cluster.conf, so the second link stays as it is: {}", useless.getMessage());
+            LOG.warn("cannot read the new cluster.conf, so dlmd keeps its settings: {}", useless.getMessage());
         }
     }
 
