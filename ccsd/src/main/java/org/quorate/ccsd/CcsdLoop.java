@@ -107,7 +107,8 @@ final class CcsdLoop implements Closeable {
         look();
         this.loop = new CoreLoop<>("ccsd", this::decide, this::carryOut, Clock.MONOTONIC);
         this.cman = new CmanLink(paths, loop::tell);
-        this.programs = new LocalRequests(this, name, store, history, peers, new RingInUse(paths));
+        this.programs = new LocalRequests(this, name, store, history, peers, new RingInUse(paths),
+                new LinkRemoval(paths));
     }
 
     CcsdLoop start() {

@@ -40,9 +40,11 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
     private final VersionHistory history;
     private final PeerClient peers;
     private final RingInUse ring;
+    private final LinkRemoval links;
 
     LocalRequests(CcsdLoop loop, String node, ConfigStore store, VersionHistory history, PeerClient peers,
-            RingInUse ring) {
+            RingInUse ring, LinkRemoval links) {
+        this.links = links;
         this.ring = ring;
         this.loop = loop;
         this.node = node;
@@ -143,8 +145,12 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
         try {
             var next = Document.proposed(update.document(), "cluster.conf");
             var epoch = loop.view().epoch();
-            var dangers = update.force() || !epoch.quorate() ? List.<String>of()
-                    : new ClusterChange(epoch, loop.active().document().config(), next.config()).dangers();
+            var now = loop.active().document().config();
+            var dangers = new ArrayList<String>();
+            if (!update.force() && epoch.quorate()) {
+                dangers.addAll(new ClusterChange(epoch, now, next.config()).dangers());
+                dangers.addAll(links.dangers(now, next.config()));
+            }
             if (dangers.isEmpty()) {
                 loop.ask(session, id, given(session, next, update.login(), update.how()), false);
             } else {

@@ -2,10 +2,15 @@ package org.quorate.daemon;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.host.LinkAddresses;
+import org.quorate.config.host.LocalHost;
 import org.quorate.config.host.LocalNode;
 import org.quorate.system.StateLine;
 import org.quorate.time.Clock;
+import org.quorate.wire.server.LinkListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +35,7 @@ public final class NodeWait {
         var stored = new StateLine(context.paths().stateFolder().resolve("nodename"));
         String last = stored.read();
         boolean known = config.node(last).isPresent() && wish.nodeName().orElse(last).equals(last);
-        var node = known ? retry(context, config, wish) : ThisNode.find(config, wish);
+        var node = known ? retry(context, config, wish, last) : ThisNode.find(config, wish);
         try {
             stored.write(node.node().name());
         } catch (IOException failed) {
@@ -40,13 +45,20 @@ public final class NodeWait {
         return node;
     }
 
-    private static ThisNode retry(Context context, ClusterConfig config, LocalNode.Wish wish) throws StartFailure {
+    private static ThisNode retry(Context context, ClusterConfig config, LocalNode.Wish wish, String name)
+            throws StartFailure {
         var end = Clock.MONOTONIC.now().plus(LIMIT);
         String reported = "";
         while (true) {
             try {
                 return ThisNode.find(config, wish);
             } catch (StartFailure missing) {
+                var bySecond = onSecondLink(config, name);
+                if (bySecond.isPresent()) {
+                    LOG.info("this node is {}: this host has the address of its altname, but not yet {}", name,
+                            bySecond.get().address().getHostAddress());
+                    return bySecond.get();
+                }
                 if (!missing.getMessage().equals(reported)) {
                     reported = missing.getMessage();
                     context.reportWait("waiting for the network: " + reported);
@@ -55,6 +67,22 @@ public final class NodeWait {
                     throw missing;
                 }
             }
+        }
+    }
+
+    /** The node with its missing first address, if this host has its second. Daemons bind the first when it comes. */
+    private static Optional<ThisNode> onSecondLink(ClusterConfig config, String name) {
+        if (!LinkAddresses.areConfigured(config.nodes())) {
+            return Optional.empty();
+        }
+        var node = config.node(name).orElseThrow();
+        try {
+            var own = LinkAddresses.NONE.resolve(List.of(node), LocalHost.ofSystem()).node(node.name()).orElseThrow();
+            return own.second().filter(LinkListener::canBind).flatMap(_ -> own.first())
+                    .filter(first -> !first.isLoopbackAddress() && !first.isAnyLocalAddress())
+                    .map(first -> new ThisNode(node, first));
+        } catch (IOException unknown) {
+            return Optional.empty();
         }
     }
 }
