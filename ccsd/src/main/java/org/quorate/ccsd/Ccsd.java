@@ -46,7 +46,7 @@ public final class Ccsd {
         if (!origin.onDisk()) {
             write(local, store);
         }
-        var sockets = ThisNode.sockets(context.paths(), local.config());
+        var sockets = ThisNode.sockets(context, local.config());
         var self = new Hello(Hello.PROTOCOL, local.config().name(), node.node().name(), "ccsd");
         var peers = new PeerClient(sockets, self, InetAddress::getByName);
         var network = new PeerNetwork(node.node().name(), peers);

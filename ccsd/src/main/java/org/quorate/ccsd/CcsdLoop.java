@@ -33,6 +33,9 @@ import org.quorate.ccsd.file.ConfigStore;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.file.InForceFiles;
 import org.quorate.ccsd.file.VersionHistory;
+import org.quorate.ccsd.key.KeyChange;
+import org.quorate.ccsd.key.KeyWatch;
+import org.quorate.ccsd.key.NodeKeys;
 import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.ccsd.peer.PeerClient.Held;
 import org.quorate.daemon.CoreLoop;
@@ -66,6 +69,9 @@ final class CcsdLoop implements Closeable {
     private final Map<Long, Asker> askers = new ConcurrentHashMap<>();
     private final MissingOnNodes lacking;
     private final FindingsLog findings;
+    private final NodeKeys keys;
+    private final KeyChange keyChange;
+    private final KeyWatch keyWatch;
     private final Set<Session<CcsReply, CcsEvent>> subscribers = ConcurrentHashMap.newKeySet();
     private final ExecutorService scribe =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("history").factory());
@@ -109,6 +115,9 @@ final class CcsdLoop implements Closeable {
         this.cman = new CmanLink(paths, loop::tell);
         this.programs = new LocalRequests(this, name, store, history, peers, new RingInUse(paths),
                 new LinkRemoval(paths));
+        this.keys = new NodeKeys(paths);
+        this.keyChange = new KeyChange(name, keys, peers, () -> view.epoch(), () -> active.document().config());
+        this.keyWatch = new KeyWatch(paths, keys, peers, programs::others);
     }
 
     CcsdLoop start() {
@@ -116,6 +125,7 @@ final class CcsdLoop implements Closeable {
         files.watch();
         loop.start();
         cman.start();
+        keyWatch.start();
         findings.log(active.document());
         return this;
     }
@@ -132,6 +142,18 @@ final class CcsdLoop implements Closeable {
     /** What this node lacks for a configuration. */
     MissingOnNodes lacking() {
         return lacking;
+    }
+
+    NodeKeys keys() {
+        return keys;
+    }
+
+    KeyChange keyChange() {
+        return keyChange;
+    }
+
+    KeyWatch keyWatch() {
+        return keyWatch;
     }
 
     /** What programs of this node ask. */
@@ -382,6 +404,7 @@ final class CcsdLoop implements Closeable {
 
     @Override
     public void close() throws IOException {
+        keyWatch.close();
         cman.close();
         loop.close();
         findings.close();

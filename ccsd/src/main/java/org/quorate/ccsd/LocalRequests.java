@@ -75,11 +75,25 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
             case CcsRequest.NodesQuery() -> session.reply(id, nodes());
             case CcsRequest.HistoryQuery() -> history(session, id);
             case CcsRequest.VersionQuery(var which) -> version(session, id, which);
+            case CcsRequest.ChangeKey() -> changeKey(session, id);
+        }
+    }
+
+    private void changeKey(Session<CcsReply, CcsEvent> session, long id) {
+        if (!session.caller().root()) {
+            session.refuse(id, new Refused("EPERM", "only root may change the cluster key"));
+            return;
+        }
+        try {
+            session.reply(id, loop.keyChange().run());
+        } catch (RefusedException stopped) {
+            session.refuse(id, stopped.refused());
         }
     }
 
     /** Answers once this node has what it must follow, or those that must follow it have been told. */
     private void join(Session<CcsReply, CcsEvent> session, long id) {
+        loop.keyWatch().beforeJoin();
         var now = loop.active().document();
         var basis = loop.view().basis();
         var round = StartupChoice.Round.ask(now, basis, others(), peers, history);
@@ -194,7 +208,7 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
                 .filter(state -> state.node().equals(one.name())).findFirst().orElseThrow()).toList());
     }
 
-    private List<NodeConfig> others() {
+    List<NodeConfig> others() {
         return loop.active().document().config().nodes().stream().filter(one -> !one.name().equals(node)).toList();
     }
 
@@ -216,7 +230,7 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
         return new NodeState(node, "", view.epoch().quorate(), onDisk, unusable, copy(active.document().candidate()),
                 view.agreed().map(LocalRequests::copy).orElse(Copy.NONE),
                 view.interrupted().map(LocalRequests::copy).orElse(Copy.NONE), view.trouble(), setAside,
-                active.change());
+                active.change(), loop.keys().state());
     }
 
     private static Copy copy(Candidate candidate) {

@@ -10,6 +10,7 @@ import org.quorate.ccsd.core.CcsdEvent;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.file.Document.UnusableException;
 import org.quorate.wire.Refused;
+import org.quorate.wire.RefusedException;
 import org.quorate.wire.server.FrameServer.Handler;
 import org.quorate.wire.server.Session;
 
@@ -36,7 +37,28 @@ final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEve
             case CcsPeerRequest.Stage stage -> stage(session, id, stage);
             case CcsPeerRequest.StateQuery() -> session.reply(id, new CcsPeerReply.State(programs.state()));
             case CcsPeerRequest.Offer offer -> offer(session, id, offer);
+            case CcsPeerRequest.ChangeKey change -> changeKey(session, id, change);
         }
+    }
+
+    private void changeKey(Session<CcsPeerReply, CcsEvent> session, long id, CcsPeerRequest.ChangeKey change) {
+        if (refusedAsUnknown(session, id)) {
+            return;
+        }
+        try {
+            session.reply(id, new CcsPeerReply.Keys(loop.keyChange().take(change)));
+        } catch (RefusedException refused) {
+            session.refuse(id, refused.refused());
+        }
+    }
+
+    private boolean refusedAsUnknown(Session<CcsPeerReply, CcsEvent> session, long id) {
+        var speaker = session.client().node();
+        boolean unknown = loop.active().document().config().node(speaker).isEmpty();
+        if (unknown) {
+            session.refuse(id, new Refused("EPERM", speaker + " is not a node in the active configuration"));
+        }
+        return unknown;
     }
 
     private void stage(Session<CcsPeerReply, CcsEvent> session, long id, CcsPeerRequest.Stage stage) {
@@ -58,11 +80,10 @@ final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEve
     }
 
     private void offer(Session<CcsPeerReply, CcsEvent> session, long id, CcsPeerRequest.Offer offer) {
-        var speaker = session.client().node();
-        if (loop.active().document().config().node(speaker).isEmpty()) {
-            session.refuse(id, new Refused("EPERM", speaker + " is not a node in the active configuration"));
+        if (refusedAsUnknown(session, id)) {
             return;
         }
+        var speaker = session.client().node();
         try {
             var document = Document.of(offer.document(), speaker + ":cluster.conf");
             var change = document.change(System.currentTimeMillis(), speaker, "", "taken over from " + speaker);

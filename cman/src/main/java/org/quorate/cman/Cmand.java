@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import javax.crypto.SecretKey;
-import javax.crypto.spec.SecretKeySpec;
 import org.quorate.api.cman.CmanProtocol;
 import org.quorate.cman.config.ConfigurationLink;
 import org.quorate.cman.config.JoinOverrides;
@@ -21,6 +20,7 @@ import org.quorate.cman.disk.VotingFile;
 import org.quorate.cman.group.GroupSettings;
 import org.quorate.cman.group.Hosts;
 import org.quorate.cman.group.JGroupsGroup;
+import org.quorate.cman.group.SealKey;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.host.LinkResolver;
 import org.quorate.config.host.LocalHost;
@@ -46,7 +46,6 @@ import org.slf4j.LoggerFactory;
 /** The membership daemon, cmand: what {@code cman_tool join} starts. Source: cman(5), cman_tool(8). */
 public final class Cmand {
     private static final Logger LOG = LoggerFactory.getLogger(Cmand.class);
-    private static final int KEY_BYTES = 32;
 
     private Cmand() {}
 
@@ -87,7 +86,7 @@ public final class Cmand {
         var hosts = new Hosts(network.source(), port, LocalHost.ofSystem().resolver());
         var group = JGroupsGroup.prepare(new GroupSettings(config.name(), node.node().name(), network.device(),
                 network.source(), node.address(), address, transport(config), config.nodes().size(), hosts, port,
-                config.cman().multicast().ttl(), config.totem().token(), key(context.paths(), config)), second);
+                config.cman().multicast().ttl(), config.totem().token(), key(context, config)), second);
         var self = new LocalIdentity(group.self(), node.id(), node.name(), memory.incarnation(), config.name(),
                 config.cman().clusterId().value(), List.of(node.address().getHostAddress()),
                 List.of(address.getHostAddress()), System.currentTimeMillis(), memory.remembered(), votes.read(),
@@ -170,9 +169,9 @@ public final class Cmand {
         return Transport.UDP;
     }
 
-    private static Optional<SecretKey> key(Paths paths, ClusterConfig config) throws StartFailure {
+    private static Optional<SecretKey> key(Context context, ClusterConfig config) throws StartFailure {
         return config.totem().secauth()
-                ? Optional.of(new SecretKeySpec(ThisNode.key(paths).derive("cman", KEY_BYTES), "AES"))
+                ? Optional.of(SealKey.following(ThisNode.keyring(context)))
                 : Optional.empty();
     }
 

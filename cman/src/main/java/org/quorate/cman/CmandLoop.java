@@ -56,6 +56,7 @@ final class CmandLoop implements Closeable {
     private final Map<Long, Session<CmanReply, CmanEvent>> clients = new ConcurrentHashMap<>();
     private final Set<Long> subscribers = ConcurrentHashMap.newKeySet();
     private final SilenceReports quiet = new SilenceReports();
+    private final OtherKeyWait otherKey = new OtherKeyWait();
     /** What keeps this node from joining at all, in words; empty when nothing does. */
     private volatile String obstacle = "";
 
@@ -116,6 +117,11 @@ final class CmandLoop implements Closeable {
         if (event instanceof MembershipEvent.ClientAsked(var client, _, CmanRequest.Subscribe _, _)
                 && clients.containsKey(client)) {
             subscribers.add(client);
+        }
+        if (event instanceof MembershipEvent.ClientAsked(var client, _, CmanRequest.SendConfirmed claim, _)
+                && otherKey.holds(claim.epoch(), core.epoch(), group.keyMismatches(), now)) {
+            return clients.containsKey(client)
+                    ? List.of(new MembershipEffect.WakeAt(now.plus(OtherKeyWait.RETRY), event)) : List.of();
         }
         return core.on(event, now);
     }
@@ -215,7 +221,7 @@ final class CmandLoop implements Closeable {
         var mismatches = group.keyMismatches();
         if (!mismatches.isEmpty()) {
             waitsFor += (waitsFor.isEmpty() ? "" : "; ") + "the same cluster key as " + String.join(", ", mismatches)
-                    + " (copy one /etc/cluster/authkey to all nodes, and restart ccsd and cman where it changed)";
+                    + " (copy /etc/cluster/authkey from a member of the running cluster to the node that is not one)";
         }
         return status.waitingFor(waitsFor);
     }

@@ -147,11 +147,11 @@ public final class Daemon {
         try {
             return starter.start(context);
         } catch (StartFailure failure) {
-            pidFile.release();
+            release(context, pidFile);
             throw failure;
         } catch (RuntimeException | Error wrong) {
             LOG.error("starting", wrong);
-            pidFile.release();
+            release(context, pidFile);
             throw new StartFailure(ExitStatus.FAILED, "cannot start (see the log for details): " + wrong);
         }
     }
@@ -169,10 +169,20 @@ public final class Daemon {
             LOG.error("ending: {}", wrong.getMessage(), wrong);
             status = ExitStatus.FAILED.number();
         }
-        pidFile.release();
+        release(context, pidFile);
         LOG.info("{} ended", context.name());
         // Not the 143 of a killed process: it ended as it was told to.
         exit(status);
+    }
+
+    /** The key socket serves until the process ends, so only its file is removed. */
+    private static void release(Context context, PidFile pidFile) {
+        try {
+            Files.deleteIfExists(KeySocket.path(context.paths(), context.name()));
+        } catch (IOException failed) {
+            LOG.warn("cannot remove {}", failed.getMessage());
+        }
+        pidFile.release();
     }
 
     /** Says why the start takes long, in the log and to whoever started the daemon. */

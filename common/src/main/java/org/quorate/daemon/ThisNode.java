@@ -13,6 +13,8 @@ import org.quorate.config.host.LocalNode;
 import org.quorate.system.Paths;
 import org.quorate.wire.peer.ClusterKey;
 import org.quorate.wire.peer.ClusterKeyException;
+import org.quorate.wire.peer.KeyFiles;
+import org.quorate.wire.peer.Keyring;
 import org.quorate.wire.peer.PeerSockets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,25 +66,40 @@ public record ThisNode(NodeConfig node, InetAddress address) {
      *
      * @throws StartFailure when there is no usable key and the configuration does not say that none is wanted
      */
-    public static PeerSockets sockets(Paths paths, ClusterConfig config) throws StartFailure {
+    public static PeerSockets sockets(Context context, ClusterConfig config) throws StartFailure {
         if (!config.totem().secauth()) {
             LOG.warn("<totem secauth=\"off\"/>: anyone who can reach this node's ports can read and change the"
                     + " cluster's state");
             return PeerSockets.open();
         }
-        return PeerSockets.keyed(key(paths));
+        return PeerSockets.keyed(keyring(context));
     }
 
     /**
-     * The cluster key.
+     * The cluster keys, which follow changes for as long as the daemon runs. A daemon asks for them once.
+     *
+     * @throws StartFailure when there is no usable key
+     */
+    public static Keyring keyring(Context context) throws StartFailure {
+        var keys = key(context.paths());
+        try {
+            KeySocket.open(context.paths(), context.name(), keys);
+        } catch (IOException failed) {
+            throw new StartFailure(ExitStatus.FAILED, failed.getMessage());
+        }
+        return keys;
+    }
+
+    /**
+     * The cluster keys as they are on the disk now.
      *
      * @throws StartFailure when there is no usable one
      */
-    public static ClusterKey key(Paths paths) throws StartFailure {
+    public static Keyring key(Paths paths) throws StartFailure {
         try {
-            var key = ClusterKey.read(paths.authKey());
+            var held = new KeyFiles(paths.authKey()).read();
             ClusterKey.exposure(paths.authKey()).ifPresent(loose -> LOG.warn("{}", loose));
-            return key;
+            return new Keyring(held);
         } catch (ClusterKeyException unusable) {
             throw new StartFailure(ExitStatus.NO_KEY, unusable.getMessage());
         }

@@ -52,7 +52,7 @@ public final class Dlmd {
         UnusedSettings.line(config.root(), "dlmd").ifPresent(LOG::info);
         // At once: who hears nothing of new epochs must not grant anything any more.
         return open(context.paths(), config.name(), tuning(config), Transport.available(),
-                ThisNode.sockets(context.paths(), config), DlmProtocol.PORT,
+                ThisNode.sockets(context, config), DlmProtocol.PORT,
                 Optional.of(new ConfigurationFollower(context.paths(), config)),
                 why -> context.halt(ExitStatus.FAILED, "lost the connection to cmand: " + why));
     }

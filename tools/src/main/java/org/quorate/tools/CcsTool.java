@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
 import org.quorate.system.Version;
+import org.quorate.tools.ccs.Rekey;
 import org.quorate.tools.ccs.Updates;
 import org.quorate.tools.ccs.VersionCommands;
 import org.quorate.tools.ccs.edit.Edits;
@@ -37,6 +38,7 @@ public final class CcsTool {
               history [-d]         list this node's configurations with time and author; -d adds diffs
               diff <a> [<b>]       compare configurations: a version number, active, disk or a file
               genkey [file]        create the cluster key; default /etc/cluster/authkey
+              rekey                replace the cluster key on all members while services run
               query [-n] <xpath>...  print values of the active configuration, or of the file without ccsd
 
             Commands that list or edit a file, preserving its layout (-h shows their options):
@@ -95,6 +97,7 @@ public final class CcsTool {
             case "history" -> records.history(arguments);
             case "diff" -> records.diff(arguments);
             case "genkey" -> generateKey(arguments.isEmpty() ? paths.authKey() : Path.of(arguments.getFirst()));
+            case "rekey" -> new Rekey(paths, out, err).run(arguments);
             case "query" -> Queries.run(paths, arguments, out, err);
             default -> edit(command, arguments);
         };
@@ -118,7 +121,8 @@ public final class CcsTool {
             out.println(file + " created; copy it to the same path on every other node");
             return 0;
         } catch (FileAlreadyExistsException there) {
-            return fail(faultOf(file).orElse(file + " exists; to replace the key on all nodes, remove it first"));
+            return fail(faultOf(file).orElse(file
+                    + " exists; to replace the key on all nodes, run 'ccs_tool rekey'"));
         } catch (IOException failed) {
             return fail("Unable to write " + file + ": " + Errno.inWords(failed));
         }

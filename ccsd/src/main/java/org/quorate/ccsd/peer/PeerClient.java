@@ -129,6 +129,16 @@ public final class PeerClient {
     }
 
     /**
+     * Sends one request.
+     *
+     * @throws RefusedException when the node refuses it
+     * @throws IOException      when it does not answer
+     */
+    public CcsPeerReply call(String node, CcsPeerRequest request) throws IOException, RefusedException {
+        return call(node, CONNECT_LIMIT, request);
+    }
+
+    /**
      * Says what this node has to one whose own has to give way.
      *
      * @throws IOException when it does not answer

@@ -138,6 +138,15 @@ public final class CcsClient implements Closeable {
         return (CcsReply.Document) client.call(new CcsRequest.VersionQuery(which), ANSWER_LIMIT);
     }
 
+    /**
+     * Replaces the cluster key on all members, or finishes an interrupted change.
+     *
+     * @throws RefusedException when the change cannot begin or go on; the members still hear each other
+     */
+    public CcsReply.KeyChanged changeKey() throws IOException, RefusedException {
+        return (CcsReply.KeyChanged) client.call(new CcsRequest.ChangeKey(), UPDATE_LIMIT);
+    }
+
     private <T extends CcsReply> T ask(CcsRequest request, Class<T> reply, Duration limit) throws IOException {
         try {
             return reply.cast(client.call(request, limit));

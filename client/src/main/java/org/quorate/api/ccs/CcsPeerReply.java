@@ -48,4 +48,7 @@ public sealed interface CcsPeerReply {
 
     /** What its node has. */
     record State(NodeState state) implements CcsPeerReply {}
+
+    /** The cluster keys that all daemons of its node use. */
+    record Keys(KeyState state) implements CcsPeerReply {}
 }

@@ -48,4 +48,22 @@ public sealed interface CcsPeerRequest {
             this(document, 0, false);
         }
     }
+
+    /**
+     * Asks to take a step of a change of the cluster key; answered with {@link CcsPeerReply.Keys} once it is on the
+     * disk and in use, or refused.
+     *
+     * @param key the new key, if the step is to accept it; else empty
+     */
+    record ChangeKey(KeyStep step, byte[] key) implements CcsPeerRequest {
+        public ChangeKey {
+            step = Objects.requireNonNullElse(step, KeyStep.CHECK);
+            key = key == null ? new byte[0] : key;
+        }
+
+        /** A step that needs no key. */
+        public ChangeKey(KeyStep step) {
+            this(step, new byte[0]);
+        }
+    }
 }

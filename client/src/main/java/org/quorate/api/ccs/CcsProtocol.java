@@ -23,14 +23,16 @@ public final class CcsProtocol {
                     .with(7, CcsRequest.NodesQuery.class)
                     .with(8, CcsRequest.HistoryQuery.class)
                     .with(9, CcsRequest.VersionQuery.class)
-                    .with(10, CcsRequest.JoinQuery.class),
+                    .with(10, CcsRequest.JoinQuery.class)
+                    .with(11, CcsRequest.ChangeKey.class),
             new Messages<CcsReply>()
                     .with(1, CcsReply.Document.class)
                     .with(2, CcsReply.Updated.class)
                     .with(3, CcsReply.Status.class)
                     .with(4, CcsReply.Rehearsed.class)
                     .with(5, CcsReply.Nodes.class)
-                    .with(6, CcsReply.History.class),
+                    .with(6, CcsReply.History.class)
+                    .with(7, CcsReply.KeyChanged.class),
             new Messages<CcsEvent>().with(1, CcsEvent.Changed.class));
 
     /** What two ccsd may say to each other. */
@@ -39,11 +41,13 @@ public final class CcsProtocol {
                     .with(1, CcsPeerRequest.Fetch.class)
                     .with(2, CcsPeerRequest.Stage.class)
                     .with(3, CcsPeerRequest.StateQuery.class)
-                    .with(4, CcsPeerRequest.Offer.class),
+                    .with(4, CcsPeerRequest.Offer.class)
+                    .with(5, CcsPeerRequest.ChangeKey.class),
             new Messages<CcsPeerReply>()
                     .with(1, CcsPeerReply.Held.class)
                     .with(2, CcsPeerReply.Staged.class)
-                    .with(3, CcsPeerReply.State.class),
+                    .with(3, CcsPeerReply.State.class)
+                    .with(4, CcsPeerReply.Keys.class),
             new Messages<>());
 
     private CcsProtocol() {}

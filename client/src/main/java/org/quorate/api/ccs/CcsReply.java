@@ -102,4 +102,19 @@ public sealed interface CcsReply {
             changes = changes == null ? List.of() : List.copyOf(changes);
         }
     }
+
+    /**
+     * All members use a new cluster key, and no other.
+     *
+     * @param key     its id
+     * @param resumed whether the change had been begun by an earlier request
+     * @param members the names of the nodes that have it
+     * @param absent  the names of the other configured nodes
+     */
+    record KeyChanged(String key, boolean resumed, List<String> members, List<String> absent) implements CcsReply {
+        public KeyChanged {
+            members = members == null ? List.of() : List.copyOf(members);
+            absent = absent == null ? List.of() : List.copyOf(absent);
+        }
+    }
 }

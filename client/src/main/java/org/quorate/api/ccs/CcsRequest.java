@@ -73,4 +73,10 @@ public sealed interface CcsRequest {
      * @param which a version of the history, {@code active} or {@code disk}
      */
     record VersionQuery(String which) implements CcsRequest {}
+
+    /**
+     * Replaces the cluster key on all members, or finishes an interrupted change; answered with
+     * {@link CcsReply.KeyChanged}, or refused.
+     */
+    record ChangeKey() implements CcsRequest {}
 }

@@ -17,10 +17,19 @@ import java.util.Objects;
  * @param trouble     why what is in force cannot be written to its disk; empty when it is there
  * @param setAside    files that had to give way to the cluster's and were kept
  * @param change      how what is in force came there
+ * @param keys        the cluster keys on its disk
  */
 public record NodeState(String node, String silence, boolean quorate, Copy onDisk, String unusable, Copy active,
-        Copy agreed, Copy interrupted, String trouble, List<String> setAside, Change change) {
+        Copy agreed, Copy interrupted, String trouble, List<String> setAside, Change change, KeyState keys) {
+    /** The state of a node that does not tell its keys. */
+    public NodeState(String node, String silence, boolean quorate, Copy onDisk, String unusable, Copy active,
+            Copy agreed, Copy interrupted, String trouble, List<String> setAside, Change change) {
+        this(node, silence, quorate, onDisk, unusable, active, agreed, interrupted, trouble, setAside, change,
+                KeyState.NONE);
+    }
+
     public NodeState {
+        keys = Objects.requireNonNullElse(keys, KeyState.NONE);
         node = Objects.requireNonNullElse(node, "");
         silence = Objects.requireNonNullElse(silence, "");
         unusable = Objects.requireNonNullElse(unusable, "");

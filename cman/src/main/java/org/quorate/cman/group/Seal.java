@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -21,10 +22,13 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
+import org.jgroups.Event;
 import org.jgroups.Message;
 import org.jgroups.MessageFactory;
+import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.stack.Protocol;
+import org.jgroups.util.ByteArray;
 import org.jgroups.util.ByteArrayDataInputStream;
 import org.jgroups.util.FastArray;
 import org.jgroups.util.MessageBatch;
@@ -38,7 +42,8 @@ import org.slf4j.LoggerFactory;
  * key ends here, and so does what claims another sender than its maker, or is heard a second time. JGroups' own
  * SYM_ENCRYPT encrypts without authenticating, and not discovery.
  *
- * <p>Behind the message its number is sealed; members of older versions give none, and pass over it.
+ * <p>Behind the message its number is sealed; members of older versions give none, and pass over it. While the
+ * cluster key is being changed, each message is sent under both keys with one number, so it is delivered once.
  */
 public final class Seal extends Protocol {
     private static final Logger LOG = LoggerFactory.getLogger(Seal.class);
@@ -48,7 +53,7 @@ public final class Seal extends Protocol {
     private static final int TAG_BITS = 128;
     private static final int MOST_STRANGERS = 64;
 
-    private final SecretKey key;
+    private final SealKey key;
     private final Function<Address, Optional<InetAddress>> origin;
     private final SecureRandom random = new SecureRandom();
     /** Creating a cipher and expanding its key costs more than opening a heartbeat. */
@@ -69,13 +74,26 @@ public final class Seal extends Protocol {
      * @param origin tells the IP address of a sender, for the log
      */
     Seal(SecretKey key, Function<Address, Optional<InetAddress>> origin) {
-        this.key = key;
+        this.key = SealKey.of(key);
         this.origin = origin;
     }
 
     @Override
     public Object down(Message message) {
-        return down_prot.down(seal(message));
+        seal(message).forEach(down_prot::down);
+        return null;
+    }
+
+    @Override
+    public Object down(Event event) {
+        if (event.getType() == Event.VIEW_CHANGE) {
+            viewInstalled(event.<View>getArg().getMembers());
+        }
+        return super.down(event);
+    }
+
+    void viewInstalled(List<Address> members) {
+        key.viewInstalled(members.stream().filter(member -> !member.equals(local_addr)).toList());
     }
 
     @Override
@@ -99,63 +117,99 @@ public final class Seal extends Protocol {
         return mismatches.recent();
     }
 
-    Message seal(Message message) {
+    /** One message for each held key. */
+    List<Message> seal(Message message) {
         try {
             if (message.src() == null) {
                 message.src(local_addr);
             }
-            var nonce = new byte[NONCE_BYTES];
-            random.nextBytes(nonce);
             var plain = Util.messageToBuffer(message);
-            var cipher = cipher(Cipher.ENCRYPT_MODE, nonce);
-            var sealed = Arrays.copyOf(nonce, NONCE_BYTES + cipher.getOutputSize(plain.getLength() + Long.BYTES));
-            int done = cipher.update(plain.getArray(), plain.getOffset(), plain.getLength(), sealed, NONCE_BYTES);
             var number = ByteBuffer.allocate(Long.BYTES).putLong(lastNumber.incrementAndGet()).array();
-            cipher.doFinal(number, 0, Long.BYTES, sealed, NONCE_BYTES + done);
-            idle.add(cipher);
-            // The transport goes by these flags: out of band, not to be looped back, and so on.
-            return new BytesMessage(message.dest(), sealed)
-                    .setSrc(message.src())
-                    .setFlag(message.getFlags(false), false)
-                    .setFlag(message.getFlags(true), true);
+            var sealed = new ArrayList<Message>(2);
+            for (var one : key.keys().all()) {
+                // The transport goes by these flags: out of band, not to be looped back, and so on.
+                sealed.add(new BytesMessage(message.dest(), encrypt(one, plain, number))
+                        .setSrc(message.src())
+                        .setFlag(message.getFlags(false), false)
+                        .setFlag(message.getFlags(true), true));
+            }
+            return sealed;
         } catch (Exception impossible) {
             throw new IllegalStateException("cannot encrypt a message", impossible);
         }
     }
 
+    private byte[] encrypt(SecretKey with, ByteArray plain, byte[] number) throws GeneralSecurityException {
+        var nonce = new byte[NONCE_BYTES];
+        random.nextBytes(nonce);
+        var cipher = cipher(Cipher.ENCRYPT_MODE, with, nonce);
+        var sealed = Arrays.copyOf(nonce, NONCE_BYTES + cipher.getOutputSize(plain.getLength() + Long.BYTES));
+        int done = cipher.update(plain.getArray(), plain.getOffset(), plain.getLength(), sealed, NONCE_BYTES);
+        cipher.doFinal(number, 0, Long.BYTES, sealed, NONCE_BYTES + done);
+        idle.add(cipher);
+        return sealed;
+    }
+
     Optional<Message> open(Message message) {
         try {
-            var sealed = message.getArray();
-            int from = message.getOffset();
-            int length = message.getLength();
-            if (sealed == null || length <= NONCE_BYTES) {
+            if (message.getArray() == null || message.getLength() <= NONCE_BYTES) {
                 throw new GeneralSecurityException(
                         "they are not encrypted; compare secauth in cluster.conf on both nodes");
             }
-            var cipher = cipher(Cipher.DECRYPT_MODE, Arrays.copyOfRange(sealed, from, from + NONCE_BYTES));
-            var plain = cipher.doFinal(sealed, from + NONCE_BYTES, length - NONCE_BYTES);
-            idle.add(cipher);
-            return Optional.ofNullable(read(plain, message));
-        } catch (AEADBadTagException otherKey) {
-            origin.apply(message.src()).map(InetAddress::getHostAddress).ifPresent(mismatches::heard);
-            tellOfStranger(message.src(), "it has a different cluster key; compare /etc/cluster/authkey on both nodes");
+            var keys = key.keys();
+            for (var one : keys.all()) {
+                var plain = decrypt(one, message);
+                if (plain.isPresent()) {
+                    var in = new ByteArrayDataInputStream(plain.get());
+                    var opened = read(in, message);
+                    return key.admits(keys, one, opened.src()) && isNew(opened, in) ? Optional.of(opened)
+                            : Optional.empty();
+                }
+            }
+            otherKey(message.src());
         } catch (Exception foreign) {
             tellOfStranger(message.src(), Objects.requireNonNullElse(foreign.getMessage(), "they are malformed"));
         }
         return Optional.empty();
     }
 
-    /** What was sealed; null for what was heard before, as networks may deliver a datagram twice. */
-    private Message read(byte[] plain, Message outer) throws IOException, ClassNotFoundException,
+    /** Empty if it was sealed with another key. */
+    private Optional<byte[]> decrypt(SecretKey with, Message message) throws GeneralSecurityException {
+        var sealed = message.getArray();
+        int from = message.getOffset();
+        var cipher = cipher(Cipher.DECRYPT_MODE, with, Arrays.copyOfRange(sealed, from, from + NONCE_BYTES));
+        try {
+            return Optional.of(cipher.doFinal(sealed, from + NONCE_BYTES, message.getLength() - NONCE_BYTES));
+        } catch (AEADBadTagException otherKey) {
+            return Optional.empty();
+        } finally {
+            idle.add(cipher);
+        }
+    }
+
+    /** A member that is a step ahead or behind in a change also sends with a key that this node lacks. */
+    private void otherKey(Address sender) {
+        if (!key.isMember(sender) && !Objects.equals(sender, local_addr)) {
+            origin.apply(sender).map(InetAddress::getHostAddress).ifPresent(mismatches::heard);
+            tellOfStranger(sender, "it has a different cluster key; copy /etc/cluster/authkey from a member of the"
+                    + " running cluster to the node that is not one");
+        }
+    }
+
+    private static Message read(ByteArrayDataInputStream in, Message outer) throws IOException, ClassNotFoundException,
             GeneralSecurityException {
-        var in = new ByteArrayDataInputStream(plain);
         var opened = MessageFactory.create(in.readShort());
         opened.readFrom(in);
         if (!Objects.equals(opened.src(), outer.src()) || !Objects.equals(opened.dest(), outer.dest())) {
             throw new GeneralSecurityException("their sender or receiver was changed in transit");
         }
-        boolean numbered = plain.length - in.position() >= Long.BYTES;
-        return replays.isNew(opened.src(), numbered ? in.readLong() : 0) ? opened : null;
+        return opened;
+    }
+
+    /** Networks may deliver a datagram twice. */
+    private boolean isNew(Message opened, ByteArrayDataInputStream rest) throws IOException {
+        boolean numbered = rest.limit() - rest.position() >= Long.BYTES;
+        return replays.isNew(opened.src(), numbered ? rest.readLong() : 0);
     }
 
     private void tellOfStranger(Address sender, String why) {
@@ -168,10 +222,10 @@ public final class Seal extends Protocol {
         LOG.warn("dropping packets from {}: {}", from, why);
     }
 
-    private Cipher cipher(int mode, byte[] nonce) throws GeneralSecurityException {
+    private Cipher cipher(int mode, SecretKey with, byte[] nonce) throws GeneralSecurityException {
         var used = idle.poll();
         var cipher = used != null ? used : Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
+        cipher.init(mode, with, new GCMParameterSpec(TAG_BITS, nonce));
         return cipher;
     }
 }

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 import javax.crypto.KDF;
@@ -22,6 +24,7 @@ public final class ClusterKey {
 
     private static final int LEAST_BYTES = 16;
     private static final int MOST_BYTES = 4096;
+    private static final int ID_BYTES = 6;
 
     /** A group of administrators may read it. */
     private static final Set<PosixFilePermission> DANGEROUS = PosixFilePermissions.fromString("----w-rw-");
@@ -30,6 +33,19 @@ public final class ClusterKey {
 
     private ClusterKey(byte[] secret) {
         this.secret = secret;
+    }
+
+    /**
+     * The key of these bytes.
+     *
+     * @throws IllegalArgumentException if they are too few or too many
+     */
+    public static ClusterKey of(byte[] secret) {
+        if (secret.length < LEAST_BYTES || secret.length > MOST_BYTES) {
+            throw new IllegalArgumentException("a cluster key has " + LEAST_BYTES + " to " + MOST_BYTES
+                    + " bytes, this file has " + (secret.length > MOST_BYTES ? "more" : secret.length));
+        }
+        return new ClusterKey(secret.clone());
     }
 
     /** A new key from the system's source of randomness. */
@@ -53,12 +69,9 @@ public final class ClusterKey {
             throw unusable(file, "not a regular file");
         }
         try (var in = Files.newInputStream(file)) {
-            var secret = in.readNBytes(MOST_BYTES + 1);
-            if (secret.length < LEAST_BYTES || secret.length > MOST_BYTES) {
-                throw unusable(file, "a cluster key has " + LEAST_BYTES + " to " + MOST_BYTES + " bytes, this file has "
-                        + (secret.length > MOST_BYTES ? "more" : secret.length));
-            }
-            return new ClusterKey(secret);
+            return of(in.readNBytes(MOST_BYTES + 1));
+        } catch (IllegalArgumentException wrongSize) {
+            throw unusable(file, wrongSize.getMessage());
         } catch (AccessDeniedException denied) {
             throw new ClusterKeyException(Reason.UNUSABLE, file + ": cannot read the cluster key: Permission denied; "
                     + "it must belong to the user that runs the daemons, mode 0400");
@@ -94,5 +107,25 @@ public final class ClusterKey {
         } catch (GeneralSecurityException missing) {
             throw new IllegalStateException("this Java has no HKDF", missing);
         }
+    }
+
+    /** The key's public name: twelve hexadecimal digits. */
+    public String id() {
+        return HexFormat.of().formatHex(derive("id", ID_BYTES));
+    }
+
+    /** The secret, as {@code authkey} holds it. */
+    public byte[] bytes() {
+        return secret.clone();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ClusterKey key && MessageDigest.isEqual(secret, key.secret);
+    }
+
+    @Override
+    public int hashCode() {
+        return id().hashCode();
     }
 }

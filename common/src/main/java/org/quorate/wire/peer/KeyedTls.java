@@ -1,99 +1,153 @@
 package org.quorate.wire.peer;
 
-import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.PublicKey;
-import java.security.SecureRandom;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * TLS 1.3 in which both sides prove that they have the cluster key: an Ed25519 key pair is derived from it, each side
  * shows a certificate over that public key, and accepts no other. Whoever lacks the cluster key cannot sign the
- * handshake.
+ * handshake. During a change, the two sides use the newest key that both hold. A connection ends with its key.
  */
 public final class KeyedTls {
-    private final SSLContext context;
+    private static final Logger LOG = LoggerFactory.getLogger(KeyedTls.class);
 
-    private KeyedTls(SSLContext context) {
-        this.context = context;
-    }
+    /** The blocking sockets that are in use, with the certificate of the other side. */
+    private final Map<Socket, Certificate> sockets = new WeakHashMap<>();
+    private final List<Runnable> revocationListeners = new CopyOnWriteArrayList<>();
+    private volatile Generation generation;
 
-    /** What this cluster key makes of TLS. */
-    public static KeyedTls of(ClusterKey key) {
-        try {
-            var pair = derivePair(key);
-            var certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(SelfSigned.certificate(pair)));
-            var context = SSLContext.getInstance("TLSv1.3");
-            context.init(new KeyManager[] {new SingleKey(pair.getPrivate(), certificate)},
-                    new TrustManager[] {new OnlyThisKey(pair.getPublic())}, null);
-            return new KeyedTls(context);
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("this Java has no TLS 1.3 with Ed25519", missing);
-        }
-    }
-
-    SSLContext context() {
-        return context;
-    }
-
-    /** What both sides insist on. */
-    static SSLParameters parameters() {
-        var parameters = new SSLParameters();
-        parameters.setProtocols(new String[] {"TLSv1.3"});
-        parameters.setNeedClientAuth(true);
-        // Each group that is offered costs a key pair, so there are only two. FIPS policies forbid x25519.
-        parameters.setNamedGroups(new String[] {"x25519", "secp256r1"});
-        return parameters;
-    }
-
-    private static KeyPair derivePair(ClusterKey key) throws GeneralSecurityException {
-        var seed = key.derive("tls", 32);
-        var generator = KeyPairGenerator.getInstance("Ed25519");
-        generator.initialize(255, new Seeded(seed));
-        return generator.generateKeyPair();
-    }
-
-    /** Gives the derived bytes to the key generator, once: that makes the key pair a function of the cluster key. */
-    private static final class Seeded extends SecureRandom {
-        private static final long serialVersionUID = 1L;
-
-        private final byte[] seed;
-
-        Seeded(byte[] seed) {
-            this.seed = seed;
-        }
-
-        @Override
-        public void nextBytes(byte[] bytes) {
-            if (bytes.length != seed.length) {
-                throw new IllegalStateException("Ed25519 asked for " + bytes.length + " bytes");
+    /** Each change of the keys makes a new context, so that no session of the previous one can be resumed. */
+    private record Generation(HeldKeys keys, Identities identities, SSLContext context) {
+        static Generation of(HeldKeys keys) {
+            try {
+                var identities = new Identities(keys);
+                var context = SSLContext.getInstance("TLSv1.3");
+                context.init(new KeyManager[] {identities}, new TrustManager[] {new OnlyHeldKeys(identities)}, null);
+                return new Generation(keys, identities, context);
+            } catch (GeneralSecurityException missing) {
+                throw new IllegalStateException("this Java has no TLS 1.3 with Ed25519", missing);
             }
-            System.arraycopy(seed, 0, bytes, 0, seed.length);
+        }
+
+        SSLParameters parameters() {
+            var parameters = new SSLParameters();
+            parameters.setProtocols(new String[] {"TLSv1.3"});
+            parameters.setNeedClientAuth(true);
+            // Each group that is offered costs a key pair, so there are only two. FIPS policies forbid x25519.
+            parameters.setNamedGroups(new String[] {"x25519", "secp256r1"});
+            parameters.setApplicationProtocols(identities.aliases().toArray(String[]::new));
+            return parameters;
         }
     }
 
-    private static final class OnlyThisKey extends X509ExtendedTrustManager {
-        private final byte[] expected;
+    private KeyedTls() {}
 
-        OnlyThisKey(PublicKey expected) {
-            this.expected = expected.getEncoded();
+    /** TLS by one key that never changes. */
+    public static KeyedTls of(ClusterKey key) {
+        return following(new Keyring(HeldKeys.of(key)));
+    }
+
+    /** TLS by whichever keys the keyring holds. */
+    public static KeyedTls following(Keyring keys) {
+        var tls = new KeyedTls();
+        keys.follow(tls::use);
+        return tls;
+    }
+
+    private void use(HeldKeys keys) {
+        var before = generation;
+        generation = Generation.of(keys);
+        if (before != null && !keys.all().containsAll(before.keys().all())) {
+            closeRevoked();
+            revocationListeners.forEach(Runnable::run);
+        }
+    }
+
+    private synchronized void closeRevoked() {
+        sockets.forEach((socket, peer) -> {
+            if (!generation.identities().has(peer)) {
+                try {
+                    socket.close();
+                } catch (IOException failed) {
+                    LOG.debug("closing a connection of a dropped key: {}", failed.getMessage());
+                }
+            }
+        });
+    }
+
+    /** The engine for one connection of an event loop, which must close it as {@link #onRevocation} says. */
+    SSLEngine engine(boolean client) {
+        var now = generation;
+        var engine = now.context().createSSLEngine();
+        engine.setUseClientMode(client);
+        engine.setSSLParameters(now.parameters());
+        engine.setHandshakeApplicationProtocolSelector((_, offered) -> now.identities().newestOf(offered));
+        return engine;
+    }
+
+    /** Runs the listener after a key is dropped. It must close each engine whose session is not admitted any more. */
+    public void onRevocation(Runnable listener) {
+        revocationListeners.add(listener);
+    }
+
+    /** Whether the other side has proved a key that is still held. */
+    public boolean admits(SSLSession session) {
+        try {
+            return generation.identities().has(session.getPeerCertificates()[0]);
+        } catch (SSLPeerUnverifiedException handshaking) {
+            return false;
+        }
+    }
+
+    /** Does the handshake over a connected socket, and closes that when the other side's key is dropped. */
+    Socket secure(Socket plain, boolean client) throws IOException {
+        var now = generation;
+        var secure = (SSLSocket) now.context().getSocketFactory()
+                .createSocket(plain, plain.getInetAddress().getHostAddress(), plain.getPort(), true);
+        secure.setUseClientMode(client);
+        secure.setSSLParameters(now.parameters());
+        secure.setHandshakeApplicationProtocolSelector((_, offered) -> now.identities().newestOf(offered));
+        secure.startHandshake();
+        track(plain, secure.getSession());
+        return secure;
+    }
+
+    private synchronized void track(Socket plain, SSLSession session) throws SSLException {
+        if (!admits(session)) {
+            throw new SSLException("the cluster key was dropped during the handshake");
+        }
+        sockets.put(plain, session.getPeerCertificates()[0]);
+    }
+
+    private static final class OnlyHeldKeys extends X509ExtendedTrustManager {
+        private final Identities identities;
+
+        OnlyHeldKeys(Identities identities) {
+            this.identities = identities;
         }
 
         private void check(X509Certificate[] chain) throws CertificateException {
-            if (!Arrays.equals(chain[0].getPublicKey().getEncoded(), expected)) {
+            if (!identities.has(chain[0])) {
                 throw new CertificateException("the other side has a different cluster key");
             }
         }

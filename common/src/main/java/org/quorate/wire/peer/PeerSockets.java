@@ -8,7 +8,6 @@ import java.net.StandardSocketOptions;
 import java.time.Duration;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLSocket;
 import org.quorate.wire.Connection;
 import org.quorate.wire.server.Acceptor;
 import org.quorate.wire.server.Session.Caller;
@@ -36,6 +35,11 @@ public final class PeerSockets {
     /** Links in which both sides prove the key. */
     public static PeerSockets keyed(ClusterKey key) {
         return new PeerSockets(Optional.of(KeyedTls.of(key)), PATIENCE);
+    }
+
+    /** The same, by whichever keys the keyring holds. */
+    public static PeerSockets keyed(Keyring keys) {
+        return new PeerSockets(Optional.of(KeyedTls.following(keys)), PATIENCE);
     }
 
     /** Links that anybody can make and read. */
@@ -91,28 +95,19 @@ public final class PeerSockets {
 
     /** The TLS engine for one connection of an event loop; empty if links are not encrypted. */
     public Optional<SSLEngine> engine(boolean client) {
-        return tls.map(keyed -> {
-            var engine = keyed.context().createSSLEngine();
-            engine.setUseClientMode(client);
-            engine.setSSLParameters(KeyedTls.parameters());
-            return engine;
-        });
+        return tls.map(keyed -> keyed.engine(client));
+    }
+
+    /** The TLS of these links; empty if they are not encrypted. */
+    public Optional<KeyedTls> tls() {
+        return tls;
     }
 
     private Connection connection(Socket socket, boolean client) throws IOException {
         socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
         socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
         socket.setSoTimeout(Math.toIntExact(patience.toMillis()));
-        return Connection.over(socket, tls.isPresent() ? secured(socket, client, tls.get()) : socket);
-    }
-
-    private static Socket secured(Socket plain, boolean client, KeyedTls tls) throws IOException {
-        var secure = (SSLSocket) tls.context().getSocketFactory()
-                .createSocket(plain, plain.getInetAddress().getHostAddress(), plain.getPort(), true);
-        secure.setUseClientMode(client);
-        secure.setSSLParameters(KeyedTls.parameters());
-        secure.startHandshake();
-        return secure;
+        return Connection.over(socket, tls.isPresent() ? tls.get().secure(socket, client) : socket);
     }
 
     private final class TcpAcceptor implements Acceptor {

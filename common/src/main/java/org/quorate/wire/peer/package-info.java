@@ -1,6 +1,6 @@
 /**
- * Connections between nodes: the cluster key and the TLS derived from it.
+ * Connections between nodes: the cluster keys, their files, and the TLS derived from them.
  *
- * <p><b>Knows:</b> {@code wire}, {@code wire.server}. <b>Must not know:</b> what messages mean.
+ * <p><b>Knows:</b> {@code wire}, {@code wire.server}, {@code system}. <b>Must not know:</b> what messages mean.
  */
 package org.quorate.wire.peer;

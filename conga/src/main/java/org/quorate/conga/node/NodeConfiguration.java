@@ -29,6 +29,7 @@ import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.peer.ClusterKey;
+import org.quorate.wire.peer.KeyFiles;
 
 /** This node's cluster.conf and cluster key. Updates of a running cluster go through ccsd: to all members or none. */
 public final class NodeConfiguration {
@@ -109,6 +110,7 @@ public final class NodeConfiguration {
             }
         }
         Files.deleteIfExists(paths.runFolder().resolve("cluster.conf-joined"));
+        Files.deleteIfExists(new KeyFiles(paths.authKey()).change());
         Files.deleteIfExists(paths.authKey());
         ConfigFile.deleteWithBackups(paths.clusterConf());
     }

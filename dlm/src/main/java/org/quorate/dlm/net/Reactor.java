@@ -49,6 +49,7 @@ public final class Reactor implements Closeable {
     private final Transport transport;
     private final EventLoopGroup group;
     private final EventLoop loop;
+    private final KeyedChannels keyed = new KeyedChannels();
 
     /** One arena with chunks of 128 KiB; the default of 4 MiB would be a tenth of an idle daemon. */
     private final ByteBufAllocator buffers = new PooledByteBufAllocator(true, 1, 1, 8192, 4, 64, 8, false);
@@ -103,6 +104,7 @@ public final class Reactor implements Closeable {
      */
     public Closeable listen(InetSocketAddress address, PeerSockets sockets, Supplier<FrameChannel> connections)
             throws IOException {
+        sockets.tls().ifPresent(tls -> tls.onRevocation(() -> execute(() -> keyed.closeRevoked(tls))));
         return bind(new ServerBootstrap().channel(transport.tcpServer())
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
@@ -157,6 +159,7 @@ public final class Reactor implements Closeable {
                     // The connection's own limit for its greeting covers the handshake.
                     handler.setHandshakeTimeoutMillis(0);
                     channel.pipeline().addLast(handler);
+                    keyed.add(channel);
                 });
                 channel.pipeline().addLast(connections.get());
             }

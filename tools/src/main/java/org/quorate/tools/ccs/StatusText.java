@@ -110,6 +110,10 @@ final class StatusText {
                     + "; bring the same file into force again (kept there as /etc/cluster/cluster.conf-interrupted), "
                     + "or give the next one a version of " + (node.interrupted().version() + 1) + " or more");
         }
+        if (node.keys().changing()) {
+            findings.add(name + ": a change of the cluster key is unfinished, and the old key still counts; run"
+                    + " 'ccs_tool rekey' on a member");
+        }
         node.setAside().forEach(file -> findings.add(name + ": " + file
                 + " was replaced by the cluster's version; remove it when you no longer need it"));
     }

@@ -18,6 +18,7 @@ import org.quorate.api.ccs.CcsReply;
 import org.quorate.api.ccs.CcsReply.Verdict;
 import org.quorate.api.ccs.CcsRequest;
 import org.quorate.api.ccs.Change;
+import org.quorate.api.ccs.KeyState;
 import org.quorate.api.ccs.NodeState;
 import org.quorate.api.ccs.NodeState.Copy;
 import org.quorate.system.Paths;
@@ -63,6 +64,8 @@ class VersionCommandsTest {
                     updates.add(update);
                     session.reply(id, new CcsReply.Updated(7, 8, List.of("node1"), List.of("node1: disk full")));
                 }
+                case CcsRequest.ChangeKey() when !nodes.isEmpty() ->
+                    session.reply(id, new CcsReply.KeyChanged("0b", true, List.of("node1", "node2"), List.of("node3")));
                 default -> session.refuse(id, new Refused("ENOENT", "no such version"));
             }
         };
@@ -161,6 +164,22 @@ class VersionCommandsTest {
                         + "by root (alice) on node1 at ", "node3: version 8 on its disk is not in force",
                 "node3: an update to version 9 (dd) was interrupted",
                 "node3: /etc/cluster/cluster.conf.local-7 was replaced");
+    }
+
+    @Test
+    void anUnfinishedKeyChangeIsShownAndFinished() {
+        var rekey = new Rekey(paths, out, err);
+        assertThat(rekey.run(List.of("--help"))).isEqualTo(1);
+        assertThat(rekey.run(List.of())).isEqualTo(1);
+        assertThat(err.text()).contains("rekey takes no arguments", "Unable to change the cluster key: no such");
+
+        nodes = List.of(new NodeState("node1", "", true, null, "", null, null, null, "", null, CHANGE,
+                new KeyState("0a", "0b", false)));
+        assertThat(records().status()).isZero();
+        assertThat(rekey.run(List.of())).isZero();
+        assertThat(printed()).contains("node1: a change of the cluster key is unfinished",
+                "Finished the interrupted change", "key 0b is in use on node1, node2.",
+                "node3 is not a member: copy " + paths.authKey());
     }
 
     @Test
