@@ -7,7 +7,10 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import java.nio.charset.Charset;
 import java.util.regex.Pattern;
 
-/** Repairs a pasted file in which white space precedes {@code <?xml}. XML forbids that, and 0.1.0 refuses it. */
+/**
+ * Repairs a pasted file in which white space precedes {@code <?xml}, or that has {@link PastedBlanks}. XML forbids
+ * both, and earlier releases refuse them.
+ */
 public final class XmlDeclaration {
     private static final int HEAD_BYTES = 4096;
     private static final Pattern MISPLACED =
@@ -15,8 +18,9 @@ public final class XmlDeclaration {
 
     private XmlDeclaration() {}
 
-    /** The file with that white space moved behind the declaration, so that every element keeps its position. */
-    public static byte[] movedToStart(byte[] file) {
+    /** The repaired file. The white space goes behind the declaration, so that every element keeps its position. */
+    public static byte[] movedToStart(byte[] pasted) {
+        byte[] file = PastedBlanks.replaced(pasted);
         var charset = markupCharset(file);
         var head = MISPLACED.matcher(new String(file, 0, Math.min(file.length, HEAD_BYTES), charset));
         if (!head.lookingAt()) {

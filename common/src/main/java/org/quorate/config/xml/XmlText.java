@@ -98,6 +98,12 @@ public record XmlText(String text, Charset charset, int mark) {
         throw encoding("encoding " + Problem.quoted(name) + " is declared, but the file has another encoding");
     }
 
+    /** Whether nothing in the file, given with one byte in each character, says that it has another encoding. */
+    static boolean mayBeUtf8(String bytes) {
+        Matcher declaration = DECLARED.matcher(bytes).region(Math.max(0, bytes.indexOf('<')), bytes.length());
+        return bytes.indexOf(0) < 0 && (!declaration.find() || declaration.group(1).equalsIgnoreCase("UTF-8"));
+    }
+
     private static XmlFault encoding(String what) {
         return new XmlFault(new Location(1, 1), "xml-syntax", "not well-formed XML: " + what, "save the file as UTF-8");
     }

@@ -32,7 +32,7 @@ final class XmlTree {
     private record Open(String name, List<Element.Attribute> attributes, Location at,
             List<Element> children, StringBuilder text) {
         Element close() {
-            return new Element(name, attributes, children, text.toString().strip(), at);
+            return new Element(name, attributes, children, PastedBlanks.strip(text), at);
         }
     }
 
