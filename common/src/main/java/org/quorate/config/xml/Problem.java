@@ -1,5 +1,6 @@
 package org.quorate.config.xml;
 
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -62,12 +63,25 @@ public record Problem(Location at, Severity severity, String what, String remedy
         return value.substring(0, end) + "...";
     }
 
-    /** Without line ends and other control characters, which XML may smuggle in as {@code &#10;}. */
+    /** Without line ends and other control characters, which XML may smuggle in, and with invisible ones spelt out. */
     private static String printable(String text) {
-        return text.codePoints()
-                .map(c -> Character.isISOControl(c) || c == '\u2028' || c == '\u2029' ? '?' : c)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
+        var shown = new StringBuilder(text.length());
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (Character.isISOControl(c) || c == '\u2028' || c == '\u2029') {
+                shown.append('?');
+            } else if (isInvisible(c)) {
+                shown.append("\\u").append(HexFormat.of().toHexDigits(c));
+            } else {
+                shown.append(c);
+            }
+        }
+        return shown.toString();
+    }
+
+    /** Whether a character shows as nothing, or as a space that it is not. */
+    static boolean isInvisible(char c) {
+        return c > '~' && (Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT);
     }
 
     /** The problems of a changed file that it did not have before, even on another line. */

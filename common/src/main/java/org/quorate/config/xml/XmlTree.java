@@ -71,7 +71,10 @@ final class XmlTree {
                 xml.close();
             }
         } catch (XMLStreamException malformed) {
-            throw syntax(malformed);
+            var fault = syntax(malformed);
+            // A slip in a later line is not what the parser stopped at.
+            throw Slips.first(text).filter(slip -> slip.problem().at().line() <= fault.problem().at().line())
+                    .orElse(fault);
         }
         return root.orElseThrow();
     }

@@ -83,8 +83,8 @@ class ClusterFileTest {
           <cluster><cman/>                 | 1:16: error: not well-formed XML: Unexpected EOF; was expecting a close \
         tag for element <cluster> (cluster was opened in line 1) [xml-syntax]
           <cluster a="1" a="2"/>           | 1:22: error: not well-formed XML: Duplicate attribute 'a'. [xml-syntax]
-          <cluster a="<"/>                 | 1:13: error: not well-formed XML: Unexpected character '<' (code 60) in \
-        attribute value [xml-syntax]
+          <cluster a="<"/>                 | 1:13: error: not well-formed XML: a value contains <; write &lt; \
+        instead, or add the quote that is missing before [xml-syntax]
           <cluster/><cluster/>             | 1:12: error: not well-formed XML: Illegal to have multiple roots (start \
         tag in epilog?). [xml-syntax]
           <cluster>&passwords;</cluster>   | 1:20: error: not well-formed XML: Undeclared general entity "passwords" \

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.Charset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** cluster.conf as it comes from web pages, word processors and Chinese keyboards. */
@@ -39,6 +40,30 @@ class TypedInputTest {
             assertThat(XmlDeclaration.movedToStart(file)).isEqualTo(file);
             assertThat(ClusterFile.parse(file).root()).isPresent();
         }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # second line of a file        | column | message
+          <d passwd="change&me"/>      | 18     | a value contains &; write &amp; instead
+          <d passwd="&amp;&#9;&me;"/>  | 21     | a value contains &; write &amp; instead
+          <d name=“a”/>                | 9      | “ is a typographic quote; write " instead
+          <d name="a”/>                | 11     | ” is a typographic quote; write " instead
+          <d name="a” port="1"/>       | 11     | ” is a typographic quote; write " instead
+          <d name＝"a"/>                | 8      | ＝ is a full-width character; write = instead
+          <d name="a"／>                | 12     | ／ is a full-width character; write / instead
+          <d name="a" \u200Bport="1"/> | 13     | \\u200b is an invisible character; delete it, or type a space
+          <!--- use --force -->        | 11     | a comment contains --; write - - or = instead
+        """)
+    void aSlipIsNamedWithItsPlaceAndRemedy(String line, int column, String message) {
+        assertThat(parse("<cluster>\n" + line + "\n</cluster>").problems()).extracting(Problem::toString)
+                .containsExactly("cluster.conf:2:" + column + ": error: not well-formed XML: " + message
+                        + " [xml-syntax]");
+    }
+
+    @Test
+    void anEarlierFaultIsNotHiddenByASlip() {
+        assertThat(parse("<cluster></rm>\n<d a='&'/>").problems().getFirst().what()).contains("close tag");
     }
 
     private static ClusterFile parse(String text) {
