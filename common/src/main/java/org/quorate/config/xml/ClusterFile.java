@@ -62,7 +62,7 @@ public record ClusterFile(Optional<Element> root, List<Problem> problems) {
         } catch (XmlFault fault) {
             Problem problem = fault.problem();
             problems.add(problem.at(), problem.severity(), problem.code(), problem.what(), problem.remedy());
-            return new ClusterFile(Optional.empty(), problems.inOrder());
+            return new ClusterFile(Optional.empty(), problems.inOrder().stream().filter(Problem::isError).toList());
         }
     }
 

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import org.quorate.config.xml.Markup.Place;
 
 /**
- * Common typing mistakes that make a file malformed. The parser often notices them later than they stand, gives no
+ * Common typing mistakes. If one makes the file malformed, the parser often notices it later than it stands, gives no
  * remedy, and quotes what may be a password.
  */
 final class Slips {
@@ -35,7 +35,22 @@ final class Slips {
         return Optional.empty();
     }
 
-    static boolean isCurly(char c) {
+    /** What is suspicious about a well-formed value. It does not quote the value, which may be a password. */
+    static Optional<String> suspicion(String value) {
+        for (int i = 0; i < value.length(); i++) {
+            char c = value.charAt(i);
+            if (c < ' ' || Problem.isInvisible(c)) {
+                return Optional.of(String.format("contains the invisible character U+%04X", (int) c));
+            }
+            if (i > 0 && isCurly(c) && value.charAt(i - 1) == '=') {
+                return Optional.of("contains =" + c + ", so it may include the next attribute");
+            }
+        }
+        return value.startsWith(" ") || value.endsWith(" ") ? Optional.of("begins or ends with a space")
+                : Optional.empty();
+    }
+
+    private static boolean isCurly(char c) {
         return CURLY.indexOf(c) >= 0;
     }
 

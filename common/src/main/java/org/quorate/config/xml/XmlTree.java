@@ -171,6 +171,8 @@ final class XmlTree {
             problems.add(tag, Problem.Severity.ERROR, "xml-attribute-too-large", "attribute " + name + " of " + element
                     + " is " + value.length() + " characters long", "the limit is " + ClusterFile.LONGEST_ATTRIBUTE);
         }
+        Slips.suspicion(value).ifPresent(what -> problems.add(tag, Problem.Severity.WARNING, "value-characters",
+                name + " of " + element + " " + what, "retype the value and its quotes, unless that is meant"));
         if (name.equals("xmlns") || name.startsWith("xmlns:")) {
             problems.add(tag, Problem.Severity.ERROR, "namespace", name + " is not used in cluster.conf", "remove it");
         }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.Charset;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,6 +65,24 @@ class TypedInputTest {
     @Test
     void anEarlierFaultIsNotHiddenByASlip() {
         assertThat(parse("<cluster></rm>\n<d a='&'/>").problems().getFirst().what()).contains("close tag");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # attributes                 | warning
+          name="web "                | name of d begins or ends with a space
+          autostart=" 0"             | autostart of d begins or ends with a space
+          port="1\u00A0"             | port of d contains the invisible character U+00A0
+          domain="A\u200BB"          | domain of d contains the invisible character U+200B
+          name="a&#10;b"             | name of d contains the invisible character U+000A
+          ipaddr="pdu” login=”fence" | ipaddr of d contains =”, so it may include the next attribute
+          name="“数据 库”" options=""   |
+        """)
+    void aSuspiciousValueGetsAWarning(String attributes, String warning) {
+        var file = parse("<d " + attributes + "/>");
+        assertThat(file.root()).isPresent();
+        assertThat(file.problems()).noneMatch(Problem::isError).extracting(Problem::what)
+                .isEqualTo(warning == null ? List.of() : List.of(warning));
     }
 
     private static ClusterFile parse(String text) {
