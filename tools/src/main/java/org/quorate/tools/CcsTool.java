@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.cli.GarbledArguments;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
 import org.quorate.system.Version;
@@ -76,6 +77,10 @@ public final class CcsTool {
     }
 
     int run(List<String> words) {
+        var garbled = GarbledArguments.refusal(words);
+        if (garbled.isPresent()) {
+            return fail("ccs_tool: " + garbled.get());
+        }
         boolean verbose = !words.isEmpty() && words.getFirst().equals("-verbose");
         var rest = verbose ? words.subList(1, words.size()) : words;
         String command = rest.isEmpty() ? "help" : rest.getFirst();

@@ -2,6 +2,8 @@ package org.quorate.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -111,6 +113,17 @@ class CcsToolTest {
         assertThat(run("genkey")).isEqualTo(1);
         assertThat(Files.readAllBytes(paths.authKey())).isEqualTo(first);
         assertThat(err.text()).contains("authkey exists; to replace the key on all nodes");
+    }
+
+    @Test
+    void storesNothingFromATerminalThatIsNotUtf8() throws Exception {
+        Files.createDirectories(paths.configFolder());
+        String garbled = new String("数据库".getBytes(Charset.forName("GBK")), StandardCharsets.UTF_8);
+
+        assertThat(run("create", "-c", paths.clusterConf().toString(), garbled)).isEqualTo(1);
+
+        assertThat(err.text()).startsWith("ccs_tool: argument 4 is not UTF-8; set the terminal");
+        assertThat(paths.clusterConf()).doesNotExist();
     }
 
     @Test

@@ -3,6 +3,8 @@ package org.quorate.conga.cli;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
+import org.quorate.cli.GarbledArguments;
 import org.quorate.conga.http.ApiException;
 import org.quorate.system.Version;
 import picocli.AutoComplete;
@@ -47,6 +49,9 @@ public final class Program {
         spec.addOption(OptionSpec.builder("--completion").help(true)
                 .description("Print a completion script for bash.").build());
         try {
+            GarbledArguments.refusal(List.of(arguments)).ifPresent(line -> {
+                throw new ParameterException(parser, line);
+            });
             var parsed = parser.parseArgs(arguments);
             if (parsed.hasMatchedOption("--completion")) {
                 System.out.print(AutoComplete.bash(spec.name(), parser));
