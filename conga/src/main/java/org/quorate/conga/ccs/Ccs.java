@@ -14,6 +14,7 @@ import java.util.SequencedMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.quorate.agents.InstalledAgents;
+import org.quorate.cli.GarbledArguments;
 import org.quorate.config.schema.SchemaGrammar;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.conga.cli.Program;
@@ -102,6 +103,9 @@ public final class Ccs {
 
     int run(List<String> arguments) {
         try (hosts) {
+            GarbledArguments.refusal(arguments).ifPresent(line -> {
+                throw Program.usage(line);
+            });
             var syntax = new Syntax(commands.keySet());
             options.put("fingerprint", System.getenv().getOrDefault("CCS_FINGERPRINT", ""));
             var words = syntax.parse(arguments.equals(List.of("-h")) ? List.of("--help") : arguments, options);
@@ -153,7 +157,8 @@ public final class Ccs {
     private ConfigText read() throws IOException {
         var config = readAsItIs();
         if (config.parse().root().isEmpty()) {
-            throw ApiException.invalid("Cluster configuration file specified is not in a valid xml format.");
+            throw ApiException.invalid("Cluster configuration file specified is not in a valid xml format.\n"
+                    + config.parse().problems().getFirst().line(options.getOrDefault("file", "cluster.conf")));
         }
         return config;
     }

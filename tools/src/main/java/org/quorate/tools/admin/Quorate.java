@@ -1,6 +1,8 @@
 package org.quorate.tools.admin;
 
 import java.io.IOException;
+import java.util.List;
+import org.quorate.cli.GarbledArguments;
 import org.quorate.system.Version;
 import org.quorate.tools.admin.report.ReportCommand;
 import org.quorate.tools.admin.setup.FenceProbe;
@@ -29,6 +31,10 @@ public final class Quorate {
 
     /** Runs it. */
     public static void main(String[] args) {
+        GarbledArguments.refusal(List.of(args)).ifPresent(line -> {
+            System.err.println("quorate: " + line);
+            System.exit(CommandLine.ExitCode.USAGE);
+        });
         System.exit(commandLine().execute(args));
     }
 

@@ -1,13 +1,13 @@
 package org.quorate.tools.admin.setup;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.quorate.cli.PasswordFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -67,11 +67,10 @@ public final class SetupCommand implements Callable<Integer> {
 
     private Optional<FencePlan> fencing() throws IOException {
         if (passwordFile.isPresent()) {
-            try (var reader = Files.newBufferedReader(passwordFile.get())) {
-                options.add("password=" + Optional.ofNullable(reader.readLine())
-                        .orElseThrow(() -> new IOException("the file is empty")));
+            try {
+                options.add("password=" + PasswordFile.read(passwordFile.get()));
             } catch (IOException unreadable) {
-                throw new IllegalArgumentException("cannot read a password from " + passwordFile.get());
+                throw new IllegalArgumentException(unreadable.getMessage(), unreadable);
             }
         }
         if (agent.isEmpty() && !options.isEmpty()) {
