@@ -23,6 +23,7 @@
     <module>ccsd</module>
     <module>cman</module>
     <module>fenced</module>
+    <module>arbiter</module>
     <module>qdisk</module>
     <module>dlm</module>
     <module>tools</module>

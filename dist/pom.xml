@@ -57,6 +57,13 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <!-- Provided: it is built first, but stays off the class path of the other programs. -->
+      <groupId>org.quorate</groupId>
+      <artifactId>quorate-arbiter</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <!-- Provided: it writes the manual pages, and is not installed. -->
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>

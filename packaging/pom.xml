@@ -29,6 +29,11 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>quorate-arbiter</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <!-- Its Commons Compress also writes the .deb and the .tar.gz. -->
       <groupId>org.eclipse.packager</groupId>
       <artifactId>packager-rpm</artifactId>

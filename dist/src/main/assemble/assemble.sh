@@ -62,6 +62,8 @@ done
 echo "${JAVA%/bin/java}" > "$lib/jdk"
 mkdir -p "$tree/usr/share/quorate/fence"
 put "$source/rgmanager/src/main/sbin" "$tree/usr/sbin" 755
+put "$source/arbiter/src/main/sh" "$tree/usr/sbin" 755
+install -m 644 "$lib/launcher/java.sh" "$lib-arbiter"
 while read -r name kind _ main; do
     case $name in '' | \#*) continue ;; esac
     case $console$main in noorg.quorate.conga.*) continue ;; esac

@@ -42,3 +42,10 @@ class_path quorate-tools.jar quorate-common.jar jackson-core.jar jackson-datafor
 jar --create --file quorate-commands.jar --manifest manifest
 
 "$java" -XX:TieredStopAtLevel=1 -cp "$target/classes" org.quorate.dist.InstalledJars "$lib" ./*.jar
+
+# The arbiter's package stands alone, so its jar has the shared classes too.
+cp "$source/arbiter/target/quorate-arbiter.jar" .
+jar --update --file quorate-arbiter.jar -C "$source/common/target/classes" org
+jar --update --file quorate-arbiter.jar -C "$source/client/target/classes" org
+mkdir "$lib-arbiter"
+"$java" -XX:TieredStopAtLevel=1 -cp "$target/classes" org.quorate.dist.InstalledJars "$lib-arbiter" quorate-arbiter.jar

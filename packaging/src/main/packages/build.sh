@@ -40,6 +40,8 @@ install -D -m 644 usr/share/zsh/site-functions/_quorate ../deb/usr/share/zsh/ven
 cp -a --parents usr/share/zsh ../tar
 move quorate/rpm usr/share/zsh
 move quorate-agents/all usr/share/cluster
+move quorate-arbiter/all usr/lib/quorate-arbiter
+move quorate-arbiter/all $(find usr ! -path 'usr/share/doc/*' -name 'quorate-arbiter*')
 
 for program in $(awk '$4 ~ /^org\.quorate\.conga\./ { print $1 }' $lib/programs); do
     JAVA_HOME=$jdk "usr/sbin/$program" --completion > "usr/share/bash-completion/completions/$program"

@@ -3,6 +3,7 @@ package org.quorate.config;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.config.network.ArbiterAddress;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Range;
 
@@ -12,6 +13,7 @@ import org.quorate.config.xml.Range;
  *
  * @param device     path of the disk
  * @param label      label of the disk; takes precedence over the path
+ * @param arbiter    the server that stands in for a disk; there is then neither path nor label
  * @param cmanLabel  name under which the commands list the disk
  * @param votes      votes of the disk; 0 in two-node mode
  * @param timing     length and counts of cycles
@@ -22,9 +24,9 @@ import org.quorate.config.xml.Range;
  * @param scheduler  {@code rr}, {@code fifo} or {@code other}
  * @param priority   real-time priority, or the nice value for {@code other}
  */
-public record QuorumDiskConfig(Optional<String> device, Optional<String> label, Optional<String> cmanLabel, int votes,
-        Timing timing, List<Heuristic> heuristics, int minScore, Reactions reactions, Optional<String> statusFile,
-        String scheduler, int priority) {
+public record QuorumDiskConfig(Optional<String> device, Optional<String> label, Optional<ArbiterAddress> arbiter,
+        Optional<String> cmanLabel, int votes, Timing timing, List<Heuristic> heuristics, int minScore,
+        Reactions reactions, Optional<String> statusFile, String scheduler, int priority) {
     /** The disk has a status block for each node id up to this one. */
     public static final int MAX_NODES = 16;
     /** Keeps sums of votes and of scores within an int. */
@@ -108,19 +110,22 @@ public record QuorumDiskConfig(Optional<String> device, Optional<String> label, 
             int maxErrorCycles) {
         static Reactions of(Element quorumd) {
             boolean ioTimeout = flag(quorumd, "io_timeout", false);
-            return new Reactions(flag(quorumd, "reboot", true), flag(quorumd, "allow_kill", true),
+            // A node without its disk may have lost its storage. One without the arbiter has lost only a vote.
+            boolean disk = text(quorumd, "arbiter").isEmpty();
+            return new Reactions(flag(quorumd, "reboot", disk), flag(quorumd, "allow_kill", disk),
                     flag(quorumd, "stop_cman", false), flag(quorumd, "paranoid", false), ioTimeout,
                     ioTimeout ? 0 : number(quorumd, "max_error_cycles", 0, 0));
         }
     }
 
-    /** The quorum disk of a cluster; empty unless {@code quorumd} names a device or a label. */
+    /** The quorum disk of a cluster; empty unless {@code quorumd} names a device, a label or an arbiter. */
     public static Optional<QuorumDiskConfig> of(ClusterConfig config) {
         return section(config.root()).map(quorumd -> {
             var timing = Timing.of(quorumd, config.totem().token());
             var heuristics = quorumd.children("heuristic").map(each -> Heuristic.of(each, timing)).toList();
             int minScore = number(quorumd, "min_score", 0, 0);
-            return new QuorumDiskConfig(text(quorumd, "device"), text(quorumd, "label"), text(quorumd, "cman_label"),
+            return new QuorumDiskConfig(text(quorumd, "device"), text(quorumd, "label"),
+                    text(quorumd, "arbiter").flatMap(ArbiterAddress::parse), text(quorumd, "cman_label"),
                     config.cman().twoNode() ? 0 : votes(config.root(), config.nodes().size()), timing, heuristics,
                     minScore > 0 ? minScore : maxScore(heuristics) / 2 + 1, Reactions.of(quorumd),
                     text(quorumd, "status_file"), scheduler(quorumd),
@@ -143,7 +148,8 @@ public record QuorumDiskConfig(Optional<String> device, Optional<String> label, 
     }
 
     private static Optional<Element> section(Element cluster) {
-        return cluster.child("quorumd").filter(e -> text(e, "device").isPresent() || text(e, "label").isPresent());
+        return cluster.child("quorumd").filter(e -> text(e, "device").isPresent() || text(e, "label").isPresent()
+                || text(e, "arbiter").isPresent());
     }
 
     private static String scheduler(Element quorumd) {

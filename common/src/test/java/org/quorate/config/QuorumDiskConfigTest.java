@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.config.network.ArbiterAddress;
 
 class QuorumDiskConfigTest {
     @ParameterizedTest
@@ -30,6 +31,7 @@ class QuorumDiskConfigTest {
     @CsvSource(delimiter = '|', textBlock = """
         <quorumd label="q"/>                                       | 1 | 3
         <quorumd device="/dev/q" votes="3"/>                       | 3 | 5
+        <quorumd arbiter="third"/>                                 | 1 | 3
         <quorumd votes="3"/>                                       | 0 | 2
         <quorumd label="q"/><cman two_node="1" expected_votes="1"/> | 0 | 1
         """)
@@ -37,6 +39,39 @@ class QuorumDiskConfigTest {
         var config = read(sections);
         assertThat(QuorumDiskConfig.of(config).map(QuorumDiskConfig::votes).orElse(0)).isEqualTo(votes);
         assertThat(config.cman().expectedVotes()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        label="q"                                 | true
+        arbiter="third"                           | false
+        arbiter="third" reboot="1" allow_kill="1" | true
+        """)
+    void losingAnArbiterEndsNoNodeByDefault(String attributes, boolean ends) {
+        var reactions = QuorumDiskConfig.of(read("<quorumd " + attributes + "/>")).orElseThrow().reactions();
+        assertThat(reactions.reboot()).isEqualTo(ends);
+        assertThat(reactions.allowKill()).isEqualTo(ends);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # written          | read
+        third.example.org  | third.example.org 5420
+        ' 10.0.0.3:6000 '  | 10.0.0.3 6000
+        [fd00::3]          | fd00::3 5420
+        [fd00::3]:65535    | fd00::3 65535
+        fd00::3            | ''
+        third:0            | ''
+        third:65536        | ''
+        third:             | ''
+        one,two            | ''
+        -oProxy            | ''
+        tcp://third        | ''
+        """)
+    void readsTheAddressOfAnArbiter(String written, String read) {
+        var address = ArbiterAddress.parse(written);
+        assertThat(address.map(one -> one.host() + " " + one.port()).orElse("")).isEqualTo(read);
+        assertThat(address.map(ArbiterAddress::toString).flatMap(ArbiterAddress::parse)).isEqualTo(address);
     }
 
     private static ClusterConfig read(String sections) {

@@ -27,7 +27,8 @@ final class BillOfMaterials {
     /** A line of Maven's {@code dependency:list}: group, artifact, an optional classifier, and version. */
     private static final Pattern DEPENDENCY =
             Pattern.compile("([\\w.-]+):([\\w.-]+):jar:(?:([\\w-]+):)?(\\d[\\w.-]*):");
-    private static final String LIBRARY_DIRECTORY = "all/usr/lib/quorate";
+    private static final List<String> LIBRARY_DIRECTORIES =
+            List.of("all/usr/lib/quorate", "all/usr/lib/quorate-arbiter");
 
     private final Release release;
     private final Path licences;
@@ -55,7 +56,12 @@ final class BillOfMaterials {
 
     /** Adds the jars and the Java runtime of a staged package; fails for a jar that Maven does not know. */
     void add(Recipe recipe, Path stage) throws IOException {
-        Path directory = stage.resolve(LIBRARY_DIRECTORY);
+        for (String directory : LIBRARY_DIRECTORIES) {
+            addDirectory(recipe, stage.resolve(directory));
+        }
+    }
+
+    private void addDirectory(Recipe recipe, Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return;
         }

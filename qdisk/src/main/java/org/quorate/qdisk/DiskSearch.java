@@ -1,35 +1,48 @@
 package org.quorate.qdisk;
 
 import java.io.IOException;
-import java.nio.file.Path;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.quorate.api.cman.NodeId;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.config.network.ArbiterAddress;
 import org.quorate.qdisk.disk.DeviceScan;
+import org.quorate.qdisk.disk.DiskCycles;
+import org.quorate.qdisk.disk.DiskReopening;
 import org.quorate.qdisk.disk.SharedDisk;
+import org.quorate.qdisk.network.ArbiterDisk;
+import org.quorate.qdisk.network.ArbiterLink;
 import org.quorate.system.Paths;
 import org.quorate.system.StateLine;
+import org.quorate.wire.arbiter.ArbiterKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Finds and opens the configured disk. It may be tried again and again: a device that hangs ties up one thread. */
 final class DiskSearch {
     private static final Logger LOG = LoggerFactory.getLogger(DiskSearch.class);
-    private static final Duration OPEN_LIMIT = Duration.ofSeconds(30);
+    private static final Duration DEVICE_LIMIT = Duration.ofSeconds(30);
+    /** The other daemons start after the first attempt, and a dead name server must not hold them up. */
+    private static final Duration ARBITER_LIMIT = Duration.ofSeconds(5);
 
     private final Paths paths;
+    private final NodeId self;
     private final StateLine lastUsed;
     private final DeviceScan.Scanner scanner;
-    /** Attempts to open a device whose result has not been taken yet. */
-    private final Map<Path, FutureTask<SharedDisk>> openings = new HashMap<>();
+    /** Attempts to open a device or an arbiter whose result has not been taken yet. */
+    private final Map<String, FutureTask<DiskCycles>> openings = new HashMap<>();
 
-    DiskSearch(Paths paths) {
+    DiskSearch(Paths paths, NodeId self) {
         this.paths = paths;
+        this.self = self;
         lastUsed = new StateLine(paths.stateFolder().resolve("quorum-disk"));
         scanner = new DeviceScan.Scanner(paths);
     }
@@ -44,9 +57,11 @@ final class DiskSearch {
      *
      * @throws IOException with one line for the administrator
      */
-    SharedDisk open(QuorumDiskConfig config, String cluster) throws IOException {
-        var disk = open(config.label().isPresent() ? scanner.scan().only(config.label().get())
-                : paths.at(config.device().orElseThrow()), cluster);
+    DiskCycles open(QuorumDiskConfig config, String cluster) throws IOException {
+        if (config.arbiter().isPresent()) {
+            return openArbiter(config.arbiter().get(), cluster, config.timing());
+        }
+        var disk = openDevice(config, cluster);
         try {
             lastUsed.write(nameOf(config));
         } catch (IOException failed) {
@@ -56,22 +71,47 @@ final class DiskSearch {
         return disk;
     }
 
-    private SharedDisk open(Path path, String cluster) throws IOException {
-        var opening = openings.computeIfAbsent(path, _ -> {
-            var task = new FutureTask<>(() -> SharedDisk.open(path, cluster));
+    private DiskCycles openArbiter(ArbiterAddress address, String cluster, QuorumDiskConfig.Timing timing)
+            throws IOException {
+        return openWithin(ARBITER_LIMIT, "arbiter " + address, "check the name server and the network", () -> {
+            var key = ArbiterKey.read(paths.configFolder().resolve(ArbiterKey.FILE), cluster);
+            // Half of the timeout leaves time to replace a connection that has died silently.
+            var link = new ArbiterLink(address, key, self, timing.timeout().dividedBy(2), ArbiterLink.NAME_SERVICE);
+            link.read();
+            return new ArbiterDisk(link);
+        });
+    }
+
+    private DiskCycles openDevice(QuorumDiskConfig config, String cluster) throws IOException {
+        var path = config.label().isPresent() ? scanner.scan().only(config.label().get())
+                : paths.at(config.device().orElseThrow());
+        return openWithin(DEVICE_LIMIT, path.toString(), "check the storage", () -> {
+            var disk = SharedDisk.open(path, cluster);
+            LOG.info("Quorum Partition: {} Label: {}", path, disk.label());
+            if (Files.isRegularFile(path)) {
+                LOG.warn("{} is a file, not a block device: make sure that all nodes share it", path);
+            }
+            return new DiskReopening(paths, disk, config.label().isPresent() ? Optional.empty() : Optional.of(path),
+                    task -> Thread.ofPlatform().daemon().name("reopen").start(task));
+        });
+    }
+
+    private DiskCycles openWithin(Duration limit, String name, String remedy, Callable<DiskCycles> open)
+            throws IOException {
+        var opening = openings.computeIfAbsent(name, _ -> {
+            var task = new FutureTask<>(open);
             Thread.ofPlatform().daemon().name("open").start(task);
             return task;
         });
         try {
-            var disk = opening.get(OPEN_LIMIT.toSeconds(), TimeUnit.SECONDS);
-            openings.remove(path);
+            var disk = opening.get(limit.toSeconds(), TimeUnit.SECONDS);
+            openings.remove(name);
             return disk;
         } catch (ExecutionException failed) {
-            openings.remove(path);
+            openings.remove(name);
             throw new IOException(failed.getCause().getMessage(), failed);
         } catch (TimeoutException | InterruptedException hangs) {
-            throw new IOException(path + " gave no answer within " + OPEN_LIMIT.toSeconds() + " s; check the storage",
-                    hangs);
+            throw new IOException(name + " gave no answer within " + limit.toSeconds() + " s; " + remedy, hangs);
         }
     }
 

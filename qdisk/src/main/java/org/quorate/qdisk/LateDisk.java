@@ -11,7 +11,7 @@ import org.quorate.daemon.ConfigInForce;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.StartFailure;
-import org.quorate.qdisk.disk.SharedDisk;
+import org.quorate.qdisk.disk.DiskCycles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +26,7 @@ final class LateDisk implements Closeable {
     /** Starts the daemon's work on an open disk. */
     @FunctionalInterface
     interface Starter {
-        Closeable start(ClusterConfig cluster, SharedDisk disk) throws StartFailure;
+        Closeable start(ClusterConfig cluster, DiskCycles disk) throws StartFailure;
     }
 
     private final Context context;
@@ -78,7 +78,7 @@ final class LateDisk implements Closeable {
         }
     }
 
-    private synchronized void begin(ClusterConfig cluster, SharedDisk disk) throws StartFailure {
+    private synchronized void begin(ClusterConfig cluster, DiskCycles disk) throws StartFailure {
         if (!closed) {
             running = Optional.of(starter.start(cluster, disk));
         }

@@ -3,7 +3,6 @@ package org.quorate.qdisk;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -22,8 +21,7 @@ import org.quorate.daemon.Signals;
 import org.quorate.qdisk.core.QdiskEffect;
 import org.quorate.qdisk.core.QdiskEvent;
 import org.quorate.qdisk.core.QuorumDisk;
-import org.quorate.qdisk.disk.DiskReopening;
-import org.quorate.qdisk.disk.SharedDisk;
+import org.quorate.qdisk.disk.DiskCycles;
 import org.quorate.system.Rebooter;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
@@ -40,8 +38,7 @@ final class QdiskLoop implements Closeable {
     private final String nodeName;
     private final QuorumDiskConfig initial;
     private final QuorumDisk core;
-    private final SharedDisk disk;
-    private final DiskReopening reopening;
+    private final DiskCycles disk;
     private final CoreLoop<QdiskEvent, QdiskEffect> loop;
     private final HeuristicRuns heuristics;
     private final StatusFile statusFile;
@@ -54,16 +51,13 @@ final class QdiskLoop implements Closeable {
     private final CmanClient cman;
 
     QdiskLoop(Context context, ConfigInForce source, String nodeName, QuorumDiskConfig initial, QuorumDisk core,
-            SharedDisk disk) throws IOException {
+            DiskCycles disk) throws IOException {
         this.context = context;
         this.source = source;
         this.nodeName = nodeName;
         this.initial = initial;
         this.core = core;
         this.disk = disk;
-        reopening = new DiskReopening(context.paths(), disk,
-                initial.label().isPresent() ? Optional.empty() : Optional.of(disk.path()),
-                task -> Thread.ofPlatform().daemon().name("reopen").start(task));
         loop = new CoreLoop<>(Qdiskd.NAME, this::decide, this::carryOut, Clock.MONOTONIC);
         heuristics = new HeuristicRuns(loop::tell);
         statusFile = new StatusFile(context.paths());
@@ -111,7 +105,7 @@ final class QdiskLoop implements Closeable {
 
     private QdiskEvent run(QdiskEffect.RunCycle cycle) {
         try {
-            return reopening.cycle(cycle.write(), cycle.area(), Clock.MONOTONIC.now());
+            return disk.cycle(cycle.write(), cycle.area(), Clock.MONOTONIC.now());
         } catch (IOException failed) {
             return new QdiskEvent.DiskFailed(failed.getMessage());
         }
@@ -163,8 +157,8 @@ final class QdiskLoop implements Closeable {
     }
 
     private static List<Object> fixedAtStart(QuorumDiskConfig config) {
-        return List.of(config.device(), config.label(), config.cmanLabel(), config.timing(), config.heuristics(),
-                config.minScore());
+        return List.of(config.device(), config.label(), config.arbiter(), config.cmanLabel(), config.timing(),
+                config.heuristics(), config.minScore());
     }
 
     private void reboot(String why) {
@@ -193,7 +187,7 @@ final class QdiskLoop implements Closeable {
     public void close() throws IOException {
         loop.tell(new QdiskEvent.StopRequested());
         if (!ended.completeOnTimeout(false, initial.timing().timeout().toSeconds(), TimeUnit.SECONDS).join()) {
-            LOG.warn("could not record the stop on {}; the master will evict this node", disk.path());
+            LOG.warn("could not record the stop on {}; the master will evict this node", disk.name());
         }
         loop.close();
         heuristics.close();

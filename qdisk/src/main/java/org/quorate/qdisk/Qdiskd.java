@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Random;
 import org.quorate.api.cman.CmanClient;
@@ -23,7 +22,7 @@ import org.quorate.daemon.Logs;
 import org.quorate.daemon.Signals;
 import org.quorate.daemon.StartFailure;
 import org.quorate.qdisk.core.QuorumDisk;
-import org.quorate.qdisk.disk.SharedDisk;
+import org.quorate.qdisk.disk.DiskCycles;
 import org.quorate.system.MemoryLock;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
@@ -80,13 +79,13 @@ public final class Qdiskd {
 
     private static Closeable runOrWait(Context context, CmanReply.Status self, ClusterConfig cluster,
             QuorumDiskConfig config) throws IOException, StartFailure {
-        var search = new DiskSearch(context.paths());
+        var search = new DiskSearch(context.paths(), new NodeId(self.nodeId()));
         try {
             return run(context, self, cluster, search.open(config, cluster.name()));
         } catch (IOException unusable) {
             if (config.reactions().stopCman()) {
                 leaveCluster(context.paths());
-            } else if (search.wasUsed(config)) {
+            } else if (config.arbiter().isPresent() || search.wasUsed(config)) {
                 return new LateDisk(context, search, (current, disk) -> run(context, self, current, disk))
                         .await(unusable);
             }
@@ -94,16 +93,11 @@ public final class Qdiskd {
         }
     }
 
-    private static Closeable run(Context context, CmanReply.Status self, ClusterConfig cluster, SharedDisk disk)
+    private static Closeable run(Context context, CmanReply.Status self, ClusterConfig cluster, DiskCycles disk)
             throws StartFailure {
-        LOG.info("Quorum Partition: {} Label: {}", disk.path(), disk.label());
-        if (Files.isRegularFile(disk.path())) {
-            LOG.warn("{} is a file, not a block device: make sure that all nodes share it", disk.path());
-        }
         try {
             var config = check(cluster);
-            var core = new QuorumDisk(new NodeId(self.nodeId()), cluster,
-                    config.cmanLabel().orElse(disk.path().toString()),
+            var core = new QuorumDisk(new NodeId(self.nodeId()), cluster, config.cmanLabel().orElse(disk.name()),
                     new Random(System.currentTimeMillis() ^ System.nanoTime()), Clock.MONOTONIC.now());
             return new QdiskLoop(context, source(context), self.nodeName(), config, core, disk).start();
         } catch (IOException | RefusedException failed) {

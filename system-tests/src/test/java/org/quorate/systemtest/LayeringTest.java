@@ -24,7 +24,7 @@ import java.util.UUID;
 @AnalyzeClasses(packages = "org.quorate", importOptions = ImportOption.DoNotIncludeTests.class)
 class LayeringTest {
     private static final String[] PARTS = {
-        "org.quorate.conga..", "org.quorate.qdisk..",
+        "org.quorate.conga..", "org.quorate.qdisk..", "org.quorate.arbiter..",
         "org.quorate.ccsd..", "org.quorate.cman..", "org.quorate.fenced..", "org.quorate.dlm..",
         "org.quorate.rgmanager..", "org.quorate.tools..", "org.quorate.dist..", "org.quorate.simulation..",
         "org.quorate.demo..", "org.quorate.packaging.."
@@ -37,7 +37,7 @@ class LayeringTest {
 
     @ArchTest
     static final ArchRule daemonsMeetInTheirApisOnly = slices()
-            .matching("org.quorate.(ccsd|cman|fenced|dlm|qdisk|rgmanager|tools|conga|demo)..")
+            .matching("org.quorate.(ccsd|cman|fenced|dlm|qdisk|arbiter|rgmanager|tools|conga|demo)..")
             .should().notDependOnEachOther();
 
     @ArchTest

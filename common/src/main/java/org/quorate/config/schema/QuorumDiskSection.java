@@ -9,8 +9,9 @@ final class QuorumDiskSection {
 
     static ElementRule quorumd() {
         return ElementRule.of("quorumd", AT_MOST_ONCE, "qdiskd", "quorum disk", """
-                device | path | - | daemon | block device; it or label must be written
+                device | path | - | daemon | block device; it, label or arbiter must be written
                 label | text | - | daemon | label on the disk; wins over device
+                arbiter | host[:port] | - | daemon | server in place of a disk; the default port is 5420
                 cman_label | text | device | daemon | name under which its votes appear
                 votes | int 0.. | nodes - 1 | now | added to the partition of the disk's master
                 interval | s 1.. | 1 | daemon | length of a cycle
@@ -19,8 +20,8 @@ final class QuorumDiskSection {
                 upgrade_wait | cycles 1.. | 2 | daemon | wait before bidding for master
                 master_wait | cycles 0.. | tko / 2 | daemon | a bid must stay uncontested so long; at least tko_up + 1
                 min_score | int 0.. | 0 | daemon | least score to be alive; 0 is half of all and one
-                reboot | flag | 1 | now | reboot when evicted, or when the score is lost while another node has its own
-                allow_kill | flag | 1 | now | have nodes killed that are dead on the disk
+                reboot | flag | 1, or 0 with arbiter | now | reboot when evicted, or when only this node lost its score
+                allow_kill | flag | 1, or 0 with arbiter | now | have nodes killed that are dead on the disk
                 stop_cman | flag | 0 | now | leave the cluster when the disk cannot be used at start
                 paranoid | flag | 0 | now | reboot when a cycle took longer than interval x tko
                 io_timeout | flag | 0 | now | reboot when no write worked for interval x tko

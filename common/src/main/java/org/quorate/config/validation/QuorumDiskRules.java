@@ -9,6 +9,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.config.VoteRules;
+import org.quorate.config.network.ArbiterAddress;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Problems;
 import org.quorate.config.xml.Range;
@@ -56,8 +57,28 @@ public final class QuorumDiskRules {
     }
 
     private void place() {
-        if (quorumd.text("device").isEmpty() && quorumd.text("label").isEmpty()) {
-            quorumd.error("qdisk-no-device", "quorumd has neither device nor label", "name the disk by one of them");
+        boolean disk = quorumd.text("device").isPresent() || quorumd.text("label").isPresent();
+        Optional<String> arbiter = quorumd.text("arbiter");
+        if (arbiter.isEmpty() && !disk) {
+            quorumd.error("qdisk-no-device", "quorumd has neither device nor label",
+                    "name the disk by one of them, or set arbiter");
+        } else if (arbiter.isPresent() && disk) {
+            quorumd.error("arbiter-and-disk", "quorumd has both an arbiter and a disk",
+                    "remove arbiter, or device and label");
+        } else {
+            arbiter.ifPresent(this::arbiter);
+        }
+    }
+
+    private void arbiter(String written) {
+        String subject = "arbiter " + Problem.quoted(written);
+        Optional<ArbiterAddress> address = ArbiterAddress.parse(written);
+        if (address.isEmpty()) {
+            quorumd.error("arbiter-address", subject + " is not HOST or HOST:PORT",
+                    "name one host and a port from 1 to " + ArbiterAddress.MAX_PORT + "; put IPv6 in brackets");
+        } else if (config.nodeNames().stream().anyMatch(address.get().host()::equalsIgnoreCase)) {
+            quorumd.error("arbiter-is-node", subject + " is a node of this cluster, and would fail with it",
+                    "run quorate-arbiter on another machine");
         }
     }
 
@@ -107,7 +128,8 @@ public final class QuorumDiskRules {
             quorumd.error("qdisk-min-score", "min_score " + least.getAsInt() + " is more than all heuristics together ("
                     + scores + ")", "the disk would never have votes");
         }
-        if (heuristics.isEmpty() && config.nodes().size() > 2) {
+        // A node without network cannot reach an arbiter.
+        if (heuristics.isEmpty() && config.nodes().size() > 2 && quorumd.text("arbiter").isEmpty()) {
             quorumd.warning("qdisk-no-heuristic", "quorumd has no heuristic, with " + config.nodes().size() + " nodes",
                     "add one, so that a node without network cannot win");
         }

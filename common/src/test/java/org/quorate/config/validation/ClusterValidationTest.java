@@ -42,6 +42,12 @@ class ClusterValidationTest {
         <logging><logging_daemon name='corosync' subsys='CPG' debug='1'/></logging> | warning enum
         <quorumd/>                                                              | error qdisk-no-device
         <quorumd label='q'/>                                                    |
+        <quorumd arbiter='third.example.org:6000'/>                             |
+        <quorumd arbiter='third' label='q'/>                                    | error arbiter-and-disk
+        <quorumd arbiter='one two'/>                                            | error arbiter-address
+        <quorumd arbiter='B:6000'/>                                             | error arbiter-is-node
+        <quorumd arbiter='third'/><cman two_node='1' expected_votes='1'/>       | warning two-node-qdisk
+        <quorumd arbiter='third'/><totem token='9999'/>                         | error qdisk-token
         <quorumd label='q' interval='2'/>                                       | error qdisk-timing
         <quorumd label='q' interval='2' tko='8'/><totem token='28000'/>         | error qdisk-timing
         <quorumd label='q' interval='2' tko='8'/><totem token='28001'/>         |

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.LongFunction;
 import org.quorate.api.cman.NodeId;
 import org.quorate.time.Moment;
@@ -24,6 +26,8 @@ final class Cycles {
     private Moment lastSuccess;
     /** Failed cycles since then. */
     private int errors;
+    /** The causes of those that have been logged. An outage can end in another fault, with another remedy. */
+    private final SortedSet<String> causes = new TreeSet<>();
 
     Cycles(NodeId self, Duration timeout, Moment now) {
         this.self = self;
@@ -54,12 +58,14 @@ final class Cycles {
         }
         running = false;
         errors = 0;
+        causes.clear();
         lastSuccess = start;
     }
 
     void failed(String why, List<QdiskEffect> effects) {
         running = false;
-        if (errors++ == 0) {
+        errors++;
+        if (causes.add(why)) {
             effects.add(new QdiskEffect.Warn("Error on the quorum disk: " + why));
         }
     }

@@ -287,8 +287,10 @@ public final class QuorumDisk {
         if (network(now).partition().isEmpty()) {
             return Optional.of("cmand does not answer, or has not joined the cluster");
         }
-        return peers.nodeOnAnotherDisk().map(node -> "Node " + node + " uses another quorum disk than this node;"
-                + " give all nodes the same shared device");
+        return peers.nodeOnAnotherDisk().map(node -> "Node " + node + (initial.arbiter().isPresent()
+                ? " uses another arbiter than this node; give all nodes the same arbiter.key, and each arbiter its own"
+                        + " name"
+                : " uses another quorum disk than this node; give all nodes the same shared device"));
     }
 
     /** Tells cmand whether this node has the votes, stands by to take them, or has no prospect of them. */

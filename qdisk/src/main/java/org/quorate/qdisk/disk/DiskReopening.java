@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * <p>The search runs in the background, because a scan can take longer than a node may be silent. The device changes
  * only between two cycles: a write that still hung on the old one could later overwrite a newer claim.
  */
-public final class DiskReopening {
+public final class DiskReopening implements DiskCycles {
     private static final Logger LOG = LoggerFactory.getLogger(DiskReopening.class);
     private static final Duration PAUSE_WHILE_FAILING = Duration.ofSeconds(2);
     private static final Duration PAUSE_WHILE_WORKING = Duration.ofSeconds(10);
@@ -54,7 +54,12 @@ public final class DiskReopening {
         device = resolved(disk.path());
     }
 
-    /** Like {@link SharedDisk#cycle}. */
+    @Override
+    public String name() {
+        return disk.path().toString();
+    }
+
+    @Override
     public QdiskEvent.DiskRead cycle(Optional<StatusBlock> write, RecordArea area, Moment now) throws IOException {
         if (search.isDone()) {
             search.join().ifPresent(this::moveTo);

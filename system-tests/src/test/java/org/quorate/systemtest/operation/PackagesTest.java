@@ -45,7 +45,7 @@ class PackagesTest {
         sh("mkdir /var/log/cluster; touch /var/log/cluster/other.log /usr/share/cluster/own");
         var fresh = files();
         sh("apt-get install -y ./*.deb");
-        assertThat(sh("dpkg --verify quorate quorate-agents quorate-console quorate-runtime")).isEmpty();
+        assertThat(sh("dpkg --verify quorate quorate-agents quorate-arbiter quorate-console quorate-runtime")).isEmpty();
         assertInstalled();
         assertThat(sh("id -un luci; cat /etc/pam.d/ricci")).startsWith("luci").contains("common-auth");
         assertThat(sh("zcat /usr/share/doc/quorate-agents/changelog.Debian.gz")).startsWith("quorate (");
@@ -63,8 +63,10 @@ class PackagesTest {
         sh("dpkg --purge temurin-25-jre");
         assertThat(sh(CHOSEN_JAVA)).isEqualTo(PRIVATE_JAVA);
 
-        sh("apt-get purge -y quorate-console; clustat -v; apt-get purge -y 'quorate*'");
-        assertThat(sh("dpkg --verify fence-agents; getent passwd luci || pgrep java || :")).isEmpty();
+        sh("apt-get purge -y quorate-console; clustat -v; apt-get purge -y quorate quorate-agents");
+        assertArbiterWorks();
+        sh("apt-get purge -y 'quorate*'");
+        assertThat(sh("dpkg --verify fence-agents; getent passwd luci quorate-arbiter || pgrep java || :")).isEmpty();
         assertThat(files()).filteredOn(file -> !fresh.contains(file)).isEmpty();
         fresh.removeAll(files());
         assertThat(fresh).isEmpty();
@@ -95,7 +97,9 @@ class PackagesTest {
         sh("rpm -e jre");
         assertThat(sh(CHOSEN_JAVA)).isEqualTo(PRIVATE_JAVA);
 
-        sh("rpm -e quorate quorate-agents quorate-console quorate-runtime; ! pgrep java");
+        sh("rpm -e quorate quorate-agents quorate-console");
+        assertArbiterWorks();
+        sh("rpm -e quorate-arbiter quorate-runtime; rm -r /var/lib/quorate-arbiter; ! pgrep java");
         var left = new TreeSet<>(sh("find /etc /usr ! -type d").lines().toList());
         left.retainAll(files());
         left.removeAll(fresh);
@@ -125,6 +129,12 @@ class PackagesTest {
                     done
                 done
                 """)).as("broken links").isEmpty();
+    }
+
+    /** With no other package than Java, and never as root. */
+    private void assertArbiterWorks() {
+        assertThat(sh("quorate-arbiter add shop; man -w quorate-arbiter; stat -c '%U %a' /var/lib/quorate-arbiter/s*"))
+                .startsWith("quorate-arbiter-key-1 ").endsWith("\nquorate-arbiter 600\n");
     }
 
     /** Builds and installs a package from the files in {@code /tmp/NAME}. */
