@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
@@ -43,7 +44,11 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next) 
                 + "which this update outdates; start it first, or force the update if it will never start with that "
                 + "file again"));
         var quorum = quorum();
-        if (quorum.dissolves()) {
+        if (removesNeededDisk()) {
+            dangers.add("the members need the quorum disk's votes, and would stop their services without it; "
+                    + (quorum.absent().isEmpty() ? "lower its votes"
+                            : "start " + String.join(" or ", quorum.absent())) + " first");
+        } else if (quorum.dissolves()) {
             dangers.add("the members would have no majority of the new votes: " + quorum.presentThen()
                     + " votes present, " + quorum.neededThen() + " needed; " + (quorum.absent().isEmpty()
                             ? "check expected_votes and the quorum disk"
@@ -51,6 +56,12 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next) 
                     + ". After a forced update, the old votes stay until the members have that majority");
         }
         return List.copyOf(dangers);
+    }
+
+    /** The disk's votes end with the update, but the new votes need a majority of the old ones. */
+    private boolean removesNeededDisk() {
+        return QuorumOutlook.diskVotes(now) > 0 && QuorumOutlook.diskVotes(next) == 0 && epoch.quorate()
+                && epoch.members().stream().mapToInt(Member::votes).sum() < epoch.quorum();
     }
 
     /** The nodes that would miss an update that adds a node to a two-node cluster, or ends two-node mode. */

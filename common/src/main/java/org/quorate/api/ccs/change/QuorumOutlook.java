@@ -57,7 +57,7 @@ public record QuorumOutlook(int present, int needed, int presentThen, int needed
         return Math.min(configured, missingNow + raised);
     }
 
-    private static int diskVotes(ClusterConfig config) {
+    static int diskVotes(ClusterConfig config) {
         return QuorumDiskConfig.of(config).map(QuorumDiskConfig::votes).orElse(0);
     }
 

@@ -60,6 +60,23 @@ class ClusterChangeTest {
                 .allMatch(line -> line.startsWith("n2 is absent and could take over by its old two_node file"));
     }
 
+    @ParameterizedTest(name = "{6}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # now      | members | votes | quorum | next        | remedy                    | because
+        11 disk=1  | 2       | 3     | 2      | 11 two_node | ''                        | both nodes are a majority
+        11 disk=1  | 1       | 2     | 2      | 11 two_node | start n2 first            | the survivor needs the disk
+        11 disk=1  | 1       | 2     | 2      | 11 disk=0   | start n2 first            | or its votes
+        11 disk=1  | 1       | 2     | 2      | 11 disk=2   | ''                        | the disk stays
+        111 disk=2 | 2       | 4     | 3      | 111         | start n3 first            | only the new votes would do
+        11 disk=3  | 2       | 5     | 3      | 11          | its votes first           | the disk outvotes all nodes
+        """)
+    void aDiskGoesOnlyIfTheMembersDoNotNeedIt(String now, int members, int votes, int quorum, String next,
+            String remedy, String because) {
+        var dangers = new ClusterChange(first(members, votes, quorum), votes(now), votes(next)).dangers();
+        assertThat(dangers).as(because).hasSize(remedy.isEmpty() ? 0 : 1)
+                .allMatch(line -> line.startsWith("the members need the quorum disk's votes") && line.endsWith(remedy));
+    }
+
     @Test
     void aNewNodeReplacesOneOfTwoOnlyByForce() {
         var two = votes("11 two_node");
