@@ -5,16 +5,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.edit.ClusterEdit;
 import org.quorate.config.edit.NewElement;
+import org.quorate.config.network.ArbiterAddress;
 import org.quorate.config.validation.ClusterValidation;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.tools.admin.remote.NodeShell;
 
 /** The cluster that was asked for. Node ids follow the order of the nodes. */
-record ClusterPlan(String name, List<String> nodes) {
+record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arbiter) {
     private static final String DEVICE = "power";
 
     ClusterPlan {
@@ -27,6 +30,14 @@ record ClusterPlan(String name, List<String> nodes) {
                 throw new IllegalArgumentException(node + " is given twice");
             }
         }
+        if (arbiter.isPresent() && nodes.size() < 2) {
+            throw new IllegalArgumentException("a single node needs no arbiter; leave out --arbiter");
+        }
+    }
+
+    /** The names that every node must resolve. */
+    List<String> hosts() {
+        return Stream.concat(nodes.stream(), arbiter.map(ArbiterAddress::host).stream()).toList();
     }
 
     /** Its cluster.conf; an {@link IllegalArgumentException} if that would not be valid. */
@@ -36,7 +47,11 @@ record ClusterPlan(String name, List<String> nodes) {
         edit.set(edit.root(), "name", name);
         // Unicast works in every network.
         var cman = NewElement.of("cman").with("transport", "udpu");
-        edit.append(edit.root(), nodes.size() == 2 ? cman.with("two_node", "1").with("expected_votes", "1") : cman);
+        edit.append(edit.root(), nodes.size() == 2 && arbiter.isEmpty()
+                ? cman.with("two_node", "1").with("expected_votes", "1") : cman);
+        if (arbiter.isPresent()) {
+            edit.append(edit.root(), NewElement.of("quorumd").with("arbiter", arbiter.get().toString()));
+        }
         edit.append(edit.root(),
                 new NewElement("clusternodes", List.of(), nodes.stream().map(node -> node(node, fencing)).toList()));
         var devices = NewElement.of("fencedevices");

@@ -12,7 +12,8 @@ import java.util.TreeMap;
  * @param values the {@code KEY=VALUE} lines that {@link #script} printed there
  */
 record NodeFacts(String node, Map<String, String> values) {
-    static String script(List<String> nodes) {
+    /** Reports the node, and how it resolves these names. */
+    static String script(List<String> names) {
         return """
                 echo "user=$(id -u)"
                 echo "version=$(ccs_tool -V 2>/dev/null | head -n 1)"
@@ -20,13 +21,13 @@ record NodeFacts(String node, Map<String, String> values) {
                 for node in %s; do
                     echo resolves.$node=$({ getent ahostsv4 $node || getent ahosts $node; } | sed 's/ .*//; q')
                 done
-                for file in authkey cluster.conf; do
+                for file in authkey arbiter.key cluster.conf; do
                     [ ! -e /etc/cluster/$file ] || echo "$file=$(base64 -w 0 /etc/cluster/$file)"
                 done
                 for pid in $(cat /run/cluster/ccsd.pid /run/cluster/cmand.pid 2>/dev/null); do
                     [ ! -d /proc/$pid ] || echo running=yes
                 done
-                """.formatted(String.join(" ", nodes));
+                """.formatted(String.join(" ", names));
     }
 
     static NodeFacts parse(String node, String output) {
@@ -43,6 +44,10 @@ record NodeFacts(String node, Map<String, String> values) {
     /** The address that a name resolves to on this node; empty if it does not resolve. */
     String resolved(String name) {
         return value("resolves." + name);
+    }
+
+    boolean hasAddress(String address) {
+        return List.of(value("addresses").split(" ")).contains(address);
     }
 
     boolean isRunning() {

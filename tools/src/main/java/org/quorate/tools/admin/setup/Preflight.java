@@ -5,7 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.QuorumDiskConfig;
 import org.quorate.system.Version;
+import org.quorate.wire.arbiter.ArbiterKey;
 
 /** The rules for whether nodes can become the planned cluster. Each problem is one line that ends with a remedy. */
 record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
@@ -36,9 +38,9 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
             return Optional.of("does not resolve");
         } else if (isLoopback(address)) {
             return Optional.of("resolves to the loopback address " + address);
-        } else if (!List.of(peer.value("addresses").split(" ")).contains(address)) {
+        } else if (!peer.hasAddress(address)) {
             return Optional.of("resolves to " + address + ", which is not an address of " + peer);
-        } else if (node != peer && List.of(node.value("addresses").split(" ")).contains(address)) {
+        } else if (node != peer && node.hasAddress(address)) {
             return Optional.of("resolves to " + address + ", which is an address of " + node);
         } else if (!address.equals(peersOwn) && !peersOwn.isEmpty() && !isLoopback(peersOwn)) {
             return Optional.of("resolves to " + address + ", but to " + peersOwn + " on " + peer);
@@ -46,18 +48,20 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
         return Optional.empty();
     }
 
-    private static boolean isLoopback(String address) {
+    static boolean isLoopback(String address) {
         return address.startsWith("127.") || address.equals("::1");
     }
 
     /** Files from an earlier run are fine. Files of another cluster are not. */
     List<String> fileProblems(Optional<FencePlan> fencing) {
         var problems = new ArrayList<String>();
-        var keyHolders = nodes.stream().filter(node -> node.file(KEY).isPresent()).toList();
-        for (var node : keyHolders) {
-            if (!node.value(KEY).equals(keyHolders.getFirst().value(KEY))) {
-                problems.add(node + ": /etc/cluster/authkey differs from that of " + keyHolders.getFirst()
-                        + "; remove the wrong one");
+        for (String key : List.of(KEY, ArbiterKey.FILE)) {
+            var holders = nodes.stream().filter(node -> node.file(key).isPresent()).toList();
+            for (var node : holders) {
+                if (!node.value(key).equals(holders.getFirst().value(key))) {
+                    problems.add(node + ": /etc/cluster/" + key + " differs from that of " + holders.getFirst()
+                            + "; remove the wrong one");
+                }
             }
         }
         for (var node : nodes) {
@@ -81,6 +85,9 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
                     + "; give those names, or change it with ccs_tool");
         } else if (fencing.isPresent() && !plan.fencesAlike(existing, fencing.get())) {
             return Optional.of("has other fence settings; leave out the fence options, or change it with ccs_tool");
+        } else if (plan.arbiter().isPresent()
+                && !plan.arbiter().equals(QuorumDiskConfig.of(existing).flatMap(QuorumDiskConfig::arbiter))) {
+            return Optional.of("does not name this arbiter; leave out --arbiter, or change it with ccs_tool");
         } else if (!Arrays.equals(bytes, existingFile(CONFIGURATION).orElseThrow())) {
             return Optional.of("differs from that of another node; copy the right one to both");
         }

@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.network.ArbiterAddress;
 import org.quorate.tools.admin.remote.NodeShell;
+import org.quorate.wire.arbiter.ArbiterKey;
 import org.quorate.wire.peer.ClusterKey;
 
 /** The steps of {@code quorate setup}. All checks come first, and each change is printed before it is made. */
@@ -65,6 +67,27 @@ final class Setup {
             done
             """;
 
+    /** Without systemd, the administrator starts it. */
+    private static final String START_ARBITER =
+            "[ ! -d /run/systemd/system ] || systemctl --quiet enable --now quorate-arbiter";
+
+    /** The server needs a moment before it listens. */
+    private static final String REACH_ARBITER = """
+            end=$(($(date +%%s) + 10))
+            until [ "$(echo %1$s | quorate probe-ports %2$d/tcp)" = %3$s ]; do
+                [ $(date +%%s) -lt $end ] || { echo "cannot reach %1$s on TCP port %2$d" >&2; exit 1; }
+                sleep 0.5
+            done
+            """;
+
+    private static final String AWAIT_ARBITER = """
+            end=$(($(date +%%s) + %d))
+            until cman_tool status | grep -q '^Quorum device votes: [1-9]'; do
+                [ $(date +%%s) -lt $end ] || { echo "has none; see /var/log/cluster/qdiskd.log" >&2; exit 1; }
+                sleep 0.5
+            done
+            """;
+
     private final ClusterPlan plan;
     private final Duration stepLimit;
     private final PrintWriter out;
@@ -83,6 +106,9 @@ final class Setup {
         require(preflight.nameProblems());
         begin("Checking existing files");
         require(preflight.fileProblems(fencing));
+        if (plan.arbiter().isPresent()) {
+            checkArbiter(plan.arbiter().get().host(), preflight);
+        }
 
         var existing = preflight.existingFile(Preflight.CONFIGURATION);
         begin("Checking the firewall");
@@ -92,6 +118,13 @@ final class Setup {
                 : newConfiguration(fencing.isPresent() ? fencing.get() : FenceDialog.ask(plan.nodes()));
 
         changing = !dryRun;
+        if (plan.arbiter().isPresent()) {
+            setUpArbiter(plan.arbiter().get(), preflight);
+        }
+        var arbiterKey = preflight.existingFile(ArbiterKey.FILE);
+        if (arbiterKey.isPresent()) {
+            write(preflight, ArbiterKey.FILE, "400", arbiterKey.get());
+        }
         write(preflight, Preflight.KEY, "400", preflight.existingFile(Preflight.KEY).orElseGet(ClusterKey::generate));
         write(preflight, Preflight.CONFIGURATION, "600", configuration);
         if (dryRun) {
@@ -102,7 +135,45 @@ final class Setup {
         change("Waiting for all members", plan.nodes(), awaitAll("state"), "");
         change("Starting the other daemons and enabling the cluster at boot", plan.nodes(), START, "");
         change("Waiting for all rgmanagers", plan.nodes(), awaitAll("rgmanager"), "");
+        if (plan.arbiter().isPresent()) {
+            change("Waiting for the arbiter's vote", plan.nodes(),
+                    AWAIT_ARBITER.formatted(stepLimit.minus(LAST_WORDS).toSeconds()), "");
+        }
         summarize(parse(configuration));
+    }
+
+    private void checkArbiter(String host, Preflight preflight) throws IOException {
+        begin("Checking the arbiter");
+        var results = runOn(List.of(host), ArbiterFacts.script(plan.name()), "");
+        require(failures(results, Setup::needsSsh));
+        require(new ArbiterFacts(NodeFacts.parse(host, results.getFirst().getValue().out())).problems(preflight));
+    }
+
+    /** Enrols the cluster last, so that a closed firewall leaves no key behind that the nodes lack. */
+    private void setUpArbiter(ArbiterAddress arbiter, Preflight preflight) throws IOException {
+        var host = List.of(arbiter.host());
+        boolean enrolled = preflight.existingFile(ArbiterKey.FILE).isPresent();
+        if (!changing) {
+            out.println("Would start the arbiter on " + arbiter.host()
+                    + (enrolled ? "" : ", enrol the cluster, and write its key on the nodes"));
+            return;
+        }
+        change("Starting the arbiter and enabling it at boot", host, START_ARBITER, "");
+        begin("Checking the way to the arbiter");
+        require(failures(runOn(plan.nodes(), REACH_ARBITER.formatted(arbiter.host(), arbiter.port(), PortProbe.READY),
+                ""), _ -> "; open its firewall, and check that quorate-arbiter listens there"));
+        if (!enrolled) {
+            begin("Enrolling the cluster on " + arbiter.host());
+            var added = runOn(host, "quorate-arbiter add -- " + NodeShell.quoted(plan.name()), "");
+            require(failures(added, _ -> ""));
+            // A login script may print lines of its own first.
+            String key = added.getFirst().getValue().out().strip().replaceFirst("(?s).*\n", "");
+            write(preflight, ArbiterKey.FILE, "400", (key + "\n").getBytes(UTF_8));
+        }
+    }
+
+    private static String needsSsh(String host) {
+        return "; 'ssh root@" + host + "' must work without a prompt (see ssh-copy-id)";
     }
 
     private String awaitAll(String attribute) {
@@ -111,8 +182,8 @@ final class Setup {
 
     private Preflight inspect() throws IOException {
         begin("Checking access and installation");
-        var results = runOn(plan.nodes(), NodeFacts.script(plan.nodes()), "");
-        require(failures(results, node -> "; 'ssh root@" + node + "' must work without a prompt (see ssh-copy-id)"));
+        var results = runOn(plan.nodes(), NodeFacts.script(plan.hosts()), "");
+        require(failures(results, Setup::needsSsh));
         var preflight = new Preflight(plan,
                 results.stream().map(result -> NodeFacts.parse(result.getKey(), result.getValue().out())).toList());
         require(preflight.installationProblems());

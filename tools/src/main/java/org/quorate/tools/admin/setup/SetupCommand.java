@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.quorate.cli.PasswordFile;
+import org.quorate.config.network.ArbiterAddress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Spec;
 
 /** The command line of {@code quorate setup}. */
 @Command(name = "setup", sortOptions = false, description = "Check the nodes, then configure and start a cluster.",
-        footer = "%nNeeds root's ssh key on the other nodes. Safe to run again.")
+        footer = "%nNeeds root's ssh key on the other machines. Safe to run again.")
 public final class SetupCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -40,6 +41,10 @@ public final class SetupCommand implements Callable<Integer> {
             description = "Read the parameter password from this file's first line.")
     private Optional<Path> passwordFile = Optional.empty();
 
+    @Option(names = "--arbiter", paramLabel = "HOST[:PORT]",
+            description = "Get a further vote from this machine outside the cluster.")
+    private Optional<String> arbiter = Optional.empty();
+
     @Option(names = {"-t", "--timeout"}, paramLabel = "SECONDS",
             description = "The time limit of each step. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 180;
@@ -55,7 +60,7 @@ public final class SetupCommand implements Callable<Integer> {
         ClusterPlan plan;
         Optional<FencePlan> fencing;
         try {
-            plan = new ClusterPlan(name, nodes);
+            plan = new ClusterPlan(name, nodes, arbiter.map(SetupCommand::address));
             fencing = fencing();
             plan.configuration(fencing.orElse(FencePlan.NONE));
         } catch (IllegalArgumentException wrong) {
@@ -63,6 +68,11 @@ public final class SetupCommand implements Callable<Integer> {
         }
         new Setup(plan, Duration.ofSeconds(timeoutSeconds), spec.commandLine().getOut()).run(fencing, dryRun);
         return 0;
+    }
+
+    private static ArbiterAddress address(String text) {
+        return ArbiterAddress.parse(text).orElseThrow(() -> new IllegalArgumentException("--arbiter '" + text
+                + "' is not HOST or HOST:PORT"));
     }
 
     private Optional<FencePlan> fencing() throws IOException {
