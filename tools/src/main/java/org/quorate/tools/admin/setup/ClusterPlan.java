@@ -17,7 +17,8 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.tools.admin.remote.NodeShell;
 
 /** The cluster that was asked for. Node ids follow the order of the nodes. */
-record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arbiter) {
+record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arbiter, boolean watchdog) {
+    static final String WATCHDOG = "/dev/watchdog";
     private static final String DEVICE = "power";
 
     ClusterPlan {
@@ -32,6 +33,9 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
         }
         if (arbiter.isPresent() && nodes.size() < 2) {
             throw new IllegalArgumentException("a single node needs no arbiter; leave out --arbiter");
+        }
+        if (watchdog && nodes.size() == 2 && arbiter.isEmpty()) {
+            throw new IllegalArgumentException("a watchdog cannot decide between two nodes; add --arbiter");
         }
     }
 
@@ -51,6 +55,9 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
                 ? cman.with("two_node", "1").with("expected_votes", "1") : cman);
         if (arbiter.isPresent()) {
             edit.append(edit.root(), NewElement.of("quorumd").with("arbiter", arbiter.get().toString()));
+        }
+        if (watchdog) {
+            edit.append(edit.root(), NewElement.of("fence_daemon").with("watchdog", WATCHDOG));
         }
         edit.append(edit.root(),
                 new NewElement("clusternodes", List.of(), nodes.stream().map(node -> node(node, fencing)).toList()));
@@ -72,6 +79,12 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
     /** Whether an existing cluster.conf describes this cluster. */
     boolean matches(ClusterConfig existing) {
         return existing.name().equals(name) && existing.nodeNames().equals(Set.copyOf(nodes));
+    }
+
+    /** Whether the nodes of a cluster.conf fence themselves. */
+    static boolean hasWatchdog(ClusterConfig config) {
+        return config.root().child("fence_daemon").flatMap(daemon -> daemon.attribute("watchdog"))
+                .filter(device -> !device.isEmpty()).isPresent();
     }
 
     /** Whether an existing cluster.conf of this cluster fences every node in this way. */

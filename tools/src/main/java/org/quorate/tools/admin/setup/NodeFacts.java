@@ -27,7 +27,9 @@ record NodeFacts(String node, Map<String, String> values) {
                 for pid in $(cat /run/cluster/ccsd.pid /run/cluster/cmand.pid 2>/dev/null); do
                     [ ! -d /proc/$pid ] || echo running=yes
                 done
-                """.formatted(String.join(" ", names));
+                [ ! -e %s ] || echo watchdog=yes
+                echo "hypervisor=$(systemd-detect-virt --vm 2>/dev/null | grep -vx none)"
+                """.formatted(String.join(" ", names), ClusterPlan.WATCHDOG);
     }
 
     static NodeFacts parse(String node, String output) {

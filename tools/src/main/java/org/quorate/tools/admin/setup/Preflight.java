@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.config.schema.AttributeRule;
+import org.quorate.config.schema.Schema;
 import org.quorate.system.Version;
 import org.quorate.wire.arbiter.ArbiterKey;
 
@@ -88,10 +90,35 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
         } else if (plan.arbiter().isPresent()
                 && !plan.arbiter().equals(QuorumDiskConfig.of(existing).flatMap(QuorumDiskConfig::arbiter))) {
             return Optional.of("does not name this arbiter; leave out --arbiter, or change it with ccs_tool");
+        } else if (plan.watchdog() && !ClusterPlan.hasWatchdog(existing)) {
+            return Optional.of("has no watchdog; leave out --watchdog, or add it with ccs_tool");
         } else if (!Arrays.equals(bytes, existingFile(CONFIGURATION).orElseThrow())) {
             return Optional.of("differs from that of another node; copy the right one to both");
         }
         return Optional.empty();
+    }
+
+    /** The limits of the nodes' watchdogs. They do not stop the setup. */
+    List<String> watchdogWarnings() {
+        var warnings = new ArrayList<String>();
+        for (var node : nodes) {
+            if (node.value("watchdog").isEmpty()) {
+                warnings.add(node + ": " + ClusterPlan.WATCHDOG + " does not exist, so cmand will load softdog, which"
+                        + " cannot reset a kernel whose CPUs are all stuck; load the driver of a hardware watchdog");
+            }
+            if (!node.value("hypervisor").isEmpty()) {
+                warnings.add(node + " is a virtual machine (" + node.value("hypervisor") + "). A paused VM pauses its"
+                        + " watchdog: after it resumes, its services run beside the new ones until the watchdog fires"
+                        + " (up to watchdog_timeout" + defaultTimeout() + "). To prevent that, fence it with the"
+                        + " hypervisor's fence agent or fence_scsi");
+            }
+        }
+        return warnings;
+    }
+
+    private static String defaultTimeout() {
+        return Schema.cluster().child("fence_daemon").flatMap(daemon -> daemon.attribute("watchdog_timeout"))
+                .flatMap(AttributeRule::preset).map(seconds -> ", " + seconds + " s by default").orElse("");
     }
 
     Optional<byte[]> existingFile(String name) {

@@ -109,13 +109,17 @@ final class Setup {
         if (plan.arbiter().isPresent()) {
             checkArbiter(plan.arbiter().get().host(), preflight);
         }
+        if (plan.watchdog()) {
+            begin("Checking the watchdogs");
+            preflight.watchdogWarnings().forEach(warning -> out.println("  Warning: " + warning));
+        }
 
         var existing = preflight.existingFile(Preflight.CONFIGURATION);
         begin("Checking the firewall");
         require(FirewallCheck.problems(preflight.nodes(),
                 parse(existing.orElseGet(() -> plan.configuration(FencePlan.NONE)))));
         byte[] configuration = existing.isPresent() ? existing.get()
-                : newConfiguration(fencing.isPresent() ? fencing.get() : FenceDialog.ask(plan.nodes()));
+                : newConfiguration(fencing.isPresent() ? fencing.get() : defaultFencing());
 
         changing = !dryRun;
         if (plan.arbiter().isPresent()) {
@@ -190,6 +194,10 @@ final class Setup {
         return preflight;
     }
 
+    private FencePlan defaultFencing() throws IOException {
+        return plan.watchdog() ? FencePlan.NONE : FenceDialog.ask(plan.nodes());
+    }
+
     private byte[] newConfiguration(FencePlan fencing) throws IOException {
         byte[] configuration = plan.configuration(fencing);
         if (!fencing.equals(FencePlan.NONE)) {
@@ -223,10 +231,16 @@ final class Setup {
         out.println("\nCluster " + plan.name() + " is running on " + String.join(", ", plan.nodes()) + ".");
         out.println("Still to do:");
         var unfenced = config.nodes().stream().filter(node -> node.methods().isEmpty()).map(NodeConfig::name).toList();
-        out.println(unfenced.isEmpty()
-                ? "  * Test fencing, which setup does not do: 'fence_node NODE' must power-cycle that very node."
-                : "  * Add a fence device for " + String.join(", ", unfenced)
-                        + ". Until then, a failed node's services wait for fence_ack_manual.");
+        if (unfenced.isEmpty()) {
+            out.println("  * Test fencing, which setup does not do: 'fence_node NODE' must power-cycle that very"
+                    + " node.");
+        } else if (ClusterPlan.hasWatchdog(config)) {
+            out.println("  * Test the watchdog, which setup does not do: a node that runs a service must reset when its"
+                    + " cmand is stopped with SIGSTOP.");
+        } else {
+            out.println("  * Add a fence device for " + String.join(", ", unfenced)
+                    + ". Until then, a failed node's services wait for fence_ack_manual.");
+        }
         out.println("  * Make sure that the firewall is still open after a reboot.");
         if (config.root().children("rm").allMatch(rm -> rm.child("service").or(() -> rm.child("vm")).isEmpty())) {
             out.println("  * Add a service: see /usr/share/doc/quorate/getting-started.md.");

@@ -30,7 +30,7 @@ public final class SetupCommand implements Callable<Integer> {
     private List<String> nodes;
 
     @Option(names = {"-a", "--fence-agent"}, paramLabel = "AGENT",
-            description = "Such as fence_ipmilan, or none. Default: ask.")
+            description = "Such as fence_ipmilan, or none. Default: ask, unless there is a watchdog.")
     private Optional<String> agent = Optional.empty();
 
     @Option(names = {"-o", "--fence-option"}, paramLabel = "[NODE:]KEY=VALUE",
@@ -44,6 +44,9 @@ public final class SetupCommand implements Callable<Integer> {
     @Option(names = "--arbiter", paramLabel = "HOST[:PORT]",
             description = "Get a further vote from this machine outside the cluster.")
     private Optional<String> arbiter = Optional.empty();
+
+    @Option(names = "--watchdog", description = "Let each node fence itself; needs no fence device.")
+    private boolean watchdog;
 
     @Option(names = {"-t", "--timeout"}, paramLabel = "SECONDS",
             description = "The time limit of each step. Default: ${DEFAULT-VALUE}.")
@@ -60,7 +63,7 @@ public final class SetupCommand implements Callable<Integer> {
         ClusterPlan plan;
         Optional<FencePlan> fencing;
         try {
-            plan = new ClusterPlan(name, nodes, arbiter.map(SetupCommand::address));
+            plan = new ClusterPlan(name, nodes, arbiter.map(SetupCommand::address), watchdog);
             fencing = fencing();
             plan.configuration(fencing.orElse(FencePlan.NONE));
         } catch (IllegalArgumentException wrong) {

@@ -15,7 +15,7 @@ import org.quorate.config.xml.Setting;
 import org.quorate.system.Version;
 
 class PreflightTest {
-    private static final ClusterPlan PLAN = new ClusterPlan("shop", List.of("a", "b"), Optional.empty());
+    private static final ClusterPlan PLAN = new ClusterPlan("shop", List.of("a", "b"), Optional.empty(), false);
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -41,7 +41,7 @@ class PreflightTest {
         assertThat(problems(written, Optional.empty())).isEmpty();
         assertThat(problems(written, Optional.of(fencing("old")))).isEmpty();
         assertThat(problems(written, Optional.of(fencing("new")))).singleElement().asString().contains("other fence");
-        assertThat(problems(file(new ClusterPlan("bank", PLAN.nodes(), Optional.empty()), FencePlan.NONE),
+        assertThat(problems(file(new ClusterPlan("bank", PLAN.nodes(), Optional.empty(), false), FencePlan.NONE),
                 Optional.empty())).singleElement().asString().contains("describes cluster bank");
     }
 
