@@ -13,7 +13,7 @@ const whole = (text: string | undefined, otherwise: number) => (/^\d+$/.test(tex
 const total = (nodes: Voting['nodes']) => nodes.reduce((sum, node) => sum + node.votes, 0);
 
 export const quorumDiskOf = (root?: Tree) =>
-  findAll(root, 'quorumd').find((one) => one.attributes.label || one.attributes.device);
+  findAll(root, 'quorumd').find((one) => one.attributes.label || one.attributes.device || one.attributes.arbiter);
 
 export function votingOf(root: Tree): Voting {
   const cman = findAll(root, 'cman')[0]?.attributes ?? {};

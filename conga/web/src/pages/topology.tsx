@@ -97,7 +97,7 @@ export function Topology() {
             {disk && (
               <Wire
                 title={t('Quorum disk')}
-                detail={disk.attributes.label ?? disk.attributes.device}
+                detail={disk.attributes.arbiter ?? disk.attributes.label ?? disk.attributes.device}
                 href={link('quorum')}
                 tap={(node) =>
                   node.name === status.node && (

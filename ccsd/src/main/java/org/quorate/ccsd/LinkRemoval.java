@@ -12,9 +12,9 @@ import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 
 /** The check that an update does not take away the second link while a member depends on it. */
-record LinkRemoval(Paths paths) {
-    /** Why the update is unsafe, as far as this node's links show; at most one line. */
-    List<String> dangers(ClusterConfig now, ClusterConfig next) {
+record LinkRemoval(Paths paths) implements UpdateCheck {
+    @Override
+    public List<String> dangers(ClusterConfig now, ClusterConfig next) {
         if (!LinkAddresses.areConfigured(now.nodes()) || keepsLink(now, next)) {
             return List.of();
         }

@@ -40,11 +40,11 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
     private final VersionHistory history;
     private final PeerClient peers;
     private final RingInUse ring;
-    private final LinkRemoval links;
+    private final List<UpdateCheck> checks;
 
     LocalRequests(CcsdLoop loop, String node, ConfigStore store, VersionHistory history, PeerClient peers,
-            RingInUse ring, LinkRemoval links) {
-        this.links = links;
+            RingInUse ring, List<UpdateCheck> checks) {
+        this.checks = checks;
         this.ring = ring;
         this.loop = loop;
         this.node = node;
@@ -163,7 +163,7 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
             var dangers = new ArrayList<String>();
             if (!update.force() && epoch.quorate()) {
                 dangers.addAll(new ClusterChange(epoch, now, next.config()).dangers());
-                dangers.addAll(links.dangers(now, next.config()));
+                checks.forEach(check -> dangers.addAll(check.dangers(now, next.config())));
             }
             if (dangers.isEmpty()) {
                 loop.ask(session, id, given(session, next, update.login(), update.how()), false);

@@ -9,6 +9,7 @@ import javax.crypto.SecretKey;
 import org.quorate.api.cman.CmanProtocol;
 import org.quorate.cman.config.ConfigurationLink;
 import org.quorate.cman.config.JoinOverrides;
+import org.quorate.cman.config.QdiskdStarter;
 import org.quorate.cman.core.Membership;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.state.LocalIdentity;
@@ -96,11 +97,13 @@ public final class Cmand {
         var rejoin = new RejoinMark(context.paths(), RejoinMark.STOPPED_AFTER);
         var loop = new CmandLoop(context, core, group, memory, votes, mark, rejoin, follower::reload).start();
         var lookUps = AddressRefresher.begin(hosts, config);
+        var qdiskd = new QdiskdStarter(context.paths(), config);
         follower.begin(ConfigurationLink.follow(context.paths(), config, (newer, replaced) -> {
             Logs.use(newer.logging().of("cmand"));
             group.useToken(newer.totem().token());
             altNames.follow(newer);
             lookUps.follow(newer);
+            qdiskd.follow(newer);
             // By name first: the newer file may give this node's id to another one.
             newer.node(node.node().name()).or(() -> newer.node(node.node().id())).ifPresent(same ->
                     loop.tell(new MembershipEvent.ConfigurationRead(overrides.settings(newer, same), replaced)));

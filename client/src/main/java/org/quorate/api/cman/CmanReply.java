@@ -32,6 +32,7 @@ public sealed interface CmanReply {
      * @param countsServices  whether this cmand knows {@link CmanRequest.ReportServices}
      * @param overrideFences  the nodes that are switched off if an administrator makes this epoch quorate; empty if it
      *                        is quorate, or a member runs 0.2.0. The epoch's takeover says whether they stay off
+     * @param formerRules     whether the epoch was decided by the rules of release 0.2.0, as while a member runs that
      */
     record Status(
             String state,
@@ -53,11 +54,22 @@ public sealed interface CmanReply {
             String waitsFor,
             String warning,
             boolean countsServices,
-            List<String> overrideFences) implements CmanReply {
+            List<String> overrideFences,
+            boolean formerRules) implements CmanReply {
         public Status {
             waitsFor = waitsFor == null ? "" : waitsFor;
             warning = warning == null ? "" : warning;
             overrideFences = overrideFences == null ? List.of() : List.copyOf(overrideFences);
+        }
+
+        /** The status of a node whose members all run this release. */
+        public Status(String state, int configVersion, String clusterName, int clusterId, long epoch,
+                int expectedVotes, int deviceVotes, int nodeVotes, List<String> flags, int subsystems,
+                List<Integer> ports, String nodeName, int nodeId, List<String> multicast, List<String> addresses,
+                Epoch present, String waitsFor, String warning, boolean countsServices, List<String> overrideFences) {
+            this(state, configVersion, clusterName, clusterId, epoch, expectedVotes, deviceVotes, nodeVotes, flags,
+                    subsystems, ports, nodeName, nodeId, multicast, addresses, present, waitsFor, warning,
+                    countsServices, overrideFences, false);
         }
 
         /** The status of a node on which an override would fence nobody. */
@@ -92,7 +104,7 @@ public sealed interface CmanReply {
         public Status waitingFor(String what) {
             return new Status(state, configVersion, clusterName, clusterId, epoch, expectedVotes, deviceVotes,
                     nodeVotes, flags, subsystems, ports, nodeName, nodeId, multicast, addresses, present, what,
-                    warning, countsServices, overrideFences);
+                    warning, countsServices, overrideFences, formerRules);
         }
     }
 

@@ -62,7 +62,8 @@ final class StatusReports {
                 me.epoch().withVictims(me.victims()),
                 String.join("; ", waits), diskWarning(me),
                 true, me.agreement().filter(RecordAgreement.class::isInstance).map(RecordAgreement.class::cast).stream()
-                        .flatMap(one -> one.overrideFences().stream()).map(NodeName::name).toList());
+                        .flatMap(one -> one.overrideFences().stream()).map(NodeName::name).toList(),
+                me.followsFormerRules());
     }
 
     /** What it means for a survivor that the configured quorum disk gives no votes here; empty while it does. */

@@ -66,7 +66,7 @@ public final class SettingAdvice {
             Section.of(config.root(), problems).child("quorumd").warning("qdisk-absent",
                     "qdiskd is not running on this node: without the disk, survivors stop their services unless they"
                             + " have " + (config.cman().expectedVotes() / 2 + 1) + " of the nodes' " + votes + " votes",
-                    "create the disk with mkqdisk, and start cman or qdiskd on every node");
+                    "run mkqdisk or install arbiter.key; qdiskd starts with cman, or with the update that adds it");
         }
         return problems.inOrder();
     }
