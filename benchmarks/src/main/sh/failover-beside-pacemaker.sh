@@ -7,7 +7,7 @@
 # Environment: NODES ("2 3"), TOKENS ("1000 3000 10000"), ROUNDS of everything (5); KEEP=yes adds to what was measured
 # last. Moves and killed processes are measured with the first of each. The word "default" is a killed process with
 # default checks and recovery, in clusters of its own. With WATCHDOG=yes, Quorate's nodes have a watchdog in place of
-# the fence device.
+# the fence device. With ARBITER=yes, they have an arbiter in place of two_node; that needs the default token.
 set -eu
 
 source=$1
@@ -29,6 +29,7 @@ done
 declare -A address=([quorate]=192.168.100.11 [pacemaker]=192.168.100.12) letter=([quorate]=q [pacemaker]=p)
 suites='quorate pacemaker'
 watchdog=${WATCHDOG:-no}
+arbiter=${ARBITER:-no}
 
 # Both suites have their own defaults, but for the token. Unless $tuned is no, both check the process every second and
 # leave the address alone when it dies, as a group of Pacemaker always does.
@@ -37,9 +38,10 @@ cluster_conf() {
     if [ "$tuned" = yes ]; then
         poll=' status_poll_interval="1"' alone=' __independent_subtree="1"' check='<action name="status" interval="1"/>'
     fi
-    [ "$1" != 2 ] || two=' two_node="1" expected_votes="1"'
+    [ "$1" != 2 ] || [ "$arbiter" = yes ] || two=' two_node="1" expected_votes="1"'
     echo "<cluster name=\"beside\" config_version=\"1\"><cman$two/><totem token=\"$2\"/>"
     [ "$watchdog" = no ] || echo '<fence_daemon watchdog="/run/watchdog"/>'
+    [ "$arbiter" = no ] || echo '<quorumd arbiter="192.168.110.47" status_file="/run/cluster/qdisk"/>'
     echo '<clusternodes>'
     for ((n = 1; n <= $1; n++)); do
         echo "<clusternode name=\"q$n\" nodeid=\"$n\">"
@@ -118,7 +120,13 @@ begin() {
     [ "$watchdog" = no ] || gcc -I/usr/include/fuse3 -o "$work/conf/disk/usr/sbin/blade-watchdog" \
         "$source/system-tests/src/test/site/watchdog.c" -lfuse3 || fail "no watchdog: apt-get install gcc libfuse3-dev"
     head -c 256 /dev/urandom > "$key"
+    arbiter_command=(env "QUORATE_ROOT=$work/conf/arbiter" "$tree/usr/sbin/quorate-arbiter")
+    [ "$arbiter" = no ] || (umask 077; "${arbiter_command[@]}" add beside > "$work/conf/disk/etc/cluster/arbiter.key")
     lay "$work/conf"
+    if [ "$arbiter" = yes ]; then
+        site station arbiter 192.168.110.47 cluster
+        site at arbiter "${arbiter_command[@]}" serve > "$work/arbiter" 2>&1 &
+    fi
     shared=/proc/$ground/root/run/quorate-site/ground/shared
     : > "$shared/events"
     site station client 192.168.100.2 business
@@ -156,6 +164,9 @@ all_there() {
     case $1 in
         quorate)
             [ "$(site enter "$host" clustat 2>/dev/null | grep -c 'Online.*rgmanager')" = "$nodes" ] || return 1
+            for host in "${hosts[@]:0:nodes}"; do
+                [ "$arbiter" = no ] || site enter "$host" grep -qs 'Master Node ID: [0-9]' /run/cluster/qdisk || return 1
+            done
             [ "$watchdog" = no ] || return 0
             # For a few seconds after its start, a node has not tested the fence devices: it assumes slow ones, and does
             # not believe their "off".

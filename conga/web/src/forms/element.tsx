@@ -15,7 +15,7 @@ import { AttributeField } from './attribute';
 import { fieldsOf, formOf, holdsResources, isRequired } from './schema';
 
 const USUAL =
-  /^(domain|autostart|recovery|exclusive|votes|monitor_link|alias|two_node|expected_votes|transport|token|label|device|tko|interval|interface|post_\w+_delay)$/;
+  /^(domain|autostart|recovery|exclusive|votes|monitor_link|alias|two_node|expected_votes|transport|token|label|device|arbiter|watchdog|tko|interval|interface|post_\w+_delay)$/;
 
 export function ElementForm({ element, shows = () => true }: { element: Tree; shows?: (child: string) => boolean }) {
   const [expanded, setExpanded] = useState(false);

@@ -1,7 +1,7 @@
 // What is wrong with a cluster and what to do about it, worst first.
 import { compareNames, t } from '../i18n';
 import { type Attributes, type ClusterState, type Service, type Status, type Tree } from '../types';
-import { fenceUses, findAll, named, nodesOf, shortName } from './tree';
+import { fenceUses, findAll, hasWatchdog, named, nodesOf, shortName } from './tree';
 
 export interface Problem {
   tone: string;
@@ -128,7 +128,7 @@ function* nodeProblems(state: ClusterState, root?: Tree): Iterable<Problem> {
       yield warn(t('{0} cannot run services', name), t('rgmanager is stopped or still starting.'));
     } else if (state.agents[name] !== '') {
       yield warn(t('The console does not reach {0}', name), state.agents[name] ?? t('Connect it on its page.'));
-    } else if (configured && !fenceUses(configured).length && state.status.nodes.length > 1) {
+    } else if (configured && !fenceUses(configured).length && !hasWatchdog(root) && state.status.nodes.length > 1) {
       yield warn(
         t('{0} cannot be fenced', name),
         t('If it fails, its services wait for a person. Add a fence method.'),

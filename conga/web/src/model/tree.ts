@@ -138,10 +138,12 @@ export function setOrAdd(from: Tree, names: string, attributes: Attributes) {
   return present ? [set(present, attributes)] : addElement(from, names, attributes).edits;
 }
 
-/** Switches two-node mode on for two nodes without a quorum disk, and off otherwise. */
+export const hasWatchdog = (root?: Tree) => findAll(root, 'fence_daemon').some((one) => one.attributes.watchdog);
+
+/** Switches two-node mode on for two nodes without a quorum disk or watchdog, and off otherwise. */
 export function twoNodeMode(root: Tree, nodeCount: number) {
   const [cman] = findAll(root, 'cman');
-  if (nodeCount === 2 && !findAll(root, 'quorumd').length) {
+  if (nodeCount === 2 && !findAll(root, 'quorumd').length && !hasWatchdog(root)) {
     return setOrAdd(root, 'cman', { expected_votes: '1', two_node: '1' });
   }
   return cman?.attributes.two_node === '1' ? [set(cman, { two_node: '', expected_votes: '' })] : [];

@@ -8,6 +8,7 @@ import {
   fenceUses,
   findAll,
   fullName,
+  hasWatchdog,
   named,
   nameOf,
   nodesOf,
@@ -153,6 +154,8 @@ function Coverage({ proofs }: { proofs?: Proof[] }) {
                 {uses(findAll(node, 'fence/method')[level])}
                 <ProofAge proofs={proofs} uses={findAll(findAll(node, 'fence/method')[level], 'device')} />
               </>
+            ) : hasWatchdog(draftRoot()) ? (
+              t('Watchdog')
             ) : (
               <State word="none" tone="warn" />
             ),
