@@ -45,7 +45,8 @@ class PackagesTest {
         sh("mkdir /var/log/cluster; touch /var/log/cluster/other.log /usr/share/cluster/own");
         var fresh = files();
         sh("apt-get install -y ./*.deb");
-        assertThat(sh("dpkg --verify quorate quorate-agents quorate-arbiter quorate-console quorate-runtime")).isEmpty();
+        assertThat(sh("dpkg --verify quorate quorate-agents quorate-arbiter quorate-console quorate-runtime"))
+                .isEmpty();
         assertInstalled();
         assertThat(sh("id -un luci; cat /etc/pam.d/ricci")).startsWith("luci").contains("common-auth");
         assertThat(sh("zcat /usr/share/doc/quorate-agents/changelog.Debian.gz")).startsWith("quorate (");

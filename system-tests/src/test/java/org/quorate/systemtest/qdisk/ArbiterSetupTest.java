@@ -14,7 +14,7 @@ import org.quorate.systemtest.kit.Packages;
 @Tag("installed")
 @Tag("nightly")
 class ArbiterSetupTest {
-    private static final String SETUP = "quorate setup shop node1 node2 --arbiter node3 -a none 2>&1";
+    private static final String SETUP = "quorate setup shop node1 node2 --arbiter node3 -a none -t 70 2>&1";
 
     @Test
     void oneCommandSetsUpTwoNodesAndAnArbiter(@TempDir Path folder) throws Exception {
