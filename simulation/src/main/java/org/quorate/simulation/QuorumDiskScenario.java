@@ -51,6 +51,11 @@ final class QuorumDiskScenario {
         return withDisk(conf, "<quorumd label='sim'/>");
     }
 
+    /** To the cores, an arbiter is a disk with other defaults: it evicts nobody. */
+    static String withArbiter(String conf) {
+        return withDisk(conf, "<quorumd arbiter='sim'/>");
+    }
+
     /** The disk replaces two-node mode, and needs the default token timeout. */
     private static String withDisk(String conf, String quorumd) {
         return conf.replaceFirst("<cman[^>]*/>", "<cman/>").replaceFirst("<totem[^>]*/>", quorumd);

@@ -84,6 +84,16 @@ final class ScenarioOptions {
         select(given, WatchdogScenario::of);
     }
 
+    @Option(names = "--arbiter", description = "An arbiter and a second link fail, among all other faults.")
+    void arbiter(boolean given) {
+        select(given, RedundancyScenario::amongOthers);
+    }
+
+    @Option(names = "--redundant", description = "Only the arbiter and one link fail; nothing may be interrupted.")
+    void redundant(boolean given) {
+        select(given, RedundancyScenario::alone);
+    }
+
     private void select(boolean given, LongFunction<Simulation> scenario) {
         if (given) {
             selected = scenario;

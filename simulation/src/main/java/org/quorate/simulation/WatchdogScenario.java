@@ -22,13 +22,15 @@ final class WatchdogScenario {
 
     private WatchdogScenario() {}
 
-    /** The seed chooses the nodes, a quorum disk, fence devices, the timeouts, and whether updates change those. */
+    /** The seed chooses the nodes, a disk or an arbiter, fence devices, the timeouts, and updates of those. */
     static Simulation of(long seed) {
         var chance = Chance.of(~seed);
         var fixture = Scenario.fixture(seed);
         boolean disk = fixture.startsWith("two") || chance.permille(300);
         boolean devices = chance.permille(400);
-        var plain = disk ? QuorumDiskScenario.withDefaultDisk(Simulation.text(fixture)) : Simulation.text(fixture);
+        var text = Simulation.text(fixture);
+        var voted = seed / 4 % 2 == 0 ? QuorumDiskScenario.withDefaultDisk(text) : QuorumDiskScenario.withArbiter(text);
+        var plain = disk ? voted : text;
         var base = devices ? plain : withoutDevices(plain);
         var simulation = cluster(seed, withWatchdog(base, chance.between(2, 5)))
                 .with(site -> drift(site, chance)).faults(Faults.all()).faults(WatchdogFaults.all())

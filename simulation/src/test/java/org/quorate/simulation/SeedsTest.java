@@ -24,7 +24,9 @@ class SeedsTest {
             new Seeds("shifting quorum", 100, Scenario::shifting),
             new Seeds("rearranged services", 16, Rearranged::of),
             new Seeds("quorum disk faults", 60, QuorumDiskScenario::of),
-            new Seeds("watchdogs", 40, WatchdogScenario::of));
+            new Seeds("watchdogs", 40, WatchdogScenario::of),
+            new Seeds("arbiter and two links", 20, RedundancyScenario::amongOthers),
+            new Seeds("redundancy alone", 8, RedundancyScenario::alone));
 
     @ParameterizedTest(name = "{0}")
     @FieldSource("SCENARIOS")

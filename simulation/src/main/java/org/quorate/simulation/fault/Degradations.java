@@ -130,8 +130,7 @@ public final class Degradations {
         });
     }
 
-    private static void hold(FaultContext scene, String program, SimulatedNode from, SimulatedNode to,
-            Duration lasting) {
+    static void hold(FaultContext scene, String program, SimulatedNode from, SimulatedNode to, Duration lasting) {
         var firewall = scene.site().world().firewall();
         firewall.close(program, from.machine().id(), to.machine().id());
         scene.undoAfter(lasting, () -> firewall.open(program, from.machine().id(), to.machine().id()));
