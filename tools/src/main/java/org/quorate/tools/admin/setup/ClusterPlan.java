@@ -81,12 +81,6 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
         return existing.name().equals(name) && existing.nodeNames().equals(Set.copyOf(nodes));
     }
 
-    /** Whether the nodes of a cluster.conf fence themselves. */
-    static boolean hasWatchdog(ClusterConfig config) {
-        return config.root().child("fence_daemon").flatMap(daemon -> daemon.attribute("watchdog"))
-                .filter(device -> !device.isEmpty()).isPresent();
-    }
-
     /** Whether an existing cluster.conf of this cluster fences every node in this way. */
     boolean fencesAlike(ClusterConfig existing, FencePlan fencing) {
         return ClusterConfig.read(configuration(fencing)).config().orElseThrow().nodes().stream()

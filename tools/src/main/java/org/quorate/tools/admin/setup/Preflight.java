@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.config.fence.WatchdogConfig;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.Schema;
 import org.quorate.system.Version;
@@ -90,7 +91,7 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
         } else if (plan.arbiter().isPresent()
                 && !plan.arbiter().equals(QuorumDiskConfig.of(existing).flatMap(QuorumDiskConfig::arbiter))) {
             return Optional.of("does not name this arbiter; leave out --arbiter, or change it with ccs_tool");
-        } else if (plan.watchdog() && !ClusterPlan.hasWatchdog(existing)) {
+        } else if (plan.watchdog() && WatchdogConfig.of(existing).isEmpty()) {
             return Optional.of("has no watchdog; leave out --watchdog, or add it with ccs_tool");
         } else if (!Arrays.equals(bytes, existingFile(CONFIGURATION).orElseThrow())) {
             return Optional.of("differs from that of another node; copy the right one to both");

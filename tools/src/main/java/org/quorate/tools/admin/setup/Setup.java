@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.fence.WatchdogConfig;
 import org.quorate.config.network.ArbiterAddress;
 import org.quorate.tools.admin.remote.NodeShell;
 import org.quorate.wire.arbiter.ArbiterKey;
@@ -234,7 +235,7 @@ final class Setup {
         if (unfenced.isEmpty()) {
             out.println("  * Test fencing, which setup does not do: 'fence_node NODE' must power-cycle that very"
                     + " node.");
-        } else if (ClusterPlan.hasWatchdog(config)) {
+        } else if (WatchdogConfig.of(config).isPresent()) {
             out.println("  * Test the watchdog, which setup does not do: a node that runs a service must reset when its"
                     + " cmand is stopped with SIGSTOP.");
         } else {
