@@ -13,7 +13,8 @@ record Cell(Trouble trouble, Layout layout) {
      */
     static List<Cell> select(String names) {
         List<Cell> table = Stream.of(Trouble.values())
-                .flatMap(trouble -> Stream.of(Layout.values()).map(layout -> new Cell(trouble, layout))).toList();
+                .flatMap(trouble -> Stream.of(Layout.values()).map(layout -> new Cell(trouble, layout)))
+                .filter(cell -> !cell.trouble().faults(cell.layout()).isEmpty()).toList();
         List<String> wanted = Stream.of(names.split(",")).map(String::strip).toList();
         for (String name : wanted) {
             if (table.stream().noneMatch(cell -> cell.isNamedBy(name))) {

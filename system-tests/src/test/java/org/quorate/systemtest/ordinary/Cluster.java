@@ -14,6 +14,7 @@ import org.awaitility.core.ConditionFactory;
 import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Output;
 import org.quorate.demo.site.Site;
+import org.quorate.systemtest.kit.BladeWatchdog;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Sites;
 
@@ -28,8 +29,10 @@ final class Cluster implements AutoCloseable {
     private final Layout layout;
     private final Site site;
     private final ServiceWatch service;
+    private final Arbiter arbiter;
 
-    private Cluster(Layout layout, Site site) {
+    private Cluster(Layout layout, Site site, Arbiter arbiter) {
+        this.arbiter = arbiter;
         this.layout = layout;
         this.site = site;
         service = new ServiceWatch(site.blades());
@@ -42,16 +45,38 @@ final class Cluster implements AutoCloseable {
         Output.of(COMMAND, List.of("cp", "-a", disk, disks.toString())).text();
         Files.writeString(Files.createDirectories(disks.resolve("disk/etc/cluster")).resolve("cluster.conf"),
                 layout.configuration());
-        return new Cluster(layout, Sites.installed(folder, disks, layout.nodes()));
+        var arbiter = new Arbiter(folder.resolve("arbiter"));
+        if (layout == Layout.ARBITER) {
+            BladeWatchdog.addTo(disks.resolve("disk"));
+            arbiter.enrol(disks.resolve("disk"));
+        }
+        return new Cluster(layout, Sites.installed(folder, disks, layout.nodes()), arbiter);
     }
 
     /** One cluster at a time, because a boot takes all the processors. */
     void boot() {
         synchronized (Cluster.class) {
+            if (layout == Layout.ARBITER) {
+                startArbiter();
+            }
             nodes().forEach(Blade::powerOn);
             await("the daemons", this::allDaemonsRun);
         }
         awaitHealth();
+    }
+
+    void startArbiter() {
+        arbiter.start(site.module());
+    }
+
+    void killArbiter() {
+        arbiter.kill(site.module());
+    }
+
+    /** A fence device's "off" counts only once fenced has seen it say "on", some seconds after a join. */
+    boolean fenceDevicesAreChecked() {
+        return layout == Layout.ARBITER
+                || nodes().stream().allMatch(node -> NodeFiles.exists(node, "var/lib/cluster/fenced.devices"));
     }
 
     List<Blade> nodes() {
@@ -123,7 +148,7 @@ final class Cluster implements AutoCloseable {
             }
             String status = node.run("cman_tool", "status").out();
             if (status.contains("Waiting for") || status.contains("Warning")
-                    || layout == Layout.DISK && !status.contains("Total votes: 3\n")) {
+                    || layout.hasThirdVote() && !status.contains("Total votes: 3\n")) {
                 return node + " says " + status;
             }
         }

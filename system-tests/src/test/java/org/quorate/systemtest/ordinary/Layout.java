@@ -8,7 +8,9 @@ import java.util.stream.IntStream;
 enum Layout {
     TWO(2, "<cman two_node='1' expected_votes='1'/>"),
     DISK(2, "<cman expected_votes='3'/><quorumd device='/san/qdisk'/>"),
-    THREE(3, "<cman/>");
+    THREE(3, "<cman/>"),
+    /** Two links, an arbiter and watchdogs, and no fence device. */
+    ARBITER(2, "<quorumd arbiter='192.168.110.47'/><fence_daemon watchdog='/run/watchdog'/>");
 
     static final String ADDRESS = "192.168.110.100";
 
@@ -24,17 +26,21 @@ enum Layout {
         return nodes;
     }
 
+    boolean hasThirdVote() {
+        return this == DISK || this == ARBITER;
+    }
+
     List<String> daemons() {
-        return this == DISK ? List.of("cmand", "dlmd", "ccsd", "fenced", "rgmanager", "qdiskd")
+        return hasThirdVote() ? List.of("cmand", "dlmd", "ccsd", "fenced", "rgmanager", "qdiskd")
                 : List.of("cmand", "dlmd", "ccsd", "fenced", "rgmanager");
     }
 
     String configuration() {
-        String members = IntStream.rangeClosed(1, nodes).mapToObj("""
-                <clusternode name="node%1$d" nodeid="%1$d">
-                  <fence><method name="power"><device name="switch" blade="%1$d"/></method></fence>
-                </clusternode>
-                """::formatted).collect(Collectors.joining());
+        String inside = this == ARBITER ? "<altname name='192.168.100.2%1$d'/>"
+                : "<fence><method name='power'><device name='switch' blade='%1$d'/></method></fence>";
+        String members = IntStream.rangeClosed(1, nodes)
+                .mapToObj(("<clusternode name='node%1$d' nodeid='%1$d'>" + inside + "</clusternode>\n")::formatted)
+                .collect(Collectors.joining());
         return """
                 <cluster name="ordinary" config_version="1">
                   %s

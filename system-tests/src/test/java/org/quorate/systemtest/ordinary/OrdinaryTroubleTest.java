@@ -2,7 +2,6 @@ package org.quorate.systemtest.ordinary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Blade;
+import org.quorate.systemtest.kit.BladeWatchdog;
 import org.quorate.systemtest.kit.Needs;
 
 /**
@@ -54,10 +54,9 @@ class OrdinaryTroubleTest {
 
     private void run(List<Cell> cells) throws Exception {
         Needs.tree();
-        Needs.root();
         Needs.packagedFenceAgent();
         Needs.programs("bindfs", "arping");
-        assumeTrue(Files.exists(Path.of("/dev/fuse")), "needs FUSE");
+        BladeWatchdog.require();
         Needs.namespaces(false);
         Files.createDirectories(OUTPUT);
         Files.writeString(TIMES, "");

@@ -11,13 +11,13 @@ class TableTest {
     @Test
     void ciRunsEachRowOnce() {
         assertThat(Cell.select("ci")).map(Cell::trouble).containsExactly(Trouble.values());
-        assertThat(Cell.select("all")).hasSize(27);
+        assertThat(Cell.select("all")).hasSize(38);
     }
 
     @Test
     void selectsCellsRowsAndColumns() {
         assertThat(Cell.select("power:two, links")).map(Cell::toString)
-                .containsExactly("links:two", "links:disk", "links:three", "power:two");
+                .containsExactly("links:two", "links:disk", "links:three", "links:arbiter", "power:two");
         assertThat(Cell.select("disk")).hasSize(9).allMatch(cell -> cell.layout() == Layout.DISK);
         assertThatThrownBy(() -> Cell.select("links,link:two")).hasMessageContaining("'link:two'");
     }

@@ -18,7 +18,9 @@ enum Trouble {
     HUNG(Layout.THREE),
     CHECK(Layout.TWO),
     SCRIPT(Layout.DISK),
-    POWER(Layout.DISK);
+    POWER(Layout.DISK),
+    LINK(Layout.ARBITER),
+    VOTE(Layout.ARBITER);
 
     /** A switch's reboot: more than twice the token timeout. */
     private static final Duration SWITCH_OUTAGE = Duration.ofSeconds(25);
@@ -40,7 +42,7 @@ enum Trouble {
         return inCi;
     }
 
-    /** The faults of a cell. The cluster recovers from each before the next. */
+    /** The faults of a cell, if its column has what they strike. The cluster recovers from each before the next. */
     List<Fault> faults(Layout layout) {
         return switch (this) {
             case LINKS -> List.of(new Fault("All links are down for 25 s", afterPartition(layout),
@@ -51,27 +53,47 @@ enum Trouble {
             case STORAGE -> List.of(new Fault("Storage hangs and returns unevenly", Reboots.NONE,
                     Trouble::storageOutage));
             case KILLED -> layout.daemons().stream().map(Trouble::killed).toList();
-            case HUNG -> layout.daemons().stream().filter(WATCHED_DAEMONS::contains).map(Trouble::hung).toList();
+            // With an arbiter, a node whose qdiskd is silent is not evicted.
+            case HUNG -> layout.daemons().stream().filter(WATCHED_DAEMONS::contains)
+                    .filter(daemon -> layout == Layout.DISK || !daemon.equals("qdiskd")).map(Trouble::hung).toList();
             case CHECK -> List.of(new Fault("A check hangs", Reboots.NONE, Trouble::hangServer));
             // The owner is not healthy: it runs a server that it cannot stop.
             case SCRIPT -> List.of(new Fault("The service's script is removed", Reboots.OWNER, Trouble::removeScript));
             case POWER -> List.of(new Fault("All nodes lose power", Reboots.ALL, Trouble::powerCut));
+            case LINK -> layout != Layout.ARBITER ? List.of() : List.of(linkOutage("bond1"), linkOutage("bond0"));
+            case VOTE -> layout != Layout.ARBITER ? List.of()
+                    : List.of(new Fault("The arbiter is down for 25 s", Reboots.NONE, Trouble::arbiterOutage));
         };
     }
 
     /**
      * The one exception to "no healthy node is fenced". Of two nodes, one alone is quorate, by two_node or by the disk.
      * It cannot tell a silent peer from a hung one that still runs the service, so it must fence it. The two are alike,
-     * so either may lose, but never both. Of three separated nodes none is quorate, and none may be fenced.
+     * so either may lose, but never both. Of three separated nodes none is quorate, and none may be fenced. Nor
+     * may a watchdog reset a node that has stopped its service.
      */
     private static Reboots afterPartition(Layout layout) {
-        return layout.nodes() == 2 ? Reboots.EITHER : Reboots.NONE;
+        return layout == Layout.TWO || layout == Layout.DISK ? Reboots.EITHER : Reboots.NONE;
     }
 
     private static void switchOutage(Cluster cluster, Links passing) {
         cluster.nodes().forEach(node -> node.links(passing));
         lasts(SWITCH_OUTAGE);
         cluster.nodes().forEach(node -> node.links(Links.BOTH));
+    }
+
+    private static Fault linkOutage(String network) {
+        return new Fault("One of two links is down for 25 s", Reboots.NONE, (_, owner) -> {
+            owner.links(Links.NONE, network);
+            lasts(SWITCH_OUTAGE);
+            owner.links(Links.BOTH, network);
+        });
+    }
+
+    private static void arbiterOutage(Cluster cluster, Blade owner) {
+        cluster.killArbiter();
+        lasts(SWITCH_OUTAGE);
+        cluster.startArbiter();
     }
 
     /** On all nodes at once, as a configuration tool does it. The service's address goes with the interface. */
@@ -126,9 +148,7 @@ enum Trouble {
 
     /** The nodes return one by one. The old owner is the last, and the service must not wait for it. */
     private static void powerCut(Cluster cluster, Blade owner) {
-        // A fence device's "off" counts only once fenced has seen it say "on", some seconds after a join.
-        cluster.await("the fence devices have been checked", () -> cluster.nodes().stream()
-                .allMatch(node -> NodeFiles.exists(node, "var/lib/cluster/fenced.devices")));
+        cluster.await("the fence devices have been checked", cluster::fenceDevicesAreChecked);
         cluster.nodes().forEach(Blade::powerOff);
         cluster.await("the service is down", () -> cluster.owner().isEmpty());
         List<Blade> early = cluster.others(owner);

@@ -1,12 +1,10 @@
 package org.quorate.systemtest.trio;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -19,9 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Links;
-import org.quorate.demo.site.Output;
-import org.quorate.systemtest.kit.Build;
-import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.BladeWatchdog;
 import org.quorate.systemtest.kit.TwoOwners;
 
 /** Three nodes without fence devices, whose watchdogs really reset them. The logs are in {@code target/watchdog}. */
@@ -49,13 +45,9 @@ class WatchdogTest {
 
     @BeforeAll
     static void boot() throws IOException {
-        Needs.root();
-        Needs.programs("gcc");
-        assumeTrue(Files.exists(Path.of("/dev/fuse")) && Files.exists(Path.of("/usr/include/fuse3")), "needs FUSE 3");
+        BladeWatchdog.require();
         trio = Trio.boot(folder, disk -> {
-            Output.of(Duration.ofSeconds(60), List.of("gcc", "-Wall", "-Werror", "-I/usr/include/fuse3", "-o",
-                    disk.resolve("usr/sbin/blade-watchdog").toString(),
-                    Build.HOME.resolve("system-tests/src/test/site/watchdog.c").toString(), "-lfuse3")).text();
+            BladeWatchdog.addTo(disk);
             Files.writeString(disk.resolve("etc/cluster/cluster.conf"), CONF);
             var start = disk.resolve("etc/init.d/cluster.sh");
             Files.writeString(start, Files.readString(start)
@@ -183,7 +175,8 @@ class WatchdogTest {
                 for s in ccsd cman fenced rgmanager; do /etc/init.d/$s start || exit 1; done""").text();
 
         trio.await("it says why", () -> waits(3).contains("this node runs no service: /run/watchdog is in use"));
-        assertThat(trio.clusvcadm(1, "-r", "web", "-m", "amcluster3").status()).isNotZero();
+        assertThat(trio.clusvcadm(1, "-r", "web", "-m", "amcluster3").out())
+                .containsPattern("is now running on amcluster[12]");
         assertThat(trio.where(WEB)).doesNotContain(3);
         trio.put(3, "/run/enough", "");
         trio.settle();

@@ -17,5 +17,10 @@ bindfs -f /srv/shared/san /san &
 echo $! > /run/san.pid
 until [ -e /san/data ]; do kill -0 $!; sleep 0.05; done
 
+if [ -x /usr/sbin/blade-watchdog ]; then
+    : > /run/watchdog
+    blade-watchdog /run/watchdog
+fi
+
 /etc/init.d/cman start
 /etc/init.d/rgmanager start
