@@ -1,10 +1,11 @@
 #!/bin/sh
 # Makes a fresh root file system without Java, of this machine's release and from the mirror that its apt uses.
 #
-#   debian-root.sh DIRECTORY        keeps a finished one
+#   debian-root.sh DIRECTORY [MMDEBSTRAP-OPTION...]        keeps a finished one
 set -eu
 
 root=$1
+shift
 mkdir -p "${root%/*}"
 exec 9> "$root.lock"
 flock 9
@@ -19,7 +20,7 @@ rm -rf --one-file-system "$root.new"
 unshare --mount mmdebstrap --variant=apt --dpkgopt=force-unsafe-io \
     --dpkgopt='path-exclude=/usr/lib/python3/dist-packages/botocore/data/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
     --include=iproute2,iputils-arping,mount,procps,psmisc,fence-agents,telnet,systemd,nftables,openssh-server \
-    --include=man-db,rpm "$VERSION_CODENAME" "$root.new" "$mirror"
+    --include=man-db,rpm "$@" "$VERSION_CODENAME" "$root.new" "$mirror"
 # Indexing all manual pages at each installation takes longer than the installation.
 rm -f "$root.new/var/lib/man-db/auto-update"
 mv "$root.new" "$root"

@@ -1,7 +1,10 @@
 package org.quorate.systemtest.kit;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -21,6 +24,26 @@ public record Page(List<Command> commands) {
      * @param where   whose prompt it is
      */
     public record Command(String heading, String where, String line, List<String> printed) {
+        /** The page shortens output: the words of each of its lines must appear, in order, in one printed line. */
+        public boolean isShownIn(String output) {
+            return printed.stream().allMatch(shown -> output.lines().anyMatch(line -> hasInOrder(line, shown)));
+        }
+
+        /** Fails unless {@link #isShownIn} holds. */
+        public void assertShownIn(String output) {
+            assertThat(output).as("%s", this).matches(this::isShownIn, "has the words of " + printed);
+        }
+
+        private static boolean hasInOrder(String line, String words) {
+            var wanted = new ArrayDeque<>(List.of(words.split(" ")));
+            for (String word : line.split("[ ,]+")) {
+                if (word.equals(wanted.peek())) {
+                    wanted.remove();
+                }
+            }
+            return wanted.isEmpty();
+        }
+
         @Override
         public String toString() {
             return where + "# " + line;

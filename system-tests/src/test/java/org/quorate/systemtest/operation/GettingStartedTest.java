@@ -150,13 +150,8 @@ class GettingStartedTest {
         }
     }
 
-    /** The page shortens output: the words of each of its lines must appear, in order, in one printed line. */
     private void check(Blade machine, Page.Command command) {
-        List<String> output = machines.sh(machine, "exec 2>&1; " + command.line()).lines().toList();
-        for (String shown : command.printed()) {
-            assertThat(output).as("%s", command)
-                    .anySatisfy(line -> assertThat(line.split("[ ,]+")).containsSubsequence(shown.split(" ")));
-        }
+        command.assertShownIn(machines.sh(machine, "exec 2>&1; " + command.line()));
     }
 
     private List<Blade> addressHolders() {
