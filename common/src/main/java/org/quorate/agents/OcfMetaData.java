@@ -18,22 +18,12 @@ import org.quorate.metadata.AgentDescription;
  * @param unique     those of them that tell its resources from one another, in whatever way it says so
  * @param groups     of which no two of its resources may have the same values together
  * @param hint       of which they had better not: agents often mark more than they mean by the old {@code unique}
- * @param promotable whether it can give its resource a promoted role, which no service has
+ * @param roles      whether it works without being promoted
  */
 public record OcfMetaData(SortedSet<String> parameters, SortedSet<String> required, SortedSet<String> unique,
-        List<UniqueGroup> groups, UniqueGroup hint, boolean promotable) {
+        List<UniqueGroup> groups, UniqueGroup hint, OcfRoles roles) {
     /** Two nodes with one address harm both, and what else these agents mark plays no part in it. */
     private static final Map<String, String> ADDRESSES = Map.of("IPaddr2", "ip", "IPaddr", "ip");
-
-    /**
-     * Why an agent of the kind is not used. Some, as mysql and pgsql, could do without a role, but their meta-data do
-     * not say so: of two that look alike one would run and the other never serve.
-     */
-    public static final String PROMOTABLE = "it is for promotable resources (it has a promote action), and services "
-            + "have no roles";
-    /** What to do about that. */
-    public static final String WITHOUT_ROLES = "use an agent without roles: mysql or postgres-8 for databases, "
-            + "otherwise systemd or script";
 
     /** Reads it from the root element of what the agent prints; empty if that is of another kind. */
     public static Optional<OcfMetaData> of(Element root) {
@@ -63,6 +53,6 @@ public record OcfMetaData(SortedSet<String> parameters, SortedSet<String> requir
         SortedSet<String> unique = new TreeSet<>(hint);
         groups.values().forEach(unique::addAll);
         return new OcfMetaData(parameters, required, unique, groups.values().stream().map(UniqueGroup::new).toList(),
-                new UniqueGroup(hint), agent.actions().contains("promote"));
+                new UniqueGroup(hint), OcfRoles.of(agent.name(), agent.actions().contains("promote")));
     }
 }

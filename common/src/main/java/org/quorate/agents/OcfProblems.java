@@ -33,6 +33,7 @@ public final class OcfProblems {
     private void judge(OcfName name, List<Element> elements) {
         Optional<OcfMetaData> known = ask(name);
         found.addAll(OcfDuplicates.among(name, elements, references, known));
+        Optional<String> call = PacemakerCalls.first(name, folder.agent(name));
         for (Element element : elements) {
             if (element.attribute("ref").isPresent()) {
                 continue;
@@ -40,11 +41,12 @@ public final class OcfProblems {
             if (known.isEmpty()) {
                 add(element, Severity.NOTICE, "ocf-unasked", name + " cannot be queried on this node",
                         "its parameters are not checked");
-            } else if (known.get().promotable()) {
-                add(element, Severity.ERROR, "ocf-promotable", name + " is refused: " + OcfMetaData.PROMOTABLE,
-                        OcfMetaData.WITHOUT_ROLES);
+            } else if (known.get().roles() == OcfRoles.NEEDED) {
+                add(element, Severity.ERROR, "ocf-promotable", name + " is refused: " + OcfRoles.REFUSAL, OcfRoles.REMEDY);
             } else {
                 judge(name, known.get(), element);
+                call.ifPresent(command -> add(element, Severity.WARNING, "ocf-pacemaker", name + " calls Pacemaker's "
+                        + command + ", which does not work here", "use another agent, or test this one well"));
             }
             element.children("action").filter(OcfProblems::isUselessCheck).forEach(action -> add(action,
                     Severity.WARNING, "ocf-depth", "monitor of depth " + action.attribute("depth", "")
@@ -53,6 +55,10 @@ public final class OcfProblems {
     }
 
     private void judge(OcfName name, OcfMetaData agent, Element element) {
+        if (agent.roles() == OcfRoles.UNKNOWN) {
+            add(element, Severity.WARNING, "ocf-roles", name + " has a promote action, which is never run",
+                    "make sure that it serves after start alone");
+        }
         for (Element.Attribute attribute : element.attributes()) {
             String parameter = attribute.name();
             boolean ours = List.of("name", "provider", "type").contains(parameter) || parameter.startsWith("__");

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.system.Paths;
 
 class CcsConfigValidateTest {
@@ -54,15 +57,35 @@ class CcsConfigValidateTest {
         assertThat(out.text()).isEqualTo("""
                 F:7:1: warning: ocf:acme:Address has no parameter nik; did you mean "nic"? [ocf-parameter]
                 F:7:1: error: ocf:acme:Address needs the parameter ip; set its ip [parameter-missing]
-                F:8:1: error: ocf:acme:Stateful is refused: it is for promotable resources (it has a promote action), \
-                and services have no roles; use an agent without roles: mysql or postgres-8 for databases, otherwise \
-                systemd or script [ocf-promotable]
+                F:8:1: error: ocf:acme:Stateful is refused: it serves only after a promotion, and services have no \
+                roles; use the agent mysql or pgsql for a database on shared storage, otherwise systemd or script \
+                [ocf-promotable]
                 F:10:1: error: ocf has no name; set its name [parameter-missing]
                 F:10:1: error: ocf has no provider; set its provider [parameter-missing]
                 F:12:1: warning: monitor of depth 20 never runs without an interval and a timeout; set both \
                 [ocf-depth]
                 Configuration fails to validate
                 """.replace("F:", file + ":"));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # agent | action  | a line of its text        | warning
+          pgsql | promote | crm_attribute -n a        |
+          Own   | promote |                           | has a promote action, which is never run
+          Own   | start   | /sbin/attrd_updater -n a  | calls Pacemaker's attrd_updater, which does not work here
+          Own   | start   | '  # unlike crm_node'     |
+          Own   | start   | my_crm_node_name          |
+        """)
+    void warnsOfAgentsThatMayNeedPacemaker(String type, String action, String line, String warning) throws Exception {
+        Path agent = Files.createDirectories(root.resolve("usr/lib/ocf/resource.d/acme")).resolve(type);
+        agent(agent, "", "<action name='" + action + "'/>");
+        Files.writeString(agent, "\nexit\n" + (line == null ? "" : line), StandardOpenOption.APPEND);
+
+        assertThat(run("-f", file(RIGHT.replace("</cluster>", "<rm><service name='s'><ocf provider='acme' type='"
+                + type + "' name='r'/></service></rm></cluster>")))).isZero();
+        assertThat(out.text().lines()).hasSize(warning == null ? 1 : 2).first().asString()
+                .contains(warning == null ? "Configuration validates" : "warning: ocf:acme:" + type + " " + warning);
     }
 
     @Test
@@ -117,8 +140,8 @@ class CcsConfigValidateTest {
     }
 
     private static void agent(Path file, String parameters, String actions) throws Exception {
-        Files.writeString(file, "#!/bin/sh\ncat <<END\n<resource-agent name='x'><parameters>" + parameters
-                + "</parameters><actions>" + actions + "</actions></resource-agent>\nEND\n");
+        Files.writeString(file, "#!/bin/sh\ncat <<END\n<resource-agent name='" + file.getFileName() + "'><parameters>"
+                + parameters + "</parameters><actions>" + actions + "</actions></resource-agent>\nEND\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 

@@ -178,11 +178,45 @@ class OcfAgentsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Stateful", "mysql", "mariadb", "pgsql"})
-    void aPromotableAgentIsRefusedWithTheReason(String type) throws Exception {
+    @ValueSource(strings = {"Stateful", "mariadb", "redis", "galera"})
+    void anAgentThatNeedsRolesIsRefusedWithTheReason(String type) throws Exception {
         TreeNode promotable = resource("<ocf provider='heartbeat' type='" + type + "' name='s'/>");
         assertThat(promotable.resource().refusal()).get().asString()
-                .contains("it has a promote action", "use an agent without roles");
+                .contains("only after a promotion", "use the agent mysql or pgsql");
+    }
+
+    @Test
+    void pgsqlServesWithoutRoles() throws Exception {
+        assumeTrue(Files.isDirectory(Path.of("/usr/lib/postgresql")), "needs postgresql");
+        var programs = node.sh("ls -d /usr/lib/postgresql/*/bin | tail -n 1").strip();
+        node.sh("cd /; install -d -o postgres /run/pg; runuser -u postgres -- " + programs + "/initdb -N /run/pg/data");
+
+        servesUntilStopped("<ocf provider='heartbeat' type='pgsql' name='db' pgctl='" + programs + "/pg_ctl'"
+                + " pgdata='/run/pg/data' socketdir='/run/postgresql'/>", "psql -U postgres -Atc 'select 6 * 7'");
+    }
+
+    @Test
+    void mysqlServesWithoutRoles() throws Exception {
+        node.needs("mysqld_safe", "mysql_install_db");
+        node.sh("install -d -o mysql /run/my; printf '[mysqld]\\ninnodb_log_file_size=4M\\n' > /run/my.cnf;"
+                + " mysql_install_db --defaults-file=/run/my.cnf --user=mysql --datadir=/run/my/data");
+
+        servesUntilStopped("<ocf provider='heartbeat' type='mysql' name='db' config='/run/my.cnf' log='/run/my/log'"
+                + " datadir='/run/my/data' pid='/run/my/pid' socket='/run/my/socket'/>",
+                "mysql --socket=/run/my/socket -Ne 'select 6 * 7'");
+    }
+
+    private void servesUntilStopped(String ocf, String query) throws Exception {
+        TreeNode database = resource(ocf);
+        assertThat(database.resource().refusal()).isEmpty();
+        try {
+            assertSuccess(call(database, "start"));
+            assertSuccess(call(database, "status"));
+            assertThat(node.sh(query)).contains("42");
+        } finally {
+            assertSuccess(call(database, "stop"));
+        }
+        assertThat(call(database, "status").status()).isEqualTo(7);
     }
 
     @ParameterizedTest

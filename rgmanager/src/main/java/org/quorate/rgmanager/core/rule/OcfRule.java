@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.agents.OcfMetaData;
 import org.quorate.agents.OcfName;
+import org.quorate.agents.OcfRoles;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.LeadingNumber;
 
@@ -81,9 +82,10 @@ public final class OcfRule {
                         operation.equals("status") ? INTERVAL : Duration.ZERO, true));
             }
         }
+        var refusal = known.filter(one -> one.roles() == OcfRoles.NEEDED)
+                .map(_ -> OcfRoles.REFUSAL + "; " + OcfRoles.REMEDY);
         return new ResourceRule(OcfName.ELEMENT, agent, all, actions, List.of(), 0, true, true, AgentApi.OCF,
-                known.map(OcfMetaData::groups).orElse(List.of()), known.filter(OcfMetaData::promotable)
-                        .map(_ -> OcfMetaData.PROMOTABLE + "; " + OcfMetaData.WITHOUT_ROLES), pidFile, false);
+                known.map(OcfMetaData::groups).orElse(List.of()), refusal, pidFile, false);
     }
 
     /**

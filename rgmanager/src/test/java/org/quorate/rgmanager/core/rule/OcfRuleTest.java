@@ -142,14 +142,14 @@ class OcfRuleTest {
     }
 
     @Test
-    void aPromotableAgentIsNeverStarted() {
+    void anAgentThatNeedsRolesIsNeverStarted() {
         ResourceConfiguration configuration = read("<service name='web'>"
                 + "<ocf provider='heartbeat' type='Stateful' name='s'/></service>");
         TreeWalk walk = walk(configuration, Operation.START);
         WalkStep step = walk.next(Moment.START);
         step = walk.on(new OperationEnded(((RunAgent) step).node(), 0), Moment.START);
         assertThat(step).isInstanceOfSatisfying(WalkStep.Complain.class, said ->
-                assertThat(said.line()).startsWith("ocf:s cannot be started: it is for promotable resources"));
+                assertThat(said.line()).startsWith("ocf:s cannot be started: it serves only after a promotion"));
         assertThat(walk.next(Moment.START)).isInstanceOfSatisfying(WalkStep.Finished.class,
                 end -> assertThat(end.result().failure()).isTrue());
     }
