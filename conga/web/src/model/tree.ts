@@ -67,12 +67,21 @@ export function counterpart(element: Tree, otherRoot?: Tree): Tree | undefined {
 export const ownerOf = (element: Tree): Tree =>
   !element.parent || /^(clusternode|service|vm|failoverdomain)$/.test(element.name) ? element : ownerOf(element.parent);
 
-/** The attributes elsewhere that name an element, in document order. */
+/** The full names in `depend`. A name may contain blanks, so only the next type ends it. */
+export const dependenciesOf = (service: Tree) =>
+  (service.attributes.depend ?? '').split(/\s+(?=(?:service|vm):)/).filter(Boolean);
+
+/** The attributes elsewhere that name an element, in document order, and their values after a new name or none. */
 export function referencesTo(element: Tree) {
-  const where = (types: string[], key: string, prefix = '') =>
+  const where = (types: string[], key: string) =>
     descendants(rootOf(element))
-      .filter((one) => types.includes(one.name) && one.attributes[key] === prefix + nameOf(element))
-      .map((from) => ({ from, key, prefix }));
+      .filter((one) => types.includes(one.name) && one.attributes[key] === nameOf(element))
+      .map((from) => ({ from, key, renamed: (name: string) => name }));
+  const inList = (from: Tree) => (name: string) =>
+    dependenciesOf(from)
+      .map((one) => (one === fullName(element) ? name && `${element.name}:${name}` : one))
+      .filter(Boolean)
+      .join(' ');
   switch (element.parent?.name) {
     case 'clusternodes':
       return where(['failoverdomainnode', 'master'], 'name');
@@ -83,7 +92,9 @@ export function referencesTo(element: Tree) {
     case 'resources':
       return where([element.name], 'ref');
     case 'rm':
-      return where(['service', 'vm'], 'depend', element.name + ':');
+      return servicesOf(rootOf(element))
+        .filter((one) => dependenciesOf(one).includes(fullName(element)))
+        .map((from) => ({ from, key: 'depend', renamed: inList(from) }));
     default:
       return [];
   }
@@ -97,7 +108,7 @@ export const set = (element: Tree, attributes: Attributes): Edit => ({ op: 'set'
 /** Sets an attribute. References follow a new name. */
 export function setAttribute(element: Tree, key: string, value: string) {
   const references = key === keyAttribute(element) && value ? referencesTo(element) : [];
-  return [set(element, { [key]: value }), ...references.map((one) => set(one.from, { [one.key]: one.prefix + value }))];
+  return [set(element, { [key]: value }), ...references.map((one) => set(one.from, { [one.key]: one.renamed(value) }))];
 }
 
 /** Adds an element at a path of names, with any parents that are missing. Also returns where it will be. */
@@ -121,7 +132,7 @@ export function removeElement(element: Tree): Edit[] {
   const optional = references.filter((one) => one.key === 'domain' || one.key === 'depend');
   const gone = new Set([element, ...references.filter((one) => !optional.includes(one)).map((one) => one.from)]);
   return [
-    ...optional.map((one) => set(one.from, { [one.key]: '' })),
+    ...optional.map((one) => set(one.from, { [one.key]: one.renamed('') })),
     ...(element.name === 'clusternode'
       ? [...keepNodeIds(root, element), ...twoNodeMode(root, nodesOf(root).length - 1)]
       : []),

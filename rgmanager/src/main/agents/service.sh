@@ -55,7 +55,7 @@ meta_data() {
       <content type="string" default="restart"/>
     </parameter>
     <parameter name="depend">
-      <longdesc lang="en">A service, as service:NAME, that must run before this one starts.</longdesc>
+      <longdesc lang="en">What must run before this starts: service:NAME, or a list with blanks.</longdesc>
       <shortdesc lang="en">Dependency</shortdesc>
       <content type="string"/>
     </parameter>

@@ -85,7 +85,7 @@ meta_data() {
       <content type="string" default=""/>
     </parameter>
     <parameter name="depend">
-      <longdesc lang="en">A service, as service:NAME, that must run before this one starts.</longdesc>
+      <longdesc lang="en">What must run before this starts: service:NAME, or a list with blanks.</longdesc>
       <shortdesc lang="en">Dependency</shortdesc>
       <content type="string"/>
     </parameter>

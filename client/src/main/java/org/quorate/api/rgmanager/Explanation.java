@@ -72,7 +72,8 @@ public record Explanation(ServiceRecord record, boolean ready, boolean locked, P
      * @param restarts      how many of them are used up where it runs or ran
      * @param autostart     whether it is started by itself
      * @param exclusive     whether it wants a node for itself
-     * @param depend        the service without which it does not run, empty if there is none
+     * @param depend        the first service that it depends on and that is not started, or else the first of all;
+     *                      empty if there is none
      * @param dependState   what that is doing, empty without one
      * @param dependMode    {@code hard} or {@code soft}, as configured
      * @param migratable    whether it can move while it runs

@@ -20,7 +20,7 @@ final class SystemResources {
                 nfslock | truth | 0 | - | release and reclaim NFS locks on failover; inherited by children
                 nfs_client_cache | int | 0 | - | 1 caches the export list
                 recovery | word restart relocate disable restart-disable | restart | live | what to do when it fails
-                depend | text | - | - | service:NAME or vm:NAME that this service requires
+                depend | text | - | - | what it requires: service:NAME or vm:NAME, or a list with blanks
                 depend_mode | word hard soft | hard | - | hard: stop when the dependency stops; soft: check at start
                 max_restarts | int | 0 | - | local restarts allowed before relocating; 0 is no limit
                 restart_expire_time | time | 0 | - | time after which a restart is forgotten

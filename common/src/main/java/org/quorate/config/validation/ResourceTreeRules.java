@@ -53,6 +53,7 @@ final class ResourceTreeRules {
     private void check() {
         Element all = rm.element().orElseThrow();
         names.duplicates();
+        services.checkCycles();
         all.children("resources").forEach(this::shared);
         all.children("resource-defaults").flatMap(e -> e.children().stream()).forEach(this::preset);
         for (Element child : all.children()) {

@@ -1,12 +1,15 @@
 package org.quorate.config.validation;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.DependList;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Problems;
@@ -17,10 +20,13 @@ import org.quorate.config.xml.Section;
  * it moves.
  */
 final class ServiceRules {
+    private static final int NAMED_IN_CYCLE = 4;
+
     private final Problems problems;
     private final List<String> domains;
     private final Set<String> domainNames = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-    private final Set<String> services;
+    /** By their full names, in document order. */
+    private final Map<String, Element> services = new LinkedHashMap<>();
     private final Set<String> nodes;
 
     ServiceRules(Section rm, ClusterConfig config) {
@@ -28,10 +34,10 @@ final class ServiceRules {
         this.domains = rm.element().stream().flatMap(e -> e.children("failoverdomains"))
                 .flatMap(e -> e.children("failoverdomain")).flatMap(e -> e.attribute("name").stream()).toList();
         this.domainNames.addAll(domains);
-        this.services = rm.element().stream().flatMap(e -> e.children().stream())
+        rm.element().stream().flatMap(e -> e.children().stream())
                 .filter(e -> e.name().equals("service") || e.name().equals("vm"))
-                .flatMap(e -> e.attribute("name").or(() -> e.attribute("ref")).map(n -> e.name() + ":" + n).stream())
-                .collect(Collectors.toCollection(TreeSet::new));
+                .forEach(e -> e.attribute("name").or(() -> e.attribute("ref"))
+                        .ifPresent(name -> services.putIfAbsent(e.name() + ":" + name, e)));
         this.nodes = config.nodeNames();
     }
 
@@ -42,9 +48,10 @@ final class ServiceRules {
                 "domain-undefined", section.subject() + ": no failoverdomain " + Problem.quoted(name)
                         + "; it may run anywhere",
                 problems.near(name, domains).orElse("define it in failoverdomains")));
-        section.text("depend").filter(other -> !services.contains(other)).ifPresent(other -> section.error(
-                "depend-undefined", section.subject() + " depends on " + Problem.quoted(other)
-                        + (other.contains(":") ? ", which does not exist" : ""), meant(other)));
+        section.text("depend").map(DependList::of).orElse(List.of()).stream()
+                .filter(other -> !services.containsKey(other)).forEach(other -> section.error("depend-undefined",
+                        section.subject() + " depends on " + Problem.quoted(other)
+                                + (other.contains(":") ? ", which does not exist" : ""), meant(other)));
         section.text("migration_mapping").stream().flatMap(ParameterRules::parts)
                 .map(pair -> pair.split(":")[0]).filter(node -> !nodes.isEmpty() && !nodes.contains(node))
                 .forEach(node -> section.warning("node-undefined", "migration_mapping of " + section.subject() + ": "
@@ -52,11 +59,25 @@ final class ServiceRules {
                         problems.near(node, nodes).orElse("it has no effect")));
     }
 
+    /** Reports the first cycle, at its first service. */
+    void checkCycles() {
+        var dependencies = new LinkedHashMap<String, List<String>>();
+        services.forEach((name, element) -> dependencies.put(name, DependList.of(element.attribute("depend", ""))));
+        DependencyCycles.first(dependencies).ifPresent(cycle -> {
+            String steps = cycle.stream().limit(NAMED_IN_CYCLE)
+                    .map(name -> Problem.cut(name) + " (line " + services.get(name).at().line() + ") -> ")
+                    .collect(Collectors.joining()) + (cycle.size() > NAMED_IN_CYCLE ? "... -> " : "");
+            Section.of(services.get(cycle.getFirst()), problems).error("depend-cycle",
+                    "a cycle of dependencies never starts: " + steps + Problem.cut(cycle.getFirst()),
+                    "remove one of them");
+        });
+    }
+
     private String meant(String other) {
         Optional<String> complete = Stream.of("service:", "vm:").map(kind -> kind + other)
-                .filter(services::contains).findFirst();
+                .filter(services::containsKey).findFirst();
         return complete.map(name -> "write " + Problem.cut(name))
-                .or(() -> problems.near(other, services))
-                .orElse("use service:NAME with an existing service");
+                .or(() -> problems.near(other, services.keySet()))
+                .orElse("use service:NAME for each, with blanks between them");
     }
 }

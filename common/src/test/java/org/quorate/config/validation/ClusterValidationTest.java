@@ -125,6 +125,9 @@ class ClusterValidationTest {
         <service name='s' restart_expire_time='1m30S'/>                       |
         <service name='s' depend='t'/><service name='t'/>                     | error depend-undefined
         <service name='s' depend='service:t'/><service name='t'/>             |
+        <service name='s' depend='vm:t vm:u'/><vm name='t'/><vm name='u'/>    |
+        <service name='s' depend='vm:t vm:u'/><vm name='t'/>                  | error depend-undefined
+        <vm name='s' depend='vm:s'/>                                          | error depend-cycle
         <service name='s' depend='vm:t'/><service name='t'/>                  | error depend-undefined
         <vm name='v' migration_mapping='a:x,c:y'/>                            | warning node-undefined
         <vm name='v' use_virsh='' migrate='live'/>                            |

@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core;
 import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 import static org.quorate.api.rgmanager.ServiceState.FAILED;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+import static org.quorate.api.rgmanager.ServiceState.STOPPING;
 import static org.quorate.api.rgmanager.ServiceState.UNINITIALIZED;
 
 import java.util.List;
@@ -17,6 +18,7 @@ import org.quorate.rgmanager.core.domain.FailoverDomain;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.policy.StopOrder;
 import org.quorate.rgmanager.core.policy.Suitability;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -59,7 +61,12 @@ final class Explanations {
     }
 
     private String waitsFor() {
-        return context.calls().awaitedBy(service).orElseGet(this::waitsToStart);
+        return context.calls().awaitedBy(service).or(this::waitsForDependents).orElseGet(this::waitsToStart);
+    }
+
+    private Optional<String> waitsForDependents() {
+        return new StopOrder(context).stopping(service).stream().filter(_ -> record.is(STOPPING)).findFirst()
+                .map(dependent -> "the stop of " + dependent + ", which depends on it");
     }
 
     private String waitsToStart() {
@@ -101,14 +108,15 @@ final class Explanations {
         var policy = context.policy(service);
         var domain = context.configuration().domainOf(service);
         var limit = context.restarts(service);
+        var dependency = new MemberChoice(context).decisiveDependency(service);
         return new Explanation.Policy(policy.domain().orElse(""), domain.isPresent(),
                 domain.map(FailoverDomain::ordered).orElse(false),
                 domain.map(FailoverDomain::restricted).orElse(false),
                 domain.map(FailoverDomain::nofailback).orElse(false), policy.recovery(),
                 limit.map(Threshold::limit).orElse(0), limit.map(t -> t.expiry().toSeconds()).orElse(0L),
                 limit.map(this::restarts).orElse(0), policy.autostart(), policy.exclusive(),
-                policy.depend().map(ServiceName::text).orElse(""),
-                policy.depend().map(d -> context.record(d).state().text()).orElse(""),
+                dependency.map(ServiceName::text).orElse(""),
+                dependency.map(d -> context.record(d).state().text()).orElse(""),
                 policy.dependsSoftly() ? "soft" : "hard",
                 policy.migratable());
     }

@@ -16,6 +16,7 @@ import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.policy.Evaluation;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.policy.StopOrder;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.Notices;
@@ -87,12 +88,21 @@ final class RecordUpdates {
             workers.of(service).written(write, accepted);
         }
         if (accepted) {
+            keepStopOrder(before, write.record());
             follow(from, write);
             if (before.frozen() && !write.record().frozen()) {
                 deferred.release(service);
                 endIfGone(write.record());
             }
         }
+    }
+
+    private void keepStopOrder(ServiceRecord before, ServiceRecord after) {
+        if (StopOrder.isPlanned(before.state(), after.state())) {
+            new StopOrder(context).toStopHere(after.name()).forEach(dependent -> workers.of(dependent)
+                    .accept(Job.ownForDependency("its dependency " + after.name() + " is about to stop")));
+        }
+        context.policy(after.name()).depend().forEach(on -> workers.find(on).ifPresent(Worker::dependentWritten));
     }
 
     /** It was left running only since it was frozen. */

@@ -197,7 +197,7 @@ class OcfAgentsTest {
 
     @Test
     void mysqlServesWithoutRoles() throws Exception {
-        node.needs("mysqld_safe", "mysql_install_db");
+        Program.needs("mysqld_safe", "mysql_install_db");
         node.sh("install -d -o mysql /run/my; printf '[mysqld]\\ninnodb_log_file_size=4M\\n' > /run/my.cnf;"
                 + " mysql_install_db --defaults-file=/run/my.cnf --user=mysql --datadir=/run/my/data");
 
@@ -259,7 +259,9 @@ class OcfAgentsTest {
 
     private Outcome call(TreeNode resource, String operation, int depth) {
         RunAgent run = RunAgent.of(resource, operation, depth).orElseThrow();
-        return node.run(run.environment(), List.of(run.agent(), run.operation()));
+        // A server that the agent leaves running may keep its output open, so that goes to a file.
+        return node.run(run.environment(), List.of("sh", "-c", "\"$@\" > $0 2>&1; status=$?; cat $0; exit $status",
+                folder.resolve("output").toString(), run.agent(), run.operation()));
     }
 
     private static void assertSuccess(Outcome outcome) {

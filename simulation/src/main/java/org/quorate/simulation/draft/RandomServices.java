@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.time.Chance;
 
 /** Draws services: each resource and each service that it draws has a name of its own. */
@@ -36,8 +38,8 @@ final class RandomServices {
             attributes.put("autostart", "0");
         }
         if (chance.permille(250) && !others.isEmpty()) {
-            var other = chance.oneOf(others);
-            attributes.put("depend", other.name() + ":" + other.attribute("name"));
+            attributes.put("depend", Stream.generate(() -> chance.oneOf(others)).limit(chance.between(1, 2))
+                    .map(other -> other.name() + ":" + other.attribute("name")).collect(Collectors.joining(" ")));
             attributes.put("depend_mode", chance.permille(300) ? "soft" : "hard");
         }
         return vm ? Tag.of("vm", attributes) : new Tag("service", attributes, parts(shared, 1));

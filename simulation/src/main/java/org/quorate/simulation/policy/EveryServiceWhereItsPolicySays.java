@@ -128,11 +128,12 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
         if (record.frozen()) {
             return Optional.empty();
         }
-        var depend = present.layout().attribute(service, "depend", "");
         boolean soft = present.layout().attribute(service, "depend_mode", "hard").equals("soft");
-        if (!soft && present.layout().has(depend) && !present.isStarted(depend) && !present.locked()
-                && !isExplained(service) && !isExplained(depend)) {
-            return Optional.of(depend + ", on which it depends, is not started");
+        for (String depend : present.layout().dependencies(service)) {
+            if (!soft && present.layout().has(depend) && !present.isStarted(depend) && !present.locked()
+                    && !isExplained(service) && !isExplained(depend)) {
+                return Optional.of(depend + ", on which it depends, is not started");
+            }
         }
         // A VM may have been on its way to a member on which something that wants to be alone began to start.
         var others = present.besides(service, node);
@@ -188,14 +189,13 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
 
     private Optional<String> stopped(ServiceSnapshot present, ServiceRecord record) {
         var service = record.name().text();
-        var depend = present.layout().attribute(service, "depend", "");
         var fit = present.layout().domain(service).best(present.nodes()).stream()
                 .filter(node -> present.leavesRoom(service, node)).toList();
         boolean reason = record.frozen() || present.locked() || fit.isEmpty() || isExplained(service)
                 || exclusiveInPlay(present.site())
                 || present.layout().resources(service).stream()
                         .anyMatch(one -> isWithFrozen(present.site(), service, one))
-                || !depend.isEmpty() && !present.isStarted(depend);
+                || !present.layout().dependencies(service).stream().allMatch(present::isStarted);
         return reason ? Optional.empty() : Optional.of("it could run on " + fit);
     }
 

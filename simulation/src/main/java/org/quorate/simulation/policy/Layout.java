@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.config.xml.Element;
 
 /** The services of a cluster.conf and what they are made of. */
@@ -31,6 +32,11 @@ final class Layout {
 
     String attribute(String service, String attribute, String otherwise) {
         return service(service).map(one -> one.attribute(attribute, otherwise)).orElse(otherwise);
+    }
+
+    /** What a service depends on; the simulator's names have no blanks. */
+    List<String> dependencies(String service) {
+        return Stream.of(attribute(service, "depend", "").split(" ")).filter(name -> !name.isEmpty()).toList();
     }
 
     boolean isExclusive(String service) {

@@ -15,7 +15,8 @@ record RecoveryRule(ServiceSnapshot present, ServiceHistory history) {
         var service = record.name().text();
         boolean decides = record.is(ServiceState.STARTED) && !record.frozen() && !present.locked()
                 && service.startsWith("service:") && !present.layout().hasIndependentParts(service)
-                && !present.layout().has(attribute(service, "depend")) && !present.layout().hasExclusive();
+                && present.layout().dependencies(service).stream().noneMatch(present.layout()::has)
+                && !present.layout().hasExclusive();
         // A member that came may have been waited for to be given it, whatever its policy said meanwhile.
         var failedOn = decides ? history.onlyFailedCheck(service, MOVES_WAIT) : Optional.<NodeId>empty();
         return failedOn.flatMap(node -> wrong(service, node, record.owner()));

@@ -61,8 +61,11 @@ interface PolicyCases extends Cases {
     @Order(5)
     default void aHardDependencyIsFollowedAndASoftOneIsNot() {
         int log = trio().pid("work:log");
+        trio().at(1, "touch", "/srv/shared/app.slow", "/srv/shared/stops").text();
         trio().says(1, 0, "Local machine disabling service:db...Success", "-d", "db");
-        trio().await("what needs it is stopped", () -> trio().state("service:app").equals("stopped"));
+        assertThat(trio().at(1, "sh", "-c", "cd /srv/shared; cat stops; rm stops app.slow").text().lines())
+                .containsExactly("app", "db");
+        assertThat(trio().state("service:app")).isEqualTo("stopped");
         assertThat(trio().where("work:app")).isEmpty();
         trio().says(1, 249, "Local machine trying to enable service:app...Operation violates dependency rule",
                 "-e", "app");

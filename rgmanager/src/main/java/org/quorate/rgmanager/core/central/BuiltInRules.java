@@ -181,7 +181,7 @@ public final class BuiltInRules {
 
     /** Whether it runs, and what it depends on does not. */
     private boolean isLeftAlone(ServiceName dependent) {
-        boolean lacks = cluster.policy(dependent).depend().filter(s -> cluster.ownerOf(s) == 0).isPresent();
+        boolean lacks = cluster.policy(dependent).depend().stream().anyMatch(s -> cluster.ownerOf(s) == 0);
         return lacks && cluster.ownerOf(dependent) != 0 && !cluster.dependsSoftly(dependent);
     }
 

@@ -62,10 +62,10 @@ final class Placing {
                 ? stopped(service, 0, _ -> then.apply(code)) : then.apply(code));
     }
 
-    /** Whether what it depends on has an owner that is not known to be off. */
+    /** Whether all that it depends on has an owner that is not known to be off. */
     private boolean hasWhatItNeeds(ServiceName service) {
-        return cluster.policy(service).depend().map(cluster::ownerOf)
-                .map(owner -> owner != 0 && cluster.presence(owner) != Presence.GONE).orElse(true);
+        return cluster.policy(service).depend().stream().map(cluster::ownerOf)
+                .allMatch(owner -> owner != 0 && cluster.presence(owner) != Presence.GONE);
     }
 
     private EventStep stopped(ServiceName service, int owner, IntFunction<EventStep> then) {

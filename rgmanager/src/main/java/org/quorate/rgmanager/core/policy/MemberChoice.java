@@ -99,8 +99,18 @@ public final class MemberChoice {
         return loads.applyAsLong(node);
     }
 
-    /** Whether what a service depends on runs. */
+    /** Whether all that a service depends on runs. */
     public boolean dependencyMet(ServiceName service) {
-        return cluster.policy(service).depend().map(d -> cluster.record(d).is(STARTED)).orElse(true);
+        return missingDependency(service).isEmpty();
+    }
+
+    private Optional<ServiceName> missingDependency(ServiceName service) {
+        return cluster.policy(service).depend().stream().filter(other -> !cluster.record(other).is(STARTED))
+                .findFirst();
+    }
+
+    /** The dependency to name in a message: the first that does not run, or else the first. */
+    public Optional<ServiceName> decisiveDependency(ServiceName service) {
+        return missingDependency(service).or(() -> cluster.policy(service).depend().stream().findFirst());
     }
 }

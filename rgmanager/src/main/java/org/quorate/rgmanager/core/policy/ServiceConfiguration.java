@@ -93,7 +93,7 @@ public final class ServiceConfiguration {
 
     private void index(ServiceName service) {
         positions.put(service, positions.size());
-        policy(service).depend().ifPresent(on -> dependents.computeIfAbsent(on, _ -> new ArrayList<>()).add(service));
+        policy(service).depend().forEach(on -> dependents.computeIfAbsent(on, _ -> new ArrayList<>()).add(service));
         parts(service).forEach(part -> partUsers.merge(part, 1, Integer::sum));
     }
 

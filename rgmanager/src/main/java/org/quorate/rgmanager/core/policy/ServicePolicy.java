@@ -1,7 +1,9 @@
 package org.quorate.rgmanager.core.policy;
 
+import java.util.List;
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.config.DependList;
 import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
@@ -12,15 +14,15 @@ import org.quorate.rgmanager.core.tree.TreeNode;
  * @param autostart  whether it is started by itself
  * @param exclusive  whether it runs on a member alone
  * @param recovery   {@code restart}, {@code relocate}, {@code disable} or {@code restart-disable}
- * @param depend     the service without which it does not run, if any
- * @param dependsSoftly whether it is only kept from starting, but not stopped, without that service
+ * @param depend     the services without which it does not run
+ * @param dependsSoftly whether it is only kept from starting, but not stopped, without them
  * @param migratable whether it can be moved while it runs
  */
 public record ServicePolicy(Optional<String> domain, boolean autostart, boolean exclusive, String recovery,
-        Optional<ServiceName> depend, boolean dependsSoftly, boolean migratable) {
+        List<ServiceName> depend, boolean dependsSoftly, boolean migratable) {
     /** A service of which nothing is said. */
     public static final ServicePolicy PLAIN =
-            new ServicePolicy(Optional.empty(), true, false, "restart", Optional.empty(), false, false);
+            new ServicePolicy(Optional.empty(), true, false, "restart", List.of(), false, false);
 
     /** What the root of its tree says. Inherited values do not count. */
     public static ServicePolicy of(TreeNode root) {
@@ -31,7 +33,7 @@ public record ServicePolicy(Optional<String> domain, boolean autostart, boolean 
                 service.property("autostart").map(ServicePolicy::on).orElse(true),
                 service.property("exclusive").map(LeadingNumber::isPositiveOrYes).orElse(false),
                 service.property("recovery").orElse("restart"),
-                service.property("depend").map(ServiceName::parse),
+                DependList.of(service.property("depend").orElse("")).stream().map(ServiceName::parse).toList(),
                 service.property("depend_mode").filter("soft"::equalsIgnoreCase).isPresent(),
                 migrates);
     }

@@ -7,6 +7,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.policy.ClusterState;
+import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Suitability;
 
 /**
@@ -95,7 +96,7 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
         var record = cluster.record(service);
         return switch (result) {
             case DOMAIN, EXCLUSIVE -> "no member can take " + service + " now: " + scores();
-            case DEPENDENCY -> cluster.policy(service).depend().isPresent() ? dependency() : "";
+            case DEPENDENCY -> cluster.policy(service).depend().isEmpty() ? "" : dependency();
             case FENCING -> cluster.isOnline(record.owner()) && !cluster.victims().isEmpty() ? couldNotRestart()
                     : notFenced(record.owner());
             case FROZEN -> frozen();
@@ -120,7 +121,7 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
     }
 
     public String dependency() {
-        var other = cluster.policy(service).depend().orElseThrow();
+        var other = new MemberChoice(cluster).decisiveDependency(service).orElseThrow();
         return service + " depends on " + other + ", which is " + cluster.record(other).state().text()
                 + "; clusvcadm -e " + other + " first";
     }

@@ -2,6 +2,7 @@ package org.quorate.rgmanager.core.request;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -119,6 +120,9 @@ public sealed interface RequestStep {
 
     /** Nothing is to be done for a while. */
     record Pause(Duration length, Supplier<RequestStep> then) implements RequestStep {}
+
+    /** Nothing is to be done until a condition on the records of dependents holds, or the limit has passed. */
+    record Await(BooleanSupplier condition, Duration limit, Supplier<RequestStep> then) implements RequestStep {}
 
     /** What is written from here on is for this reason, and not any more for that of the request. */
     record Because(String why, Supplier<RequestStep> then) implements RequestStep {}

@@ -29,6 +29,8 @@ final class RequestSteps {
             case RequestStep.NotArrived(var next) -> new RequestStep.NotArrived(() -> whenAnswered(next.get(), then));
             case RequestStep.Pause(var length, var next) ->
                     new RequestStep.Pause(length, () -> whenAnswered(next.get(), then));
+            case RequestStep.Await(var condition, var limit, var next) ->
+                    new RequestStep.Await(condition, limit, () -> whenAnswered(next.get(), then));
             case RequestStep.Because(var why, var next) ->
                     new RequestStep.Because(why, () -> whenAnswered(next.get(), then));
             case RequestStep.Decide(var what, var why, var next) -> new RequestStep.Decide(what, why,

@@ -17,6 +17,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.rgmanager.core.policy.StopOrder;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.walk.Operation;
 
@@ -94,13 +95,26 @@ final class Stopping {
 
     private RequestStep operate(ServiceRequest asked, ServiceState before, Function<Answer, RequestStep> then) {
         ServiceState meanwhile = asked == STOP_RECOVER ? RECOVERABLE : STOPPING;
+        var stop = new RequestStep.Operate(Operation.STOP, stopped -> finish(asked, before, stopped, then));
         // What was just written as recovering may look stopped already; its tree is stopped again all the same,
         // unless another member has started it since.
         return new RequestStep.Write(
                 r -> when(before == RECOVERING && r.is(wanted(asked)) || mayGo(r, asked),
                         context.in(withOwner(r), meanwhile)),
-                false, () -> new RequestStep.Operate(Operation.STOP, stopped -> finish(asked, before, stopped, then)),
+                false, () -> StopOrder.isPlanned(before, meanwhile) ? afterDependents(stop) : stop,
                 () -> stop(asked, then));
+    }
+
+    private RequestStep afterDependents(RequestStep stop) {
+        var order = new StopOrder(context.cluster());
+        var name = context.name();
+        if (!order.holdsUp(name)) {
+            return stop;
+        }
+        return new RequestStep.Await(() -> order.allHaveBegun(name), StopOrder.TO_BEGIN,
+                () -> new RequestStep.Await(() -> order.stopping(name).isEmpty(), StopOrder.TO_END,
+                        () -> !order.holdsUp(name) ? stop : new RequestStep.Decide("stop before its dependents",
+                                "they have not stopped in time", () -> stop)));
     }
 
     /** A failed service gets its owner back for the stop, or another node could stop nothing and call it disabled. */

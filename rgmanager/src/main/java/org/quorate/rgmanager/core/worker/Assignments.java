@@ -228,7 +228,7 @@ public final class Assignments {
 
     /** All members have to think of the same starts, also those that are not meant themselves. */
     private void follow(ServiceName service, ServiceRecord other, List<ServiceName> following) {
-        boolean depends = context.policy(service).depend().filter(other.name()::equals).isPresent();
+        boolean depends = context.policy(service).depend().contains(other.name());
         if (depends && other.is(STARTED) && context.record(service).is(STOPPED)
                 && !context.record(service).is(DISABLED)) {
             following.add(service);

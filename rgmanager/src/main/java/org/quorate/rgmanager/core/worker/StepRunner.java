@@ -215,9 +215,12 @@ final class StepRunner {
                 ask(ask);
                 yield Optional.empty();
             }
-            case RequestStep.Pause pause -> {
-                waitFor(new WaitCondition.Pause(++numbers, pause));
-                context.wake(pause.length(), new ServicesEvent.PauseOver(service, numbers));
+            case RequestStep.Pause(var length, var then) ->
+                    Optional.of(new RequestStep.Await(() -> false, length, then));
+            case RequestStep.Await await when await.condition().getAsBoolean() -> Optional.of(await.then().get());
+            case RequestStep.Await await -> {
+                waitFor(new WaitCondition.Pause(++numbers, await));
+                context.wake(await.limit(), new ServicesEvent.PauseOver(service, numbers));
                 yield Optional.empty();
             }
         };
@@ -373,10 +376,10 @@ final class StepRunner {
                 boolean heard = context.records().version(service) == version && record().equals(record);
                 go(heard ? write.then().get() : write);
             }
+            case WaitCondition.Pause _ -> lookAtPause();
             case WaitCondition.Lock _, WaitCondition.Alone _, WaitCondition.Nothing _, WaitCondition.Tree _,
-                    WaitCondition.Agent _, WaitCondition.Reply _,
-                    WaitCondition.Pause _, WaitCondition.AgentToDiscard _, WaitCondition.AllStopped _,
-                    WaitCondition.BetweenJobs _ -> {
+                    WaitCondition.Agent _, WaitCondition.Reply _, WaitCondition.AgentToDiscard _,
+                    WaitCondition.AllStopped _, WaitCondition.BetweenJobs _ -> {
                 // These go on as they were.
             }
         }
@@ -386,6 +389,13 @@ final class StepRunner {
     void resume() {
         if (waiting instanceof WaitCondition.Tree(var run, var then) && run.isHeldUp()) {
             run.goOn().ifPresent(r -> go(then.apply(r)));
+        }
+    }
+
+    /** Goes on if what a pause awaits has come. */
+    void lookAtPause() {
+        if (waiting instanceof WaitCondition.Pause(_, var pause) && pause.condition().getAsBoolean()) {
+            go(pause.then().get());
         }
     }
 

@@ -35,8 +35,8 @@ sealed interface WaitCondition {
     /** An answer of another member. */
     record Reply(long number) implements WaitCondition {}
 
-    /** That time passes. */
-    record Pause(long number, RequestStep.Pause pause) implements WaitCondition {}
+    /** That time passes, or the condition holds. */
+    record Pause(long number, RequestStep.Await step) implements WaitCondition {}
 
     /** The end of an agent; then everything is stopped. */
     record AgentToDiscard(Optional<TreeRun> run) implements WaitCondition {}

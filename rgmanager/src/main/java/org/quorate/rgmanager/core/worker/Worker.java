@@ -469,6 +469,11 @@ public final class Worker {
         emergency.resume();
     }
 
+    /** The record of a service that depends on this one was written. */
+    public void dependentWritten() {
+        runner.lookAtPause();
+    }
+
     public void pauseOver(long number) {
         runner.pauseOver(number);
     }

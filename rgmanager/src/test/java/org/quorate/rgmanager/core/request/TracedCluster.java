@@ -123,6 +123,7 @@ final class TracedCluster {
                     seconds += length.toSeconds();
                     step = then.get();
                 }
+                case RequestStep.Await await -> step = await.then().get();
                 case RequestStep.Because because -> step = because.then().get();
                 case RequestStep.Decide decide -> step = decide.then().get();
                 case RequestStep.Alert alert -> step = alert.then().get();
