@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.config.fence.FenceConfig;
 import org.quorate.config.fence.FencingReader;
-import org.quorate.config.fence.WatchdogConfig;
 import org.quorate.config.logging.LoggingConfig;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Problem;

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterReader;
 import org.quorate.config.VoteRules;
-import org.quorate.config.fence.WatchdogConfig;
+import org.quorate.config.WatchdogConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Problems;

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.QuorumDiskConfig;
-import org.quorate.config.fence.WatchdogConfig;
+import org.quorate.config.WatchdogConfig;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Problems;
 import org.quorate.config.xml.Section;

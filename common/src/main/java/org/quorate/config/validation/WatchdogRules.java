@@ -2,7 +2,7 @@ package org.quorate.config.validation;
 
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.QuorumDiskConfig;
-import org.quorate.config.fence.WatchdogConfig;
+import org.quorate.config.WatchdogConfig;
 import org.quorate.config.xml.Section;
 
 /** Warnings about watchdog settings that are safe, but do not give the failover that they seem to. */

@@ -2,7 +2,7 @@ package org.quorate.simulation.fault;
 
 import java.time.Duration;
 import java.util.List;
-import org.quorate.config.fence.WatchdogConfig;
+import org.quorate.config.WatchdogConfig;
 
 /** The faults that matter only to nodes which fence themselves. */
 public final class WatchdogFaults {

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
-import org.quorate.config.fence.WatchdogConfig;
+import org.quorate.config.WatchdogConfig;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.FenceFindings;
 import org.quorate.fencing.ReservationKey;

@@ -11,7 +11,7 @@ import org.quorate.cman.core.message.VoteSettings;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.QuorumDiskConfig;
-import org.quorate.config.fence.WatchdogConfig;
+import org.quorate.config.WatchdogConfig;
 
 /**
  * The membership settings of one version of cluster.conf.

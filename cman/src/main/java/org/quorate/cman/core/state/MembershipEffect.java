@@ -5,7 +5,7 @@ import org.quorate.api.cman.CmanReply;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.voting.VotingHistory;
-import org.quorate.config.fence.WatchdogConfig;
+import org.quorate.config.WatchdogConfig;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 

@@ -9,9 +9,9 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.WatchdogConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
-import org.quorate.config.fence.WatchdogConfig;
 
 /**
  * The fencing settings that the core needs.

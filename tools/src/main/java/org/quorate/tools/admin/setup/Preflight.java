@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.QuorumDiskConfig;
-import org.quorate.config.fence.WatchdogConfig;
+import org.quorate.config.WatchdogConfig;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.Schema;
 import org.quorate.system.Version;

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
-import org.quorate.config.fence.WatchdogConfig;
+import org.quorate.config.WatchdogConfig;
 import org.quorate.config.network.ArbiterAddress;
 import org.quorate.tools.admin.remote.NodeShell;
 import org.quorate.wire.arbiter.ArbiterKey;

@@ -1,8 +1,7 @@
-package org.quorate.config.fence;
+package org.quorate.config;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.quorate.config.ClusterConfig;
 import org.quorate.config.schema.SchemaSection;
 import org.quorate.config.xml.Problems;
 import org.quorate.config.xml.Section;
