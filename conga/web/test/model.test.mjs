@@ -188,3 +188,15 @@ test('nodes without nodeid keep their ids when an earlier one is removed', () =>
     ['2', '3', '4'],
   );
 });
+
+test('a list of dependencies follows a new name, and keeps the others when one is removed', () => {
+  const service = (name, depend) => element('service', depend ? { name, depend } : { name });
+  const rm = element('rm', {}, service('app', 'service:my db vm:queue'), service('my db'));
+  const dependAfter = (edit) =>
+    edited([rm], (root) => edit(model.servicesOf(root)[1]))[0].children[0].attributes.depend;
+  assert.equal(
+    dependAfter((db) => model.setAttribute(db, 'name', 'books')),
+    'service:books vm:queue',
+  );
+  assert.equal(dependAfter(model.removeElement), 'vm:queue');
+});

@@ -7,7 +7,8 @@ import { formatTime, t } from '../i18n';
 import { serviceState } from '../model/health';
 import { branchesOf, type NestingRule } from '../model/moves';
 import { pathOfUse, runOrder } from '../model/resources';
-import { dependenciesOf,
+import {
+  dependenciesOf,
   counterpart,
   descendants,
   domainOf,
@@ -184,7 +185,10 @@ export const ServiceLinks = ({ elements }: { elements: Tree[] }) => (
 );
 
 function Dependencies({ element }: { element: Tree }) {
-  const needs = (one: Tree, other: Tree) => dependenciesOf(one).map(shortName).includes(shortName(fullName(other)));
+  const needs = (one: Tree, other: Tree) =>
+    dependenciesOf(one)
+      .map(shortName)
+      .includes(shortName(fullName(other)));
   const links = (test: (one: Tree) => boolean) => {
     const found = servicesOf(draftRoot()).filter(test);
     return found.length ? <ServiceLinks elements={found} /> : '';
