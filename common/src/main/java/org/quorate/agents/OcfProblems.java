@@ -42,7 +42,8 @@ public final class OcfProblems {
                 add(element, Severity.NOTICE, "ocf-unasked", name + " cannot be queried on this node",
                         "its parameters are not checked");
             } else if (known.get().roles() == OcfRoles.NEEDED) {
-                add(element, Severity.ERROR, "ocf-promotable", name + " is refused: " + OcfRoles.REFUSAL, OcfRoles.REMEDY);
+                add(element, Severity.ERROR, "ocf-promotable", name + " is refused: " + OcfRoles.REFUSAL,
+                        OcfRoles.REMEDY);
             } else {
                 judge(name, known.get(), element);
                 call.ifPresent(command -> add(element, Severity.WARNING, "ocf-pacemaker", name + " calls Pacemaker's "
