@@ -2,6 +2,7 @@ package org.quorate.tools.admin.setup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,8 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.tools.admin.remote.NodeShell;
 
 /** The cluster that was asked for. Node ids follow the order of the nodes. */
-record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arbiter, boolean watchdog) {
+record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arbiter, boolean watchdog,
+        Optional<Duration> token) {
     static final String WATCHDOG = "/dev/watchdog";
     private static final String DEVICE = "power";
 
@@ -53,6 +55,8 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
         var cman = NewElement.of("cman").with("transport", "udpu");
         edit.append(edit.root(), nodes.size() == 2 && arbiter.isEmpty()
                 ? cman.with("two_node", "1").with("expected_votes", "1") : cman);
+        token.ifPresent(timeout ->
+                edit.append(edit.root(), NewElement.of("totem").with("token", Long.toString(timeout.toMillis()))));
         if (arbiter.isPresent()) {
             edit.append(edit.root(), NewElement.of("quorumd").with("arbiter", arbiter.get().toString()));
         }

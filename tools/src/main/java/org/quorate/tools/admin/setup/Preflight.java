@@ -93,6 +93,8 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
             return Optional.of("does not name this arbiter; leave out --arbiter, or change it with ccs_tool");
         } else if (plan.watchdog() && WatchdogConfig.of(existing).isEmpty()) {
             return Optional.of("has no watchdog; leave out --watchdog, or add it with ccs_tool");
+        } else if (plan.token().filter(token -> !token.equals(existing.totem().token())).isPresent()) {
+            return Optional.of("has another token timeout; leave out --token, or change it with ccs_tool");
         } else if (!Arrays.equals(bytes, existingFile(CONFIGURATION).orElseThrow())) {
             return Optional.of("differs from that of another node; copy the right one to both");
         }

@@ -48,6 +48,10 @@ public final class SetupCommand implements Callable<Integer> {
     @Option(names = "--watchdog", description = "Let each node fence itself; needs no fence device.")
     private boolean watchdog;
 
+    @Option(names = "--token", paramLabel = "MILLISECONDS",
+            description = "The silence after which a node has failed. Raise it for machines that stall.")
+    private Optional<Integer> tokenMillis = Optional.empty();
+
     @Option(names = {"-t", "--timeout"}, paramLabel = "SECONDS",
             description = "The time limit of each step. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 180;
@@ -63,7 +67,8 @@ public final class SetupCommand implements Callable<Integer> {
         ClusterPlan plan;
         Optional<FencePlan> fencing;
         try {
-            plan = new ClusterPlan(name, nodes, arbiter.map(SetupCommand::address), watchdog);
+            plan = new ClusterPlan(name, nodes, arbiter.map(SetupCommand::address), watchdog,
+                    tokenMillis.map(Duration::ofMillis));
             fencing = fencing();
             plan.configuration(fencing.orElse(FencePlan.NONE));
         } catch (IllegalArgumentException wrong) {

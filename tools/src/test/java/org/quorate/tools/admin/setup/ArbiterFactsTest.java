@@ -62,7 +62,7 @@ class ArbiterFactsTest {
     }
 
     private static ClusterPlan plan(String arbiter, String... nodes) {
-        return new ClusterPlan("shop", List.of(nodes), ArbiterAddress.parse(arbiter), false);
+        return new ClusterPlan("shop", List.of(nodes), ArbiterAddress.parse(arbiter), false, Optional.empty());
     }
 
     private static NodeFacts node(String name, String address, String fact) {

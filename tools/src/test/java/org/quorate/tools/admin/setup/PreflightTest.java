@@ -3,6 +3,7 @@ package org.quorate.tools.admin.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,8 @@ import org.quorate.config.xml.Setting;
 import org.quorate.system.Version;
 
 class PreflightTest {
-    private static final ClusterPlan PLAN = new ClusterPlan("shop", List.of("a", "b"), Optional.empty(), false);
+    private static final ClusterPlan PLAN =
+            new ClusterPlan("shop", List.of("a", "b"), Optional.empty(), false, Optional.empty());
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -36,12 +38,23 @@ class PreflightTest {
     }
 
     @Test
+    void aTokenTimeoutIsWrittenAndMustMatchAnExistingFile() {
+        var slow = new ClusterPlan("shop", PLAN.nodes(), Optional.empty(), false, Optional.of(Duration.ofSeconds(30)));
+        assertThat(slow.configuration(FencePlan.NONE)).asString().contains("<totem token=\"30000\"/>");
+
+        String file = Base64.getEncoder().encodeToString(PLAN.configuration(FencePlan.NONE));
+        assertThat(new Preflight(slow, List.of(NodeFacts.parse("a", "cluster.conf=" + file)))
+                .fileProblems(Optional.empty())).singleElement().asString().contains("has another token timeout");
+    }
+
+    @Test
     void acceptsOnlyTheFilesOfTheSameSetup() {
         String written = file(PLAN, fencing("old"));
         assertThat(problems(written, Optional.empty())).isEmpty();
         assertThat(problems(written, Optional.of(fencing("old")))).isEmpty();
         assertThat(problems(written, Optional.of(fencing("new")))).singleElement().asString().contains("other fence");
-        assertThat(problems(file(new ClusterPlan("bank", PLAN.nodes(), Optional.empty(), false), FencePlan.NONE),
+        var bank = new ClusterPlan("bank", PLAN.nodes(), Optional.empty(), false, Optional.empty());
+        assertThat(problems(file(bank, FencePlan.NONE),
                 Optional.empty())).singleElement().asString().contains("describes cluster bank");
     }
 

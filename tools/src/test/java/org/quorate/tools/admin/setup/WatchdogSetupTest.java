@@ -15,15 +15,17 @@ import org.quorate.config.network.ArbiterAddress;
 
 class WatchdogSetupTest {
     private static final List<String> THREE = List.of("a", "b", "c");
-    private static final ClusterPlan PLAN = new ClusterPlan("shop", THREE, Optional.empty(), true);
+    private static final ClusterPlan PLAN = new ClusterPlan("shop", THREE, Optional.empty(), true, Optional.empty());
 
     @Test
     void twoNodesNeedAnArbiter() throws IOException {
         var two = List.of("a", "b");
-        assertThatIllegalArgumentException().isThrownBy(() -> new ClusterPlan("shop", two, Optional.empty(), true))
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new ClusterPlan("shop", two, Optional.empty(), true, Optional.empty()))
                 .withMessageEndingWith("add --arbiter");
 
-        var bytes = new ClusterPlan("shop", two, ArbiterAddress.parse("third"), true).configuration(FencePlan.NONE);
+        var bytes = new ClusterPlan("shop", two, ArbiterAddress.parse("third"), true, Optional.empty())
+                .configuration(FencePlan.NONE);
         assertThat(bytes).asString().contains("<fence_daemon watchdog=\"/dev/watchdog\"/>");
         assertThat(ClusterConfig.read(bytes).orRefuse("plan").cman().twoNode()).isFalse();
     }
@@ -43,7 +45,8 @@ class WatchdogSetupTest {
     @Test
     void doesNotPassOffAnExistingFileWithoutWatchdog() {
         assertThat(problems(PLAN)).isEmpty();
-        assertThat(problems(new ClusterPlan("shop", THREE, Optional.empty(), false))).singleElement().asString()
+        assertThat(problems(new ClusterPlan("shop", THREE, Optional.empty(), false, Optional.empty())))
+                .singleElement().asString()
                 .contains("has no watchdog");
     }
 
