@@ -27,7 +27,7 @@ inside() { env -i PATH=/usr/sbin:/usr/bin DEBIAN_FRONTEND=noninteractive chroot 
 cp -R "$here/disk/." "$here/../guides/disk/etc/nftables.conf" merged
 mv merged/nftables.conf merged/etc
 install -D -t merged/usr/src/quorate "$2"/*.deb
-for node in 1 2 3; do
+for node in 1 2; do
     printf '[Match]\nName=bond0\nHost=node%s\n[Network]\nAddress=192.168.100.2%s/24\nLinkLocalAddressing=no\n' \
         $node $node > merged/etc/systemd/network/node$node.network
 done

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Three virtual machines with IPMI boards, two cables each, and an iSCSI disk. Run it in the folder for their state,
+# Two virtual machines with IPMI boards, two cables each, and an iSCSI disk. Run it in the folder for their state,
 # where "image" leads to what image.sh made.
 #
 #   site.sh serve                   as process 1 of new namespaces: prints "ready", and runs until its input ends
@@ -9,6 +9,7 @@
 #   site.sh power N on|off|status   off is a power cut
 #   site.sh monitor N COMMAND...    commands of QEMU's monitor
 #   site.sh ssh N LINE              a shell line, as root on nodeN
+#   site.sh env COMMAND...          a program of this machine, at the address 192.168.100.1
 #   site.sh sql STATEMENT           asks PostgreSQL at the service's address
 #   site.sh commit                  inserts 1, 2, 3 and so on into the table "numbers"; prints those acknowledged
 set -eu
@@ -66,7 +67,9 @@ start_machine() {
             -device virtio-net-pci,id=eth$cable,netdev=tap$cable,mac=02:00:00:00:0$1:0$cable,romfile="
     done
     cp --sparse=always image/disk.raw "node$1.raw"
-    boot="root=/dev/vda rw console=ttyS0 quiet net.ifnames=0 mitigations=off tsc=reliable"
+    # Emulation is slow at clearing memory, and at code that moves.
+    boot="root=/dev/vda rw console=ttyS0 quiet net.ifnames=0 tsc=reliable"
+    boot="$boot mitigations=off init_on_alloc=0 transparent_hugepage=never norandmaps"
     # shellcheck disable=SC2086
     qemu-system-x86_64 -daemonize -S -no-shutdown -nodefaults -display none -machine pc -accel tcg -cpu Westmere \
         -m 2048 -kernel image/kernel -initrd image/initrd \
@@ -92,7 +95,7 @@ serve() {
     ip address add $net.1/24 dev vmswitch
     start_disk
     printf '%s\n' 'mc_setbmc 0x20' 'mc_add 0x20 0 no-device-sdrs 1 1 0 0x80 0 0' 'mc_enable 0x20' > board.commands
-    for node in 1 2 3; do
+    for node in 1 2; do
         start_machine $node
         start_board $node
     done
@@ -117,7 +120,7 @@ shift
 # Elsewhere, these addresses may be somebody else's.
 [ "$action" = serve ] || ip link show vmswitch > /dev/null || exit 2
 case $action in
-    serve | power | chassis | monitor | sql | commit) "$action" "$@" ;;
+    serve | power | chassis | monitor | sql | commit | env) "$action" "$@" ;;
     ssh)
         exec ssh -F none -i image/key -o UserKnownHostsFile=image/known_hosts -o BatchMode=yes -o ConnectTimeout=20 \
             -o KexAlgorithms=curve25519-sha256 -o ServerAliveInterval=5 -o ServerAliveCountMax=4 "root@$net.2$1" "$2"

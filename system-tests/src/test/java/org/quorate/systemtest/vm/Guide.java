@@ -2,13 +2,13 @@ package org.quorate.systemtest.vm;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.quorate.systemtest.kit.Page;
 
-/** A reader of docs/getting-started.md at three virtual machines. */
+/** A reader of docs/getting-started.md at two virtual machines, who leaves out node3 as the page says. */
 record Guide(VirtualSite site, Page page) {
-    /** Without the cipher, ipmitool asks ipmi_sim for its ciphers and waits 10 s for the answer. */
-    private static final String SETUP_OPTIONS = " -o cipher=3 --timeout 900";
+    static final int TOKEN_MILLIS = 40_000;
+    /** Emulation needs long timeouts. Without the cipher, ipmitool waits 10 s for ipmi_sim's list of ciphers. */
+    private static final String SETUP_OPTIONS = " -o cipher=3 --timeout 900 --token " + TOKEN_MILLIS;
 
     /** Runs the first command, the installation, on the machines' disk. They are still off. */
     static Guide install(Path folder) throws IOException {
@@ -18,17 +18,24 @@ record Guide(VirtualSite site, Page page) {
         return new Guide(VirtualSite.open(folder), page);
     }
 
-    /** Boots the machines, and follows the page through this section. */
-    void followThrough(String heading) {
+    /** Boots the machines, and follows the page to its end. */
+    void follow() {
         site.everywhere(site::switchOn);
-        List<Page.Command> all = page.commands();
-        for (var command : all.subList(1, all.lastIndexOf(page.section(heading).getLast()) + 1)) {
+        for (var command : page.commands().stream().skip(1).map(Guide::forTwoNodes).toList()) {
             if (command.where().equals("node")) {
                 site.everywhere(node -> follow(node, command));
             } else {
                 follow(Integer.parseInt(command.where().substring("node".length())), command);
             }
         }
+    }
+
+    /** node2 takes the service in place of node3. */
+    private static Page.Command forTwoNodes(Page.Command command) {
+        return new Page.Command(command.heading(), command.where().replace("node3", "node2"),
+                command.line().replace("node2 node3", "node2").replaceFirst(" -o node3:\\S+", ""),
+                command.printed().stream().filter(line -> !line.startsWith("node3"))
+                        .map(line -> line.replace("node3", "node2")).toList());
     }
 
     /** Opens a further port on all machines, in the way of the page. */

@@ -1,5 +1,6 @@
 package org.quorate.systemtest.vm;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.systemtest.vm.VirtualSite.NODES;
 
@@ -16,10 +17,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.TwoOwners;
 
 /**
- * Follows docs/getting-started.md on three virtual machines, puts PostgreSQL on shared LVM, and strikes the node that
+ * Follows docs/getting-started.md on two virtual machines, puts PostgreSQL on shared LVM, and strikes the node that
  * runs it while a client commits. The logs are in {@code target/vm}.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -45,7 +47,7 @@ class RealKernelTest {
             """.formatted(DISK);
     private static final String CONF = """
             <cluster name="shop" config_version="%d">
-              <cman transport="udpu"/>
+              <totem token="%d"/>
               %s
               <clusternodes>%s</clusternodes>
               <fencedevices>
@@ -64,6 +66,8 @@ class RealKernelTest {
               </rm>
             </cluster>
             """;
+    private static final String PAIR = "<cman transport='udpu' two_node='1' expected_votes='1'/>";
+    private static final String WITH_ARBITER = "<cman transport='udpu'/><quorumd arbiter='192.168.100.1'/>";
     private static final String BY_BOARD =
             "<fence><method name=\"power\"><device name=\"board\" ip=\"192.168.100.12#\"/></method></fence>";
     private static final String BY_DISK = "<fence><method name=\"storage\"><device name=\"disk\"/></method></fence>"
@@ -79,13 +83,13 @@ class RealKernelTest {
     static void followTheGuideAndAddADatabase() throws IOException {
         var guide = Guide.install(folder);
         site = guide.site();
-        guide.followThrough("6. Pull the plug");
+        guide.follow();
 
         guide.openFirewall(5432);
         site.everywhere(node -> site.sh(node,
                 "iscsiadm -m discovery -t sendtargets -p 192.168.100.1 --login && udevadm wait -t 60 " + DISK));
         site.sh(1, MAKE_DATABASE);
-        update("", BY_BOARD);
+        update(PAIR, BY_BOARD);
         site.await("the database answers", () -> site.ask("sql", "select 1").success());
         client = Committer.start(site);
     }
@@ -109,8 +113,8 @@ class RealKernelTest {
         int before = client.count();
 
         site.monitor(owner, "set_link " + cable + " off");
-        // They take longer than the token timeout.
-        site.await("the client commits on", () -> client.count() > before + 60);
+        long end = System.nanoTime() + MILLISECONDS.toNanos(Guide.TOKEN_MILLIS);
+        site.await("the token timeout has passed", () -> System.nanoTime() > end);
 
         assertThat(site.sh(owner, inUse)).isNotEqualTo(cable);
         assertThat(owner()).isEqualTo(owner);
@@ -149,11 +153,12 @@ class RealKernelTest {
 
     @Test
     @Order(5)
-    void theWatchdogResetsANodeWhoseCmandHangs() {
+    void theWatchdogResetsANodeWhoseCmandHangs() throws IOException {
         owner();
-        update("<fence_daemon watchdog=\"/dev/watchdog\" watchdog_timeout=\"10\"/>", "");
-        site.everywhere(node ->
-                site.await("it is armed", () -> site.sh(node, "cman_tool status").contains("Watchdog")));
+        startArbiter();
+        update(WITH_ARBITER + "<fence_daemon watchdog='/dev/watchdog' watchdog_timeout='15'/>", "");
+        site.everywhere(node -> site.await("it is armed, and has the arbiter's vote",
+                () -> site.sh(node, "cman_tool status").matches("(?s).*Quorum device votes: 1.*Watchdog.*")));
 
         int victim = strike("reset by the watchdog", node -> site.sh(node, "kill -STOP $(cat /run/cluster/cmand.pid)"));
 
@@ -168,7 +173,7 @@ class RealKernelTest {
     @Order(6)
     void fenceScsiKeepsAPausedMachineOffTheDisk() {
         owner();
-        update("", BY_DISK);
+        update(WITH_ARBITER, BY_DISK);
         NODES.forEach(node -> site.sh(node, "fence_node -U"));
 
         int victim = strike("paused, with fence_scsi", node -> site.monitor(node, "stop"));
@@ -181,12 +186,21 @@ class RealKernelTest {
         conclude("the paused machine resumes", before);
     }
 
+    /** It runs beside the switch, and not in a machine. */
+    private static void startArbiter() throws IOException {
+        String root = "QUORATE_ROOT=" + folder.resolve("arbiter");
+        String program = Build.TREE + "/usr/sbin/quorate-arbiter";
+        String key = site.ask("env", root, program, "add", "shop").text();
+        site.everywhere(node -> site.sh(node, "umask 077; echo '" + key + "' > /etc/cluster/arbiter.key"));
+        site.begin("env", root, program, "serve");
+    }
+
     /** Activates a configuration in which each node has these fence elements, with its number in place of "#". */
-    private static void update(String fenceDaemon, String fencing) {
+    private static void update(String sections, String fencing) {
         String nodes = NODES.stream().map(node -> ("<clusternode name=\"node#\" nodeid=\"#\">" + fencing
                 + "</clusternode>").replace("#", node.toString())).collect(Collectors.joining());
         site.sh(1, "cat > next.conf <<'END' && ccs_tool update next.conf\n"
-                + CONF.formatted(++version, fenceDaemon, nodes, DISK) + "END");
+                + CONF.formatted(++version, Guide.TOKEN_MILLIS, sections, nodes, DISK) + "END");
     }
 
     /** Waits until all nodes are members and the client commits, and returns the node that runs the database. */

@@ -20,7 +20,7 @@ import org.quorate.systemtest.kit.Packages;
 
 /** The machines of {@code site/vm/site.sh}. Everything runs in its namespaces, and ends with them. */
 final class VirtualSite implements AutoCloseable {
-    static final List<Integer> NODES = List.of(1, 2, 3);
+    static final List<Integer> NODES = List.of(1, 2);
     /** Emulation makes a boot or a start of the cluster take minutes. */
     private static final Duration LIMIT = Duration.ofMinutes(15);
     private static final Path SCRIPTS = Build.HOME.resolve("system-tests/src/test/site/vm");
