@@ -24,8 +24,13 @@ record Cell(Trouble trouble, Layout layout) {
         return table.stream().filter(cell -> wanted.stream().anyMatch(cell::isNamedBy)).toList();
     }
 
+    /** A fourth cluster at the same time would overload CI's two cores. */
+    private boolean isInCi() {
+        return trouble.column() == layout && layout != Layout.ARBITER;
+    }
+
     private boolean isNamedBy(String name) {
-        return name.equals("all") || name.equals("ci") && trouble.inCi() == layout
+        return name.equals("all") || name.equals("ci") && isInCi()
                 || Stream.of(this, trouble, layout).anyMatch(part -> part.toString().equalsIgnoreCase(name));
     }
 

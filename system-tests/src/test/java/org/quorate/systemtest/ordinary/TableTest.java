@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
 
 /** The table itself, without a cluster. */
 class TableTest {
     @Test
-    void ciRunsEachRowOnce() {
-        assertThat(Cell.select("ci")).map(Cell::trouble).containsExactly(Trouble.values());
+    void ciRunsEachRowOnceThatNeedsNoArbiter() {
+        assertThat(Cell.select("ci")).map(Cell::trouble)
+                .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(Trouble.LINK, Trouble.VOTE)));
         assertThat(Cell.select("all")).hasSize(38);
     }
 

@@ -8,7 +8,7 @@ import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Links;
 import org.quorate.systemtest.ordinary.Fault.Reboots;
 
-/** A row of the table, with the column in which CI runs it. The columns' shares take about the same time. */
+/** A row of the table, with the column that stands for it. The columns' shares take about the same time. */
 enum Trouble {
     LINKS(Layout.THREE),
     MULTICAST(Layout.TWO),
@@ -32,14 +32,14 @@ enum Trouble {
     /** The daemons that peers expect to hear from while nothing else happens. */
     private static final Set<String> WATCHED_DAEMONS = Set.of("cmand", "dlmd", "rgmanager", "qdiskd");
 
-    private final Layout inCi;
+    private final Layout column;
 
-    Trouble(Layout inCi) {
-        this.inCi = inCi;
+    Trouble(Layout column) {
+        this.column = column;
     }
 
-    Layout inCi() {
-        return inCi;
+    Layout column() {
+        return column;
     }
 
     /** The faults of a cell, if its column has what they strike. The cluster recovers from each before the next. */
