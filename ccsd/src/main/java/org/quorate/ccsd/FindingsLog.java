@@ -31,7 +31,8 @@ final class FindingsLog implements AutoCloseable {
     void log(Document document) {
         worker.execute(() -> {
             int version = document.config().version();
-            var lines = FileFindings.lines(FileFindings.of(ClusterFile.parse(document.bytes()), paths), "cluster.conf");
+            var findings = FileFindings.beforeOtherDaemons(ClusterFile.parse(document.bytes()), paths);
+            var lines = FileFindings.lines(findings, "cluster.conf");
             lines.stream().limit(MOST_LINES).forEach(line -> LOG.warn("version {}: {}", version, line));
             if (lines.size() > MOST_LINES) {
                 LOG.warn("version {}: {} more findings; run ccs_config_validate", version, lines.size() - MOST_LINES);

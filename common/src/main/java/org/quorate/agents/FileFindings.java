@@ -18,7 +18,7 @@ import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.FenceFindings;
 import org.quorate.system.Paths;
 
-/** All findings about a cluster.conf on this node. The commands and the log of ccsd show the same ones. */
+/** All findings about a cluster.conf on this node. The commands and the log of ccsd show them. */
 public final class FileFindings {
     private FileFindings() {}
 
@@ -29,6 +29,17 @@ public final class FileFindings {
 
     /** The same for a caller that validates often, and keeps the fence agents' metadata. */
     public static ClusterValidation of(ClusterFile file, Paths paths, AgentCatalogue fenceAgents) {
+        var validation = atAnyTime(file, paths, fenceAgents);
+        return validation.and(validation.config().filter(config -> config.hasQuorumDisk() && !isQdiskdRunning(paths))
+                .map(SettingAdvice::withoutQdiskd).orElse(List.of()));
+    }
+
+    /** The findings for ccsd's log. ccsd has a file before qdiskd starts by it, so that is no finding there. */
+    public static ClusterValidation beforeOtherDaemons(ClusterFile file, Paths paths) {
+        return atAnyTime(file, paths, AgentCatalogue.of(paths));
+    }
+
+    private static ClusterValidation atAnyTime(ClusterFile file, Paths paths, AgentCatalogue fenceAgents) {
         var agents = InstalledAgents.of(paths);
         // A file may name a type thousands of times.
         Map<String, Optional<ResourceType>> asked = new HashMap<>();
@@ -37,9 +48,7 @@ public final class FileFindings {
         return validation.and(validation.config().map(SettingAdvice::of).orElse(List.of()))
                 .and(validation.config().map(config -> FenceFindings.faults(config, fenceAgents::metadataIfInstalled))
                         .orElse(List.of()))
-                .and(validation.config().map(FenceFindings::advice).orElse(List.of()))
-                .and(validation.config().filter(config -> config.hasQuorumDisk() && !isQdiskdRunning(paths))
-                        .map(SettingAdvice::withoutQdiskd).orElse(List.of()));
+                .and(validation.config().map(FenceFindings::advice).orElse(List.of()));
     }
 
     private static boolean isQdiskdRunning(Paths paths) {
