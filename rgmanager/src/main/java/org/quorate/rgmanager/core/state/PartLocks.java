@@ -123,10 +123,18 @@ public final class PartLocks {
     public boolean take(ServiceName service, ServiceConfiguration by) {
         for (var part : by.parts(service)) {
             if (!take(service, part, by.isShared(part))) {
+                awaitOnly(service, part);
                 return false;
             }
         }
         return true;
+    }
+
+    /** An update may have put this part before one that the service was waiting for. */
+    private void awaitOnly(ServiceName service, Part part) {
+        var others = claimed(service).stream().filter(other -> !other.equals(part)
+                && entries.get(other).waiting.contains(service) && !entries.get(other).users.contains(service));
+        giveUp(service, others.toList(), service + " needs " + part + " first");
     }
 
     private boolean take(ServiceName service, Part part, boolean shared) {
