@@ -237,8 +237,9 @@ class RealKernelTest {
 
     /** The lines in which the other nodes have logged that this one is fenced. */
     private static String fencingsOf(int victim) {
-        return NODES.stream().filter(node -> node != victim)
-                .map(node -> site.at(node, "grep -h 'node" + victim + " is fenced' /var/log/cluster/cmand.log").out())
+        String search = "grep -hE 'node%1$d is fenced|fence node%1$d dev .* result: success'".formatted(victim)
+                + " /var/log/cluster/cmand.log /var/log/cluster/fenced.log";
+        return NODES.stream().filter(node -> node != victim).map(node -> site.at(node, search).out())
                 .collect(Collectors.joining());
     }
 }
