@@ -9,6 +9,7 @@ import org.quorate.api.cman.CmanClient;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.DependList;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.config.placement.ServiceSettings;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 
@@ -19,7 +20,8 @@ record NewSettings(Paths paths) implements UpdateCheck {
     private static final List<Setting> SETTINGS = List.of(
             new Setting(NewSettings::hasArbiter, "does not count an arbiter's votes"),
             new Setting(NewSettings::hasDependList, "takes a list in depend for one name"),
-            new Setting(NewSettings::hasOptionalRoles, "starts no OCF agent that can promote"));
+            new Setting(NewSettings::hasOptionalRoles, "starts no OCF agent that can promote"),
+            new Setting(NewSettings::hasPlacementSettings, "ignores instances, with, apart, require and needs"));
 
     @Override
     public List<String> dangers(ClusterConfig now, ClusterConfig next) {
@@ -52,5 +54,9 @@ record NewSettings(Paths paths) implements UpdateCheck {
 
     private static boolean hasOptionalRoles(ClusterConfig config) {
         return OcfName.in(config.root()).keySet().stream().anyMatch(OcfRoles::areOptionalIn);
+    }
+
+    private static boolean hasPlacementSettings(ClusterConfig config) {
+        return ServiceSettings.allOf(config.root()).values().stream().anyMatch(ServiceSettings::usesNewSettings);
     }
 }

@@ -14,6 +14,8 @@ class NewSettingsTest {
         <quorumd label='disk'/>                                                |
         <rm><vm name='a' depend='vm:b vm:c'/></rm>                             | a list in depend
         <rm><vm name='a' depend='vm:b c'/></rm>                                |
+        <rm><service name='a' instances='all'/></rm>                           | ignores instances
+        <rm><vm name='a' apart='vm:b'/></rm>                                   | ignores instances
         <rm><resources><ocf provider='heartbeat' type='pgsql'/></resources></rm> | can promote
         <rm><resources><ocf provider='heartbeat' type='nginx'/></resources></rm> |
         """)

@@ -7,6 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Problem.Severity;
@@ -17,15 +20,20 @@ public final class OcfProblems {
     private final OcfFolder folder;
     private final Map<String, List<Element>> references;
     private final List<Problem> found = new ArrayList<>();
+    /** The names of the OCF resources that are promoted on a primary. */
+    private final Set<String> promoted;
 
-    private OcfProblems(OcfFolder folder, Map<String, List<Element>> references) {
+    private OcfProblems(OcfFolder folder, Element cluster) {
         this.folder = folder;
-        this.references = references;
+        references = OcfName.references(cluster);
+        promoted = ServiceSettings.allOf(cluster).values().stream().filter(ServiceSettings::hasPrimary)
+                .flatMap(ServiceSettings::instanceElements).filter(use -> use.name().equals(OcfName.ELEMENT))
+                .map(use -> use.attribute("ref", use.attribute("name", ""))).collect(Collectors.toSet());
     }
 
     /** All that is to be said; of agents that are not installed just that, as a notice. */
     public static List<Problem> of(Element cluster, OcfFolder folder) {
-        OcfProblems problems = new OcfProblems(folder, OcfName.references(cluster));
+        OcfProblems problems = new OcfProblems(folder, cluster);
         OcfName.in(cluster).forEach(problems::judge);
         return List.copyOf(problems.found);
     }
@@ -41,7 +49,10 @@ public final class OcfProblems {
             if (known.isEmpty()) {
                 add(element, Severity.NOTICE, "ocf-unasked", name + " cannot be queried on this node",
                         "its parameters are not checked");
-            } else if (known.get().roles() == OcfRoles.NEEDED) {
+            } else if (name.type().equals("galera")) {
+                add(element, Severity.ERROR, "ocf-promotable", name + " is refused: it needs several primaries",
+                        "run the bootstrapped servers as systemd instances");
+            } else if (known.get().roles() == OcfRoles.NEEDED && !isPromoted(element)) {
                 add(element, Severity.ERROR, "ocf-promotable", name + " is refused: " + OcfRoles.REFUSAL,
                         OcfRoles.REMEDY);
             } else {
@@ -55,8 +66,12 @@ public final class OcfProblems {
         }
     }
 
+    private boolean isPromoted(Element resource) {
+        return promoted.contains(resource.attribute("name", ""));
+    }
+
     private void judge(OcfName name, OcfMetaData agent, Element element) {
-        if (agent.roles() == OcfRoles.UNKNOWN) {
+        if (agent.roles() == OcfRoles.UNKNOWN && !isPromoted(element)) {
             add(element, Severity.WARNING, "ocf-roles", name + " has a promote action, which is never run",
                     "make sure that it serves after start alone");
         }

@@ -4,7 +4,7 @@ import java.util.Set;
 
 /**
  * Whether an OCF agent works as a plain resource, which is never promoted. Metadata shows only that an agent has roles,
- * so the lists come from the sources of resource-agents 4.12, PAF 2.3 and drbd-utils 9.22.
+ * so the agents that we know are listed.
  */
 public enum OcfRoles {
     /** It has no roles, or does without. */
@@ -15,10 +15,9 @@ public enum OcfRoles {
     NEEDED;
 
     /** Why an agent that needs roles is not used, and what to do. */
-    public static final String REFUSAL = "it serves only after a promotion, and services have no roles";
+    public static final String REFUSAL = "it serves only after a promotion, and only an instance is promoted";
     /** See {@link #REFUSAL}. */
-    public static final String REMEDY = "use the agent mysql or pgsql for a database on shared storage, otherwise"
-            + " systemd or script";
+    public static final String REMEDY = "put it beside a <primary> in a service with instances=\"all\"";
 
     private static final Set<String> OPTIONAL_IN = Set.of("SAPInstance", "db2", "mysql", "pgsql");
     private static final Set<String> NEEDED_BY = Set.of("Stateful", "conntrackd", "drbd", "galera", "mariadb",

@@ -10,14 +10,12 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Finds the commands of Pacemaker that an agent's text calls. Its metadata does not tell. */
+/** Finds calls of Pacemaker's commands that rgmanager does not answer. An agent's metadata does not tell. */
 final class PacemakerCalls {
     private static final int MOST_BYTES = 1 << 20;
-    private static final Pattern COMMAND =
-            Pattern.compile("\\b(attrd_updater|cibadmin|crm_(attribute|master|mon|node|resource|simulate))\\b");
-    /** These name one only for roles or optional features, or ignore its failure. */
-    private static final Set<String> WORK_WITHOUT =
-            Set.of("SAPDatabase", "SAPInstance", "VirtualDomain", "Xen", "db2", "mysql", "pgsql");
+    private static final Pattern COMMAND = Pattern.compile("\\b(cibadmin|crm_simulate|crm_ticket)\\b");
+    /** These name one only for optional features, or in a form that is answered. */
+    private static final Set<String> WORK_WITHOUT = Set.of("drbd", "redis");
 
     private PacemakerCalls() {}
 

@@ -57,9 +57,8 @@ class CcsConfigValidateTest {
         assertThat(out.text()).isEqualTo("""
                 F:7:1: warning: ocf:acme:Address has no parameter nik; did you mean "nic"? [ocf-parameter]
                 F:7:1: error: ocf:acme:Address needs the parameter ip; set its ip [parameter-missing]
-                F:8:1: error: ocf:acme:Stateful is refused: it serves only after a promotion, and services have no \
-                roles; use the agent mysql or pgsql for a database on shared storage, otherwise systemd or script \
-                [ocf-promotable]
+                F:8:1: error: ocf:acme:Stateful is refused: it serves only after a promotion, and only an instance \
+                is promoted; put it beside a <primary> in a service with instances="all" [ocf-promotable]
                 F:10:1: error: ocf has no name; set its name [parameter-missing]
                 F:10:1: error: ocf has no provider; set its provider [parameter-missing]
                 F:12:1: warning: monitor of depth 20 never runs without an interval and a timeout; set both \
@@ -73,9 +72,10 @@ class CcsConfigValidateTest {
         # agent | action  | a line of its text        | warning
           pgsql | promote | crm_attribute -n a        |
           Own   | promote |                           | has a promote action, which is never run
-          Own   | start   | /sbin/attrd_updater -n a  | calls Pacemaker's attrd_updater, which does not work here
-          Own   | start   | '  # unlike crm_node'     |
-          Own   | start   | my_crm_node_name          |
+          Own   | start   | /sbin/crm_simulate -L     | calls Pacemaker's crm_simulate, which does not work here
+          Own   | start   | /sbin/attrd_updater -n a  |
+          Own   | start   | '  # unlike cibadmin'     |
+          Own   | start   | my_cibadmin_name          |
         """)
     void warnsOfAgentsThatMayNeedPacemaker(String type, String action, String line, String warning) throws Exception {
         Path agent = Files.createDirectories(root.resolve("usr/lib/ocf/resource.d/acme")).resolve(type);

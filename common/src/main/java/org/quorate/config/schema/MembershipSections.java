@@ -98,6 +98,7 @@ final class MembershipSections {
                         votes | 0 to 255 | 1 | now | the node's votes
                         weight | int 0.. | 1 | old never | share of lock mastering; ignored
                         maintenance | flag | 0 | now newer | move services off this node and keep it empty
+                        capacity | text | - | now newer | room for the needs of services, such as memory=64G cpu=16
                         """, altname, multicast,
                         ElementRule.of("fence", AT_MOST_ONCE, "fenced", "how to fence the node", "",
                                 ElementRule.of("method", ANY, "fenced", "a method, tried in order; at most 8", """

@@ -79,6 +79,8 @@ public final class SchemaPage {
     private void type(ResourceType type) {
         page.append("### `").append(type.name()).append("`\n\n");
         Stream<String> notes = Stream.of(
+                type.name().equals("primary") ? "Its content runs on the primary of a service with instances; see"
+                        + " [Replicated services](replicated-services.md)." : "",
                 type.once() ? "Each resource of this type can be used only once." : "",
                 type.forbidden().isEmpty() ? "" : "Forbidden children: " + quoted(type.forbidden()) + ".",
                 type.children().isEmpty() ? "" : "Children (start/stop level): " + type.children().stream()

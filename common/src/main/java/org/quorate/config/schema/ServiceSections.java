@@ -129,7 +129,16 @@ final class ServiceSections {
                 ElementRule.of("resources", AT_MOST_ONCE, "rgmanager", "resources defined once, used by ref", ""),
                 ElementRule.of("resource-defaults", AT_MOST_ONCE, "rgmanager", "defaults for resource types", ""),
                 ElementRule.of("events", AT_MOST_ONCE, "rgmanager", "central processing", "", event()),
-                notification());
+                notification(), check());
+    }
+
+    private static ElementRule check() {
+        return ElementRule.of("check", ANY, "rgmanager", "a test that runs on every node, for require", """
+                name | text | - | required now newer | unique; also the name of the node attribute that it sets
+                program | command | - | required now newer | run by sh; exit code 0 passes
+                interval | s 1.. | 2 | now newer | time between two runs
+                tko | int 1.. | 3 | now newer | failed runs in a row until the node fails the check
+                """);
     }
 
     private static ElementRule notification() {

@@ -7,7 +7,7 @@ final class SystemResources {
     private SystemResources() {}
 
     static List<ResourceType> all() {
-        return List.of(service(), vm(), ip(), script(), fs(), clusterFs(), netFs(), bindMount(), nfsExport(),
+        return List.of(service(), primary(), vm(), ip(), script(), fs(), clusterFs(), netFs(), bindMount(), nfsExport(),
                 nfsClient(), nfsServer(), lvm(), drbd(), ocf(), systemd());
     }
 
@@ -26,9 +26,20 @@ final class SystemResources {
                 restart_expire_time | time | 0 | - | time after which a restart is forgotten
                 priority | int | 0 | - | start order; central processing only
                 stop_failure | word wait fence | - | live newer | overrides stop_failure of rm for this service
+                instances | word all | - | newer | run its resources on every node that its domain allows
+                with | text | - | live newer | services that it depends on, and on whose node it runs
+                apart | text | - | live newer | services that it shares no node with
+                apart_mode | word hard soft | hard | live newer | soft: share a node if there is no other
+                require | text | - | live newer | checks or node attributes that its node must pass
+                needs | text | - | live newer | what it takes of its node's capacity, such as memory=8G cpu=2
                 hardrecovery | truth | 0 | live | accepted for compatibility with RHCS 3.0.12, ignored
                 """).usedOnce().over("lvm 1/9", "fs 2/8", "clusterfs 3/7", "netfs 4/6", "nfsexport 5/5",
                         "nfsclient 6/4", "ip 7/2", "smb 8/3", "script 9/1");
+    }
+
+    /** It has no agent: it holds the resources that follow the primary of a service with instances. */
+    private static ResourceType primary() {
+        return ResourceType.of("primary", "");
     }
 
     private static ResourceType vm() {
@@ -56,6 +67,11 @@ final class SystemResources {
                 migration_uri | text | auto | - | URI of the migration target
                 no_kill | truth | false | newer | do not destroy the VM if its shutdown times out
                 stop_failure | word wait fence | - | live newer | same as for service
+                with | text | - | live newer | same as for service
+                apart | text | - | live newer | same as for service
+                apart_mode | word hard soft | hard | live newer | same as for service
+                require | text | - | live newer | same as for service
+                needs | text | - | live newer | same as for service
                 hardrecovery | truth | 0 | live | accepted for compatibility with RHCS 3.0.12, ignored
                 """).usedOnce();
     }

@@ -156,12 +156,15 @@ final class ParameterRules {
     private void tooLong(Element resource) {
         if (resource.name().equals("service") || resource.name().equals("vm")) {
             String name = resource.name() + ":" + resource.attribute("name", "");
-            int length = name.getBytes(UTF_8).length;
-            if (length > LONGEST_SERVICE) {
-                problems.error(resource, "name-too-long", Problem.quoted(name) + " has " + length + " bytes", "at most "
-                        + LONGEST_SERVICE + ", including the type and the colon");
+            if (isTooLong(name)) {
+                problems.error(resource, "name-too-long", Problem.quoted(name) + " has " + name.getBytes(UTF_8).length
+                        + " bytes", "at most " + LONGEST_SERVICE + ", including the type and the colon");
             }
         }
+    }
+
+    static boolean isTooLong(String service) {
+        return service.getBytes(UTF_8).length > LONGEST_SERVICE;
     }
 
     /** Judges what changes the times of an agent's action. */

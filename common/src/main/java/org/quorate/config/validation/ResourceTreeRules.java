@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.ResourceType;
 import org.quorate.config.schema.Schema;
@@ -24,7 +25,7 @@ import org.quorate.config.xml.Section;
 final class ResourceTreeRules {
     /** What stands in {@code rm} and is neither a service nor unknown. */
     private static final Set<String> SECTIONS =
-            Set.of("failoverdomains", "resources", "resource-defaults", "events", "notify", "group");
+            Set.of("failoverdomains", "resources", "resource-defaults", "events", "notify", "check", "group");
     private static final String IGNORED = "it is ignored with its children";
 
     private final Section rm;
@@ -47,6 +48,10 @@ final class ResourceTreeRules {
     static void check(Section rm, ClusterConfig config, ResourceTypes types) {
         if (rm.element().isPresent()) {
             new ResourceTreeRules(rm, config, types).check();
+            var services = ServiceSettings.allOf(config.root());
+            new InstanceRules(rm, config, services).check();
+            new RelationRules(rm.problems(), config.root(), services).check();
+            new RequirementRules(rm.problems(), config.root()).check(services.values());
         }
     }
 

@@ -21,7 +21,7 @@ import org.quorate.config.xml.Spelling;
 final class SchemaRules {
     /** Elements whose values no record of the model holds: they are judged here, by the schema alone. */
     private static final Set<String> OF_NO_RECORD = Set.of("interface", "fence_xvmd", "group", "clvmd", "gfs_controld",
-            "quorumd", "heuristic", "event", "notify", "failoverdomain");
+            "quorumd", "heuristic", "event", "notify", "check", "failoverdomain");
 
     /** Elements of old files that are told by the reader of their section. */
     private static final Map<String, String> LEGACY = Map.of("gulm", "cluster", "logger", "logging");

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.DependList;
+import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Problems;
@@ -28,6 +29,7 @@ final class ServiceRules {
     /** By their full names, in document order. */
     private final Map<String, Element> services = new LinkedHashMap<>();
     private final Set<String> nodes;
+    private final Map<String, ServiceSettings> settings;
 
     ServiceRules(Section rm, ClusterConfig config) {
         this.problems = rm.problems();
@@ -36,9 +38,10 @@ final class ServiceRules {
         this.domainNames.addAll(domains);
         rm.element().stream().flatMap(e -> e.children().stream())
                 .filter(e -> e.name().equals("service") || e.name().equals("vm"))
-                .forEach(e -> e.attribute("name").or(() -> e.attribute("ref"))
+                .forEach(e -> e.attribute("ref").or(() -> e.attribute("name"))
                         .ifPresent(name -> services.putIfAbsent(e.name() + ":" + name, e)));
         this.nodes = config.nodeNames();
+        this.settings = ServiceSettings.allOf(config.root());
     }
 
     /** Judges a service or VM of the top level. */
@@ -62,7 +65,7 @@ final class ServiceRules {
     /** Reports the first cycle, at its first service. */
     void checkCycles() {
         var dependencies = new LinkedHashMap<String, List<String>>();
-        services.forEach((name, element) -> dependencies.put(name, DependList.of(element.attribute("depend", ""))));
+        settings.forEach((name, service) -> dependencies.put(name, service.after()));
         DependencyCycles.first(dependencies).ifPresent(cycle -> {
             String steps = cycle.stream().limit(NAMED_IN_CYCLE)
                     .map(name -> Problem.cut(name) + " (line " + services.get(name).at().line() + ") -> ")
