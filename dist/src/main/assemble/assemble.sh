@@ -46,6 +46,11 @@ put "$source/etc/systemd" "$tree/usr/lib/systemd/system" 644
 ln -s cmand.service "$tree/usr/lib/systemd/system/cman.service"
 put "$source/etc/cluster" "$tree/usr/share/doc/quorate/examples" 644
 put "$source/rgmanager/src/main/agents" "$tree/usr/share/cluster" 755
+# Pacemaker's commands, which only agents have in their PATH.
+install -D -m 755 "$source/rgmanager/src/main/crm/client" "$tree/usr/libexec/quorate/crm/client"
+for name in attrd_updater cibadmin crm_attribute crm_master crm_mon crm_node crm_resource pacemakerd; do
+    ln -s client "$tree/usr/libexec/quorate/crm/$name"
+done
 "$JAVA" -XX:TieredStopAtLevel=1 -cp "$dist/target/classes:$dist/target/build-lib/commonmark.jar" org.quorate.dist.ManualPages \
     "$source/docs/man" "$tree/usr/share/man"
 # The pages of docs/ are installed beside the README, so the links between them change.
