@@ -14,7 +14,10 @@ final class GroupWire {
             .with(6, GroupMessage.Exiting.class)
             .with(7, GroupMessage.Handled.class)
             .with(8, GroupMessage.Decided.class)
-            .with(9, GroupMessage.Maintained.class);
+            .with(9, GroupMessage.Maintained.class)
+            .with(10, GroupMessage.SetAttribute.class)
+            .with(11, GroupMessage.AttributesStored.class)
+            .with(12, GroupMessage.ForceAttributes.class);
 
     private GroupWire() {}
 }

@@ -11,6 +11,7 @@ import org.quorate.agents.OcfFolder;
 import org.quorate.api.rgmanager.RgProtocol;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.placement.CheckConfig;
 import org.quorate.config.validation.UnusedSettings;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.Daemon;
@@ -19,8 +20,11 @@ import org.quorate.daemon.Logs;
 import org.quorate.daemon.Signals;
 import org.quorate.daemon.StartFailure;
 import org.quorate.rgmanager.agent.AgentRuns;
+import org.quorate.rgmanager.check.NodeChecks;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.crm.CrmServer;
 import org.quorate.rgmanager.notice.LinkWatch;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
@@ -37,6 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class Rgmanager {
     private static final Logger LOG = LoggerFactory.getLogger(Rgmanager.class);
     private static final String STATE = "rgmanager.state";
+    private static final String ATTRIBUTES = "rgmanager.attributes";
     private static final String DUMP = "rgmanager-dump";
     private static final String PROCESSES = "main-processes";
 
@@ -45,6 +50,8 @@ public final class Rgmanager {
     private final LogSettingsFile logSheet;
     private final AtomicReference<ServicesLoop> loop = new AtomicReference<>();
 
+    private final NodeChecks checks =
+            new NodeChecks((check, passes) -> tell(new ServicesEvent.CheckEnded(check, passes)));
     private volatile Optional<LinkWatch> links = Optional.empty();
     private volatile boolean closing;
 
@@ -89,9 +96,13 @@ public final class Rgmanager {
             var notifier = new Notifier(context.paths().root());
             links = Optional.of(new LinkWatch(self, cman.group().client(), notifier));
             links.get().use(cluster);
-            loop.get().start(new ServicesLoop.Links(cman, locks, agents, processes, scripts, notifier, file, active,
-                    source, fenced, machine(options), new DumpFile(context.paths().stateFolder().resolve(DUMP)),
-                    this::ended));
+            var attributes = new AttributeFile(context.paths().stateFolder().resolve(ATTRIBUTES), cluster.name());
+            loop.get().start(new ServicesLoop.Links(cman, locks, agents, processes, scripts, notifier, file, attributes,
+                    this::withCommands, active, source, fenced, machine(options),
+                    new DumpFile(context.paths().stateFolder().resolve(DUMP)), this::ended));
+            tell(new ServicesEvent.AttributesRead(attributes.read()));
+            var commands = CrmServer.start(context.paths().runFolder(), loop.get().agentRequests());
+            checks.use(CheckConfig.allOf(cluster.root()));
             Signals.on("HUP", () -> reconfigure(before.version()));
             Signals.on("USR1", () -> tell(new ServicesEvent.DumpAsked()));
             Thread.ofVirtual().name("adopt").start(() -> begin(agents, locks, left, !options.noInit()));
@@ -107,6 +118,8 @@ public final class Rgmanager {
             return () -> {
                 closing = true;
                 loop.get().close();
+                commands.close();
+                checks.close();
                 processes.close();
                 scripts.close();
                 links.ifPresent(LinkWatch::close);
@@ -120,6 +133,16 @@ public final class Rgmanager {
         } catch (IOException | RefusedException failed) {
             throw new StartFailure(ExitStatus.DAEMON_MISSING, failed.getMessage());
         }
+    }
+
+    /** Our own agents need the crm commands only as instances, and their daemons are not to inherit them. */
+    private RunAgent withCommands(RunAgent call) {
+        if (call.environment().keySet().stream().noneMatch(name -> name.startsWith("OCF_RESKEY_CRM_meta_"))) {
+            return call;
+        }
+        return call.with(CrmServer.environment(context.paths().runFolder(),
+                context.paths().at("/usr/libexec/quorate/crm"),
+                call.environment().getOrDefault("PATH", "/usr/sbin:/usr/bin:/sbin:/bin")));
     }
 
     private ClusterConfig cluster() throws StartFailure {
@@ -232,6 +255,7 @@ public final class Rgmanager {
             var cluster = source.cluster();
             logSheet.use(cluster.logging().of("rgmanager"));
             links.ifPresent(watch -> watch.use(cluster));
+            checks.use(CheckConfig.allOf(cluster.root()));
             if (cluster.rm().disabled()) {
                 context.stop(ExitStatus.OK, "version " + version + " of cluster.conf disables rgmanager");
                 return;

@@ -7,14 +7,17 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.daemon.ClassicLines;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.core.Services;
+import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
 import org.quorate.rgmanager.watch.MainProcesses;
@@ -35,6 +38,7 @@ final class ServicesLoop implements Closeable {
 
     private final CoreLoop<ServicesEvent, ServicesEffect> loop;
     private final LocalRequests localRequests;
+    private final AgentRequests agentRequests = new AgentRequests(this::tell);
     private final CountDownLatch ended = new CountDownLatch(1);
     /** No service waits for a disk. */
     private final WriteQueue files = WriteQueue.open("rgmanager-files", WriteQueue.LIMIT, LOG::error);
@@ -51,6 +55,8 @@ final class ServicesLoop implements Closeable {
      * @param scripts event scripts
      * @param notifier who tells people of events
      * @param file   what runs here
+     * @param attributes the stored node attributes
+     * @param commands adds what an agent needs to find the crm commands
      * @param active says that services may run here
      * @param documents all versions of cluster.conf that were read
      * @param fenced whom to tell how much runs here
@@ -59,8 +65,8 @@ final class ServicesLoop implements Closeable {
      * @param onEnd  called once the core has nothing to do any more: whether that is in order, and why
      */
     record Links(CmanLink cman, ServiceLocks locks, AgentRuns agents, MainProcesses processes, EventScripts scripts,
-            Notifier notifier, RunningFile file, ActiveMark active,
-            ConfigurationSource documents, FencedLink fenced, Rebooter node,
+            Notifier notifier, RunningFile file, AttributeFile attributes, UnaryOperator<RunAgent> commands,
+            ActiveMark active, ConfigurationSource documents, FencedLink fenced, Rebooter node,
             DumpFile dump, BiConsumer<Boolean, String> onEnd) {}
 
     ServicesLoop(int self, ServiceConfiguration configuration, LocalRequests.Reading reading) {
@@ -85,6 +91,10 @@ final class ServicesLoop implements Closeable {
         return localRequests;
     }
 
+    AgentRequests agentRequests() {
+        return agentRequests;
+    }
+
     /** Whether nothing is written down as running here. */
     boolean isEmpty() {
         return running == 0;
@@ -107,7 +117,7 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.DropArrival(var vm, _) -> links.locks().dropArrival(vm);
             case ServicesEffect.TryArrival(var vm, long number) -> links.locks().tryArrival(vm, number);
             case ServicesEffect.RunTheAgent(var service, var agent) ->
-                    links.agents().start(service, links.processes().before(agent), ended -> {
+                    links.agents().start(service, links.commands().apply(links.processes().before(agent)), ended -> {
                         links.processes().after(service, agent, ended.exitCode());
                         tell(ended);
                     });
@@ -122,6 +132,8 @@ final class ServicesLoop implements Closeable {
                 links.cman().running(running);
                 links.fenced().running(running);
             }
+            case ServicesEffect.StoreAttributes(var copy) -> store(copy);
+            case ServicesEffect.AnswerAgent answer -> agentRequests.answer(answer);
             case ServicesEffect.Answer(long client, var reply) -> localRequests.answer(client, reply);
             case ServicesEffect.Publish(var record) -> localRequests.publish(record);
             case ServicesEffect.WakeAt(var when, ServicesEvent.ReportsLate late) -> loop.queueAt(when, late);
@@ -151,6 +163,14 @@ final class ServicesLoop implements Closeable {
                 links.onEnd().accept(inOrder, why);
             }
         }
+    }
+
+    private void store(StoredAttributes copy) {
+        var file = links.attributes();
+        files.write(file.path(), () -> file.write(copy), failure -> failure.ifPresentOrElse(
+                why -> LOG.error("cannot write {}: {}; agents that set a lasting attribute may wait for it",
+                        file.path(), why.getMessage()),
+                () -> tell(new ServicesEvent.AttributesWritten(copy.stamp()))));
     }
 
     private static void log(ServicesEffect effect) {

@@ -61,6 +61,14 @@
       <child type="script" start="2" stop="1"/>
     </special>
   </resource-agent>
+  <resource-agent name="db">
+    <parameters><parameter name="name" primary="1"/><parameter name="port"/></parameters>
+    <actions>
+      <action name="start" timeout="20"/><action name="stop" timeout="20"/>
+      <action name="promote" timeout="20"/><action name="demote" timeout="20"/><action name="notify" timeout="20"/>
+      <action name="status" timeout="20" interval="2"/>
+    </actions>
+  </resource-agent>
   <resource-agent name="vm">
     <parameters>
       <parameter name="name" primary="1" unique="1" required="1"/>

@@ -49,6 +49,8 @@ public final class Clusvcadm {
               clusvcadm -Z <service>                Freeze it: no checks, starts or stops
               clusvcadm -U <service>                Unfreeze it
               clusvcadm -c <service>                Convalesce: restart failed non-critical resources
+              clusvcadm -R|-c <service> -m <member> Restart one instance, or clear its failure
+              clusvcadm -e <service> --force        Promote although a node with newer data may be missing
               clusvcadm -l | -u | -S                Lock starts, unlock them, show whether they are locked
               clusvcadm -n <member> ...             The same as -m
               clusvcadm -q ...                      Print nothing on standard output
@@ -58,8 +60,10 @@ public final class Clusvcadm {
 
     private static final char HELPED = 'H';
     private static final char STOPPED = 'P';
+    private static final char FORCE = 'f';
     private static final List<CommandLine.LongOption> LONG_OPTIONS = List.of(
-            new CommandLine.LongOption("help", HELPED, false), new CommandLine.LongOption("stopped", STOPPED, false));
+            new CommandLine.LongOption("help", HELPED, false), new CommandLine.LongOption("stopped", STOPPED, false),
+            new CommandLine.LongOption("force", FORCE, false));
 
     private final Paths paths;
     private PrintStream out;
@@ -69,6 +73,7 @@ public final class Clusvcadm {
     private Optional<String> target = Optional.empty();
     private boolean domain;
     private boolean stopped;
+    private boolean force;
 
     Clusvcadm(Paths paths, PrintStream out, PrintStream err) {
         this.paths = paths;
@@ -117,6 +122,7 @@ public final class Clusvcadm {
                 case 'm', 'n' -> target = option.argument();
                 case 'F' -> domain = true;
                 case STOPPED -> stopped = true;
+                case FORCE -> force = true;
                 case HELPED -> {
                     out.print(HELP);
                     return Optional.of(0);
@@ -151,7 +157,7 @@ public final class Clusvcadm {
 
     private static String wordsFor(ServiceRequest request) {
         return switch (request) {
-            case ENABLE -> "trying to enable";
+            case ENABLE, FORCE -> "trying to enable";
             case DISABLE -> "disabling";
             case STOP_USER -> "stopping";
             case RESTART -> "trying to restart";
@@ -197,6 +203,10 @@ public final class Clusvcadm {
             err.println("clusvcadm: '--stopped' requires '-d'");
             return 1;
         }
+        if (force && request.get() != ServiceRequest.ENABLE) {
+            err.println("clusvcadm: '--force' requires '-e'");
+            return 1;
+        }
         if (request.get() == ServiceRequest.MIGRATE && target.isEmpty()) {
             out.println("Migration requires a target cluster member");
             return 1;
@@ -219,7 +229,7 @@ public final class Clusvcadm {
             out.println("'" + node.get().name() + "' is offline");
             return 1;
         }
-        return ask(request.get(), ServiceName.parse(service), node, nodes);
+        return ask(force ? ServiceRequest.FORCE : request.get(), ServiceName.parse(service), node, nodes);
     }
 
     private List<CmanReply.Node> nodes() throws IOException, RefusedException {
@@ -260,7 +270,7 @@ public final class Clusvcadm {
     private int show(ServiceRequest wanted, ServiceName name, int asked, RgReply.Ended ended,
             List<CmanReply.Node> nodes) {
         out.println(ended.result().text());
-        boolean placed = wanted == ServiceRequest.ENABLE || wanted == ServiceRequest.RELOCATE;
+        boolean placed = wanted == ServiceRequest.ENABLE || wanted == ServiceRequest.RELOCATE || force;
         if (ended.result() == ServiceResult.SUCCESS && placed) {
             String owner = nodes.stream().filter(n -> n.id() == ended.owner()).map(CmanReply.Node::name).findFirst()
                     .orElse("unknown");

@@ -16,14 +16,16 @@ public final class RgProtocol {
                     .with(6, RgRequest.Subscribe.class)
                     .with(7, RgRequest.EffectQuery.class)
                     .with(8, RgRequest.ExplainQuery.class)
-                    .with(9, RgRequest.AgreedQuery.class),
+                    .with(9, RgRequest.AgreedQuery.class)
+                    .with(10, RgRequest.InstancesQuery.class),
             new Messages<RgReply>()
                     .with(1, RgReply.Services.class)
                     .with(2, RgReply.Managers.class)
                     .with(3, RgReply.Locked.class)
                     .with(4, RgReply.Ended.class)
                     .with(5, RgReply.Effect.class)
-                    .with(6, RgReply.Explained.class),
+                    .with(6, RgReply.Explained.class)
+                    .with(7, RgReply.Instances.class),
             new Messages<RgEvent>()
                     .with(1, RgEvent.ServiceChanged.class));
 

@@ -35,6 +35,13 @@ public sealed interface RgReply {
         }
     }
 
+    /** The instances of all services that have any, by service and node id; none unless the services are known. */
+    record Instances(List<Instance> instances) implements RgReply {
+        public Instances {
+            instances = instances == null ? List.of() : List.copyOf(instances);
+        }
+    }
+
     /** Whether starts are locked. */
     record Locked(boolean locked) implements RgReply {}
 

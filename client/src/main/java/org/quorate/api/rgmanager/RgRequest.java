@@ -14,6 +14,9 @@ public sealed interface RgRequest {
     /** Asks for {@link RgReply.Managers}. */
     record ManagersQuery() implements RgRequest {}
 
+    /** Asks for {@link RgReply.Instances}. Release 0.2.0 does not know it. */
+    record InstancesQuery() implements RgRequest {}
+
     /** Asks for {@link RgReply.Locked}. */
     record LockQuery() implements RgRequest {}
 

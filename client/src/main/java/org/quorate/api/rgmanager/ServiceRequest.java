@@ -55,7 +55,9 @@ public enum ServiceRequest {
     /** Make ready for a VM that may be sent there at any moment. Not of RHCS. */
     EXPECT(101, "migration preparation"),
     /** Look whether a VM has arrived; whoever asks holds its lock, and sends it no more. Not of RHCS. */
-    ARRIVED(102, "migration result inquiry");
+    ARRIVED(102, "migration result inquiry"),
+    /** Enable a service with a primary, though a node with newer data may be missing. Not of RHCS. */
+    FORCE(103, "forced enable");
 
     private final int number;
     private final String words;

@@ -19,6 +19,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.Notices;
@@ -49,6 +50,7 @@ public final class EpochSync {
     private final EventMaster events;
     private final Maintenance maintenance;
     private final Notices notices;
+    private final Replication replication;
     /** Services found running here at start-up; reported in each epoch until the first agreement. */
     private final SortedSet<ServiceName> adopted = new TreeSet<>();
     /** The managers of the last agreement, with their join numbers; empty while {@link #fresh}. */
@@ -65,7 +67,9 @@ public final class EpochSync {
     private int configVersion;
 
     EpochSync(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records,
-            ManagerLifecycle lifecycle, DeferredPlacements deferred, EventMaster events, Maintenance maintenance) {
+            ManagerLifecycle lifecycle, DeferredPlacements deferred, EventMaster events, Maintenance maintenance,
+            Replication replication) {
+        this.replication = replication;
         this.maintenance = maintenance;
         notices = new Notices(context);
         this.context = context;
@@ -92,7 +96,7 @@ public final class EpochSync {
             context.tell(new GroupMessage.Report(fresh, known, context.records().all(), List.copyOf(adopted),
                     workers.busy(), context.records().locked(), context.records().lockings(), context.wallSeconds(),
                     events.unhandled(), context.history().numbers(), GroupMessage.Report.MAINTENANCE,
-                    context.configuration().maintained().contains(context.self())));
+                    context.configuration().maintained().contains(context.self()), context.attributes().report()));
             context.members().managers().keySet().forEach(node -> awaitedSince.putIfAbsent(node, context.now()));
             var left = PeerCalls.SILENCE.minus(awaitedSince.values().stream().min(Comparator.naturalOrder())
                     .orElse(context.now()).until(context.now()));
@@ -159,6 +163,7 @@ public final class EpochSync {
         fresh = true;
         known.clear();
         context.records().forget();
+        replication.forget();
     }
 
     /** Whether something told in an epoch is to be heard. */
@@ -184,6 +189,7 @@ public final class EpochSync {
         fresh = false;
         met |= complete.managers().size() > 1 && !context.members().isTakingOver();
         maintenance.agreed(complete);
+        replication.attributes().agreed(complete);
         notices.agreed(complete);
         // A member that is new knows nothing of before, and what it hears of first is nothing that changed.
         concluded.stream().map(ReportExchange.Conclusion::service).filter(before::containsKey)
@@ -278,6 +284,7 @@ public final class EpochSync {
         known.clear();
         adopted.clear();
         deferred.forget();
+        replication.forget();
         events.forget("the cluster may not act");
         context.records().forget();
     }

@@ -9,17 +9,20 @@ import static org.quorate.api.rgmanager.ServiceState.UNINITIALIZED;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.StopOrder;
 import org.quorate.rgmanager.core.policy.Suitability;
+import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.tree.Threshold;
@@ -36,12 +39,12 @@ final class Explanations {
     Explanations(CoreContext context, ServiceName service) {
         this.context = context;
         this.service = service;
-        record = context.record(service);
+        record = Replication.summary(context, service);
     }
 
     Explanation explanation() {
         var nodes = Suitability.ofAll(service, List.copyOf(context.configuration().nodes().keySet()), context).stream()
-                .map(Explanations::node).toList();
+                .map(this::node).toList();
         return new Explanation(record, context.agreed(), context.records().locked(), policy(), nodes,
                 context.history().of(service), waitsFor(), resources());
     }
@@ -76,6 +79,9 @@ final class Explanations {
 
     /** Who has removed the cause of a failure expects it to start by itself. */
     private String nobodyStartsIt() {
+        if (context.isUnit(service)) {
+            return Replication.whyDown(context, context.configuration().replicated().serviceOf(service)).orElse("");
+        }
         var lacking = context.configuration().root(service).flatMap(TreeNode::lacking);
         if (record.is(STOPPED) && lacking.isPresent()) {
             return lacking.get() + " on " + context.nameOf(context.self())
@@ -88,6 +94,9 @@ final class Explanations {
         if (atRest && nowhere && maintained.isPresent()) {
             return "a node that can run it: " + new RefusalReasons(service, context).maintained(maintained.get());
         }
+        if (record.is(STOPPED) && nowhere && context.configuration().relations().concern(service)) {
+            return "a node that its rules allow; it starts as soon as there is one";
+        }
         var retry = context.retries().due(service, context.records().version(service));
         if (atRest && retry.isPresent()) {
             return new MemberChoice(context).dependencyMet(service)
@@ -99,9 +108,13 @@ final class Explanations {
                 : "";
     }
 
-    private static Explanation.Node node(Suitability node) {
+    private Explanation.Node node(Suitability node) {
+        var attributes = context.attributes().all().stream().filter(_ -> context.isUnit(service))
+                .filter(value -> value.node() == node.node() && !AttributeNames.isOwn(value.name()))
+                .map(value -> value.name() + "=" + value.value()).collect(Collectors.joining(" "));
         return new Explanation.Node(node.node(), node.name(), node.presence() == Presence.ONLINE,
-                node.score().name().toLowerCase(Locale.ROOT), node.room(), node.why());
+                node.score().name().toLowerCase(Locale.ROOT), node.room(),
+                node.why() + (attributes.isEmpty() ? "" : "; attributes: " + attributes));
     }
 
     private Explanation.Policy policy() {

@@ -64,6 +64,7 @@ final class Maintenance {
             return;
         }
         context.members().maintain(node, on);
+        context.nodesChanged();
         context.say(Weight.EVENT, context.nameOf(node) + (on ? " is in maintenance: its services go to other members"
                 : " is not in maintenance any more"));
         if (context.central()) {
@@ -112,7 +113,7 @@ final class Maintenance {
     private boolean isToLeave(ServiceName service) {
         var record = context.record(service);
         return record.owner() == context.self() && record.is(STARTED) && !record.frozen()
-                && context.configuration().has(service) && !context.reconfiguring(service)
+                && context.configuration().has(service) && !context.isUnit(service) && !context.reconfiguring(service)
                 && workers.find(service).map(Worker::isIdle).orElse(true)
                 && sent.getOrDefault(service, MIGRATE) == MIGRATE;
     }

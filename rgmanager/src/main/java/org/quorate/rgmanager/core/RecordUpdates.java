@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
@@ -15,8 +16,10 @@ import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.policy.Evaluation;
 import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.policy.StopOrder;
+import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.Notices;
@@ -75,7 +78,9 @@ final class RecordUpdates {
         if (accepted) {
             context.history().add(service, write.decided());
             stateLog.of(before, write, from == context.self()).forEach(context::put);
-            context.put(new ServicesEffect.Publish(write.record()));
+            if (!context.configuration().replicated().isInstance(service)) {
+                context.put(new ServicesEffect.Publish(Replication.summary(context, service)));
+            }
             // A start that failed is written as started, to be stopped as if it ran.
             if (write.event() || !write.record().is(STARTED)) {
                 notices.changed(before, write.record());
@@ -102,7 +107,9 @@ final class RecordUpdates {
             new StopOrder(context).toStopHere(after.name()).forEach(dependent -> workers.of(dependent)
                     .accept(Job.ownForDependency("its dependency " + after.name() + " is about to stop")));
         }
-        context.policy(after.name()).depend().forEach(on -> workers.find(on).ifPresent(Worker::dependentWritten));
+        Stream.concat(context.policy(after.name()).depend().stream(), context.configuration().relations()
+                        .instancesNeededBy(after.name()).map(on -> ReplicatedServices.instance(on, context.self())))
+                .forEach(on -> workers.find(on).ifPresent(Worker::dependentWritten));
     }
 
     /** It was left running only since it was frozen. */
@@ -123,7 +130,9 @@ final class RecordUpdates {
         }
         deferred.holdBackDependents(record.name());
         if (context.central()) {
-            events.written(record, write.version());
+            if (!context.configuration().replicated().isInstance(record.name())) {
+                events.written(record, write.version());
+            }
             return;
         }
         boolean exiting = record.is(STOPPED) && context.members().isExiting(record.lastOwner());

@@ -14,7 +14,6 @@ import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
@@ -23,7 +22,10 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.change.ChangePreview;
+import org.quorate.rgmanager.core.change.RulePreview;
+import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -46,6 +48,7 @@ final class RequestRouter {
     private final Workers workers;
     private final PeerCalls peerCalls;
     private final EventMaster events;
+    private final Replication replication;
     /** Unanswered requests that wait for agreement or for their own broadcast; at most for {@link #PATIENCE}. */
     private final List<Waiting> waiting = new ArrayList<>();
 
@@ -56,7 +59,9 @@ final class RequestRouter {
      */
     private record Waiting(long client, RgRequest request, long toldIn) {}
 
-    RequestRouter(CoreContext context, Workers workers, PeerCalls peerCalls, EventMaster events) {
+    RequestRouter(CoreContext context, Workers workers, PeerCalls peerCalls, EventMaster events,
+            Replication replication) {
+        this.replication = replication;
         this.events = events;
         this.context = context;
         this.workers = workers;
@@ -71,6 +76,8 @@ final class RequestRouter {
                     await(client, request, 0);
             case RgRequest.ServicesQuery(), RgRequest.AgreedQuery(), RgRequest.Subscribe() ->
                     answer(client, new RgReply.Services(context.agreed(), context.agreed() ? records() : List.of()));
+            case RgRequest.InstancesQuery() ->
+                    answer(client, new RgReply.Instances(context.agreed() ? replication.instances() : List.of()));
             case RgRequest.ManagersQuery() ->
                     answer(client, new RgReply.Managers(List.copyOf(context.members().managers().keySet()),
                             context.master(), maintained()));
@@ -86,6 +93,9 @@ final class RequestRouter {
             case RgRequest.EffectQuery _ ->
                     throw new AssertionError("LocalRequests turns this request into an event of its own");
             case RgRequest.Act act when !ready -> answer(client, notReady());
+            case RgRequest.Act act when context.configuration().replicated().isInstance(act.service())
+                    && act.request() != DISABLE -> reply(client, act, new Answer(ServiceResult.INVALID, 0,
+                            new RefusalReasons(act.service(), context).isInstance()));
             case RgRequest.Act act when isThereAlready(act) ->
                     answer(client, new RgReply.Ended(ServiceResult.SUCCESS, act.target(), "it runs there already"));
             case RgRequest.Act act when context.isMaintained(act.target()) && isStart(act.request()) ->
@@ -161,9 +171,8 @@ final class RequestRouter {
             remarks.addFirst("configuration version " + context.configuration().version() + " is being replaced right"
                     + " now; this preview compares with that version");
         }
-        answer(client,
-                new RgReply.Effect(ChangePreview.of(context.configuration(), other, context::record, context.self()),
-                remarks));
+        var changes = ChangePreview.of(context.configuration(), other, context::record, context.self());
+        answer(client, new RgReply.Effect(RulePreview.of(changes, context, other), remarks));
     }
 
     private RgReply notReady() {
@@ -185,23 +194,27 @@ final class RequestRouter {
     }
 
     private List<ServiceRecord> records() {
-        return new TreeSet<>(context.services()).stream().map(context::record).toList();
+        return context.declared().stream().sorted().map(service -> Replication.summary(context, service)).toList();
     }
 
     /** One decides for all. Another one does when that is gone. */
     private void askMaster(long client, RgRequest.Act act, int timesLeft) {
-        int master = context.master();
+        int master = decider(act.service());
         if (master == 0) {
             reply(client, act, new Answer(ServiceResult.TRY_AGAIN, 0, "there is no event master at this moment"));
             return;
         }
         peerCalls.askMaster(master, act, asked(act.request()), answer -> {
-            if (context.master() != master && timesLeft > 1) {
+            if (decider(act.service()) != master && timesLeft > 1) {
                 askMaster(client, act, timesLeft - 1);
             } else {
                 reply(client, act, answer);
             }
         });
+    }
+
+    private int decider(ServiceName service) {
+        return context.isUnit(service) ? context.members().coordinator() : context.master();
     }
 
     private void act(long client, RgRequest.Act act) {
@@ -211,8 +224,10 @@ final class RequestRouter {
             // Not by our worker: while that waited, the other member could not ask us to start it here after all.
             forward(client, act.target(), act, 1);
         } else {
-            // Nobody has said where: not here, while this node is in maintenance.
-            boolean elsewhere = act.request() == ENABLE && act.target() == 0 && context.isMaintained(context.self());
+            // Nobody has said where: not here, while this node is in maintenance or a rule has a say.
+            boolean elsewhere = act.request() == ENABLE && act.target() == 0 && (context.isMaintained(context.self())
+                    || context.configuration().relations().concern(act.service())
+                            && context.score(act.service(), context.self(), context.online()) != Score.BEST);
             workers.of(act.service()).accept(new Job(act.request(), act.target(), act.domain() || elsewhere,
                     new Job.Origin.Client(client), asked(act.request())));
         }
@@ -228,7 +243,8 @@ final class RequestRouter {
     /** What runs though cluster.conf has it no more, and what somebody vouches for, is nothing to decide about. */
     private boolean isForMaster(RgRequest.Act act) {
         boolean vouched = act.request() == DISABLE && act.domain();
-        return context.central() && context.configuration().has(act.service()) && !vouched;
+        return context.isUnit(act.service()) ? context.configuration().replicated().has(act.service())
+                : context.central() && context.configuration().has(act.service()) && !vouched;
     }
 
     /** What cluster.conf has no more and still runs, frozen or since it could not be stopped, can be ended. */
@@ -270,6 +286,14 @@ final class RequestRouter {
             peerCalls.answer(key, new Answer(ServiceResult.NO_SERVICE, 0, ""));
             return;
         }
+        if (!ask.calls().isEmpty() || ask.decide() && context.isUnit(ask.service())) {
+            replication.asked(key, ask);
+            return;
+        }
+        if (context.isUnit(ask.service()) && ask.request() == ServiceRequest.START_REMOTE) {
+            peerCalls.answer(key, new Answer(ServiceResult.INVALID, 0, "only its plans start " + ask.service()));
+            return;
+        }
         if (ask.decide()) {
             events.asked(key, ask);
             return;
@@ -285,7 +309,8 @@ final class RequestRouter {
     /** A job is over: whoever awaits its answer gets it. */
     void jobEnded(ServiceName service, Job job, Answer answer) {
         switch (job.origin()) {
-            case Job.Origin.Self(), Job.Origin.Dependency(), Job.Origin.Change() -> sayUnlessWell(service, job, answer);
+            case Job.Origin.Self(), Job.Origin.Dependency(), Job.Origin.Change(), Job.Origin.Instance() ->
+                    sayUnlessWell(service, job, answer);
             case Job.Origin.Client(long client) -> {
                 int holder = context.record(service).holder();
                 var act = new RgRequest.Act(job.request(), service, job.target(), job.domain());

@@ -2,11 +2,14 @@ package org.quorate.rgmanager.core;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
@@ -46,6 +49,8 @@ public final class Services {
     private final EpochSync agreement;
     private final Emergency emergency;
     private final StartupRecovery leftBehind;
+    private final Replication replication;
+    private final RuleKeeper rules;
 
     /**
      * A manager that knows nothing yet.
@@ -71,7 +76,9 @@ public final class Services {
             }
         });
         events = new EventMaster(context, peerCalls);
-        router = new RequestRouter(context, workers, peerCalls, events);
+        replication = new Replication(context, workers, peerCalls);
+        rules = new RuleKeeper(context, workers, events);
+        router = new RequestRouter(context, workers, peerCalls, events, replication);
         reconfiguration = new Reconfiguration(context, workers, this::remember);
         deferred = new DeferredPlacements(context, workers, events);
         records = new RecordUpdates(context, workers, reconfiguration, deferred, events);
@@ -81,7 +88,8 @@ public final class Services {
         failed = new FailedServiceRecovery(context);
         moves = new PostponedMoves(context, workers);
         maintenance = new Maintenance(context, workers, deferred, events, fencing::isUnderWay);
-        agreement = new EpochSync(context, peerCalls, workers, records, part, deferred, events, maintenance);
+        agreement = new EpochSync(context, peerCalls, workers, records, part, deferred, events, maintenance,
+                replication);
         emergency = new Emergency(context, peerCalls, workers, records, reconfiguration, agreement, part);
         leftBehind = new StartupRecovery(context, workers, records, agreement, emergency, part);
     }
@@ -127,6 +135,12 @@ public final class Services {
             case ServicesEvent.ScriptLate(long number, long answers) -> events.scriptLate(number, answers);
             case ServicesEvent.EventStepDue(long number) -> events.stepDue(number);
             case ServicesEvent.StopLate(long number) -> emergency.late(number);
+            case ServicesEvent.AttributesRead(var copy) -> context.attributes().load(copy);
+            case ServicesEvent.AttributesWritten(var stamp) -> replication.attributes().written(stamp);
+            case ServicesEvent.AgentAsked(long client, var write) -> replication.agentAsks(client, write);
+            case ServicesEvent.CheckEnded(var check, boolean passes) ->
+                    replication.attributes().keep(AttributeNames.check(check), Optional.of(passes ? "1" : "0"));
+            case ServicesEvent.PlanDue(var service) -> context.changes().touch(service);
         }
         for (var woken = context.parts().takeWoken(); !woken.isEmpty(); woken = context.parts().takeWoken()) {
             woken.forEach(service -> workers.find(service).ifPresent(Worker::lookAtLock));
@@ -139,6 +153,8 @@ public final class Services {
         moves.look();
         fencing.look();
         maintenance.look();
+        rules.look();
+        replication.look();
         events.look();
         if (!fencing.isUnderWay()) {
             part.endIfLeft();
@@ -172,6 +188,7 @@ public final class Services {
     }
 
     private void jobEnded(ServiceName service, Job job, Answer answer) {
+        replication.jobEnded(service, job, answer);
         router.jobEnded(service, job, answer);
         deferred.ended(service, job.request(), answer.result());
         moves.ended(service, job, answer);
@@ -206,6 +223,7 @@ public final class Services {
                 if (from == context.self()) {
                     managers.delivered(ask.id());
                 }
+                ask.calls().forEach(call -> replication.heard(from, call));
                 router.peerAsks(from, ask);
             }
             case GroupMessage.Reply reply -> peerCalls.onReply(reply);
@@ -219,16 +237,27 @@ public final class Services {
                 context.history().reached(service, number);
             }
             case GroupMessage.Maintained(boolean on) -> maintenance.told(from, on);
+            case GroupMessage.SetAttribute write -> replication.attributes().delivered(from, write);
+            case GroupMessage.AttributesStored(var stamp) -> replication.attributes().stored(from, stamp);
+            case GroupMessage.ForceAttributes() -> {
+                context.say(Weight.WARNING, "no longer waiting for nodes that may have newer data: --force was given");
+                context.attributes().force(context.members().managers().keySet());
+                context.nodesChanged();
+            }
             case GroupMessage.Exiting() -> {
                 context.say(Weight.EVENT, "Member " + from + " shutting down");
                 context.members().exits(from);
+                context.attributes().leaves(from);
+                context.nodesChanged();
             }
         }
     }
 
     private void agentEnded(ServicesEvent.AgentEnded ended) {
         context.calls().ended(ended.service());
-        workers.of(ended.service()).agentEnded(ended);
+        if (!replication.notified(ended.service())) {
+            workers.of(ended.service()).agentEnded(ended);
+        }
         // It may have been what another service's walk waits for.
         context.calls().takeHeldUp().forEach(service -> workers.of(service).resume());
     }

@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.core;
 
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+import static org.quorate.rgmanager.core.state.RetrySchedule.delay;
 
 import java.time.Duration;
 import java.util.List;
@@ -23,9 +24,6 @@ import org.quorate.rgmanager.core.worker.Workers;
  * on one node.
  */
 final class StartRetries {
-    private static final Duration FIRST_DELAY = Duration.ofSeconds(10);
-    private static final Duration LONGEST_DELAY = Duration.ofMinutes(5);
-
     private final CoreContext context;
     private final Workers workers;
     private final EventMaster events;
@@ -36,15 +34,6 @@ final class StartRetries {
         this.workers = workers;
         this.events = events;
         changed = context.changes().watch("retries", this::hasWork);
-    }
-
-    /** The delay after so many rounds in which every start failed. */
-    static Duration delay(int rounds) {
-        var delay = rounds == 0 ? Duration.ZERO : FIRST_DELAY;
-        for (int round = 1; round < rounds && delay.compareTo(LONGEST_DELAY) < 0; round++) {
-            delay = delay.multipliedBy(2);
-        }
-        return delay.compareTo(LONGEST_DELAY) < 0 ? delay : LONGEST_DELAY;
     }
 
     /** Plans the attempts, and makes those that are due. */
@@ -80,7 +69,7 @@ final class StartRetries {
     private boolean isToBeTried(VersionedRecord written) {
         var service = written.record().name();
         return written.note().startDue() && written.record().is(STOPPED) && context.configuration().has(service)
-                && !context.policy(service).waitsAfterFailure();
+                && !context.policy(service).waitsAfterFailure() && !context.isUnit(service);
     }
 
     private void look(VersionedRecord written) {

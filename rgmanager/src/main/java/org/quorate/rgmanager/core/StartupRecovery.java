@@ -6,12 +6,16 @@ import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
@@ -56,9 +60,11 @@ final class StartupRecovery {
         context.parts().found(left.parts());
         new TreeMap<>(left.kept()).forEach((service, by) -> workers.of(service).keepConfiguration(by));
         var adopted = new TreeSet<ServiceName>();
+        var started = left.remembered().stream().map(VersionedRecord::record).filter(record -> record.is(STARTED))
+                .map(ServiceRecord::name).filter(orphans::contains).collect(Collectors.toCollection(TreeSet::new));
         for (var written : left.remembered()) {
             var record = written.record();
-            if (orphans.contains(record.name()) && record.is(STARTED) && canStop(record.name())) {
+            if (started.contains(record.name()) && canStop(record.name()) && hasItsInstance(record.name(), started)) {
                 adopt(written);
                 adopted.add(record.name());
             }
@@ -85,6 +91,12 @@ final class StartupRecovery {
         for (var service : List.copyOf(toClean)) {
             workers.of(service).accept(Job.own(INIT, 0, "stopping leftover resources at start-up"));
         }
+    }
+
+    /** A primary whose instance is cleaned up has to be stopped with it. */
+    private boolean hasItsInstance(ServiceName service, Set<ServiceName> started) {
+        return workers.of(service).configuration().filter(by -> by.replicated().has(service)).isEmpty()
+                || started.contains(ReplicatedServices.instance(service, context.self()));
     }
 
     /** By the configuration in use, or by the one that what runs was started by. */

@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.core;
 
 import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.policy.MemberChoice;
+import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.ServicesEffect;
@@ -181,10 +183,19 @@ final class StopFailureFencing {
             return Optional.of("no other member could run it, because starts are locked");
         }
         var others = context.online().stream().filter(node -> node != context.self()).toList();
-        boolean place = context.configuration().has(service) && others.stream().anyMatch(node ->
-                context.score(service, node, others) != Score.ILLEGAL
-                        && new MemberChoice(context).mayRunBeside(service, node));
+        boolean place = context.configuration().has(service)
+                && others.stream().anyMatch(node -> couldRun(service, node, others));
         return place ? Optional.empty() : Optional.of("no other member could run it");
+    }
+
+    /** Some agents give their scores only once the primary is gone, so a running instance has to do. */
+    private boolean couldRun(ServiceName service, int node, List<Integer> others) {
+        if (context.isUnit(service)) {
+            return context.record(ReplicatedServices.instance(context.configuration().replicated().serviceOf(service),
+                    node)).is(STARTED);
+        }
+        return context.score(service, node, others) != Score.ILLEGAL
+                && new MemberChoice(context).mayRunBeside(service, node);
     }
 
     private String here() {

@@ -39,6 +39,14 @@ public final class Fixture {
                 <action name="status" timeout="10" interval="5"/><action name="migrate" timeout="60"/></actions>
               <special tag="rgmanager"><attributes maxinstances="1"/></special></resource-agent>""";
 
+    private static final String DB = """
+            <resource-agent name="db"><parameters>
+              <parameter name="name" primary="1"/><parameter name="port"/></parameters>
+              <actions><action name="start" timeout="3600"/><action name="stop" timeout="20"/>
+                <action name="promote" timeout="20"/><action name="demote" timeout="20"/>
+                <action name="notify" timeout="200"/>
+                <action name="status" timeout="20" interval="5"/></actions></resource-agent>""";
+
     private Fixture() {}
 
     public static ResourceRules rules() {
@@ -47,6 +55,7 @@ public final class Fixture {
         reader.add("ip.sh", Xml.parse(IP));
         reader.add("script.sh", Xml.parse(SCRIPT));
         reader.add("vm.sh", Xml.parse(VM));
+        reader.add("db.sh", Xml.parse(DB));
         return reader.rules();
     }
 
@@ -72,6 +81,7 @@ public final class Fixture {
         for (int id = 1; id <= nodes; id++) {
             text.append("<clusternode name=\"n").append(id).append("\" nodeid=\"").append(id).append("\"");
             int node = id;
+            text.append(" capacity=\"memory=8G\"");
             text.append(IntStream.of(maintained).anyMatch(n -> n == node) ? " maintenance=\"1\"/>" : "/>");
         }
         text.append("</clusternodes><rm ").append(attributes).append(">").append(rm).append("</rm></cluster>");

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
@@ -44,6 +45,8 @@ public final class Node {
     Epoch epoch = Epoch.NONE;
     List<VersionedRecord> remembered = List.of();
     int rememberedVersion;
+    /** What its disk holds; it outlasts a reboot. */
+    StoredAttributes attributes = StoredAttributes.NONE;
     SortedMap<ServiceName, Integer> rememberedKept = new TreeMap<>();
     /** By service, the resources that run here. */
     final SortedMap<ServiceName, SortedSet<String>> running = new TreeMap<>();
@@ -136,6 +139,7 @@ public final class Node {
         var expected = world.locks.expectedBy(this);
         var parts = world.locks.parts().heldBy(this);
         at(time.soon(5), () -> {
+            tell(new ServicesEvent.AttributesRead(attributes));
             tell(new ServicesEvent.Began(remembered, kept, orphans, expected, parts, true));
             tell(new ServicesEvent.EpochInstalled(epoch));
             if (before.version() != world.configuration().version()) {

@@ -39,7 +39,7 @@ final class SimulatedAgents {
         boolean installed = told(world.exitCodes, node, run).orElse(0) != AgentExit.NOT_INSTALLED;
         if (run.agent().operation().equals("start") && installed) {
             mustBeAlone(node, service);
-            if (world.audited) {
+            if (world.audited && !world.configuration().replicated().isInstance(service)) {
                 mustBeAlone(node, run);
             }
             running(node, service).add(run.agent().node());
@@ -112,7 +112,7 @@ final class SimulatedAgents {
         return code;
     }
 
-    private static <T> Optional<T> told(Map<String, T> table, Node node, ServicesEffect.RunTheAgent run) {
+    static <T> Optional<T> told(Map<String, T> table, Node node, ServicesEffect.RunTheAgent run) {
         String call = run.agent().operation() + " " + run.agent().type() + ":" + run.agent().name();
         return Optional.ofNullable(table.getOrDefault(call + " on " + node.id, table.get(call)));
     }

@@ -33,6 +33,7 @@ public final class World {
     private long clients;
     final SimulatedMembership membership;
     final LockService locks;
+    final SimulatedDatabases databases;
 
     final List<String> story;
     final List<ServicesEffect.RunTheAgent> calls = new ArrayList<>();
@@ -77,6 +78,7 @@ public final class World {
         membership = new SimulatedMembership(this, time);
         locks = new LockService(this, time);
         agents = new SimulatedAgents(this, time, chance);
+        databases = new SimulatedDatabases(this, time);
         for (int id = 1; id <= size; id++) {
             nodes.put(id, new Node(id, this, time));
         }
@@ -183,14 +185,23 @@ public final class World {
             case ServicesEffect.TakeArrival(var vm, long number) -> locks.takeArrival(node, vm, number);
             case ServicesEffect.DropArrival(var vm, _) -> locks.dropArrival(node, vm);
             case ServicesEffect.TryArrival(var vm, long number) -> locks.tryArrival(node, vm, number);
+            case ServicesEffect.RunTheAgent run when run.agent().type().equals("db") -> databases.run(node, run);
             case ServicesEffect.RunTheAgent run -> agents.run(node, run);
-            case ServicesEffect.EndTheAgent(var service) -> agents.cancel(node, service);
+            case ServicesEffect.EndTheAgent(var service) -> {
+                agents.cancel(node, service);
+                databases.cancel(node, service);
+            }
             case ServicesEffect.Remember(var running, int version, var kept) -> {
                 node.rememberedKept = kept;
                 node.remembered = running;
                 node.rememberedVersion = version;
             }
             case ServicesEffect.Answer(long client, var reply) -> answers.put(client, reply);
+            case ServicesEffect.StoreAttributes(var copy) -> node.at(Duration.ofMillis(5), () -> {
+                node.attributes = copy;
+                node.tell(new ServicesEvent.AttributesWritten(copy.stamp()));
+            });
+            case ServicesEffect.AnswerAgent answer -> databases.answered(answer);
             case ServicesEffect.WakeAt(var when, var event) -> node.at(when, () -> node.tell(event));
             case ServicesEffect.Say say -> {
                 hear(node, say.line());

@@ -19,6 +19,8 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.Services;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ManagerMembers;
+import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEffect;
@@ -30,6 +32,7 @@ public final class Rgmanager {
     /** What a manager writes down for the one after it: a file below {@code /run}. */
     public static final String REMEMBERED = "rgmanager.state";
 
+    private static final String ATTRIBUTES = "rgmanager.attributes";
     private static final String DECLARED_GONE = "is disabled though its agents could not stop it";
 
     private final SimulatedNode node;
@@ -40,6 +43,7 @@ public final class Rgmanager {
     private final SortedMap<Long, Consumer<RgReply>> asked = new TreeMap<>();
     /** Paths of the resources whose last agent call was a stop that failed. */
     private final SortedSet<String> failedStops = new TreeSet<>();
+    private final SortedMap<Long, Consumer<Boolean>> writes = new TreeMap<>();
     private long lastAsked;
     private boolean quorate = true;
 
@@ -76,6 +80,9 @@ public final class Rgmanager {
         cman = node.cmand().orElseThrow().connect(process, this::heard,
                 () -> on(new ServicesEvent.ClusterLost("cmand is gone")));
         node.site().agents().endStray(node.machine());
+        if (node.machine().disk().get(ATTRIBUTES) instanceof StoredAttributes copy) {
+            on(new ServicesEvent.AttributesRead(copy));
+        }
         locks.open(held -> on(new ServicesEvent.Began(
                 left.map(ServicesEffect.Remember::running).orElse(List.of()), left.map(this::kept).orElse(Map.of()),
                 held.services(), held.arrivals(), held.parts(), true)));
@@ -132,6 +139,14 @@ public final class Rgmanager {
         process.at(node.now(), () -> {
             asked.put(++lastAsked, answer);
             on(new ServicesEvent.Asked(lastAsked, request));
+        });
+    }
+
+    /** An agent writes a node attribute. */
+    void write(NodeAttribute attribute, Consumer<Boolean> written) {
+        process.at(node.now(), () -> {
+            writes.put(++lastAsked, written);
+            on(new ServicesEvent.AgentAsked(lastAsked, Optional.of(attribute)));
         });
     }
 
@@ -199,11 +214,11 @@ public final class Rgmanager {
             case ServicesEffect.RunTheAgent(var service, var call) -> {
                 // The check that directly follows a failed stop belongs to that stop, and starts nothing.
                 boolean probe = failedStops.remove(call.node()) && call.operation().equals("status");
-                if (!quorate && !call.operation().equals("stop") && !probe) {
+                if (!quorate && !List.of("stop", "demote").contains(call.operation()) && !probe) {
                     throw new AssertionError(node.machine() + " goes on with " + service + " without quorum: ["
                             + call.operation() + "] " + call.name());
                 }
-                node.site().agents().run(process, service, call, ended -> {
+                node.site().agents().run(this, service, call, ended -> {
                     if (call.operation().equals("stop") && ended.exitCode() != 0) {
                         failedStops.add(call.node());
                     }
@@ -222,6 +237,11 @@ public final class Rgmanager {
                     answer.accept(reply);
                 }
             }
+            case ServicesEffect.StoreAttributes(var copy) -> process.at(node.now().plus(Duration.ofMillis(20)), () -> {
+                node.machine().disk().put(ATTRIBUTES, copy);
+                on(new ServicesEvent.AttributesWritten(copy.stamp()));
+            });
+            case ServicesEffect.AnswerAgent(long client, boolean written, _) -> writes.remove(client).accept(written);
             case ServicesEffect.RunScript(long number, _, _, _) ->
                     process.at(node.now(), () -> on(new ServicesEvent.ScriptEnded(number, 1)));
             case ServicesEffect.Say say when say.line().contains(DECLARED_GONE) -> endBy(say.line());

@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
@@ -31,6 +32,7 @@ public final class ServiceAgents {
     private final World world;
     private final RunningResources resources;
     private final Chance chance;
+    private final Databases databases;
     private final SortedMap<String, SortedSet<NodeId>> broken = new TreeMap<>();
     private final List<SimulatedProcess> changing = new ArrayList<>();
     private final List<Running> calls = new ArrayList<>();
@@ -60,6 +62,11 @@ public final class ServiceAgents {
         this.world = world;
         this.resources = resources;
         chance = world.chance().branch();
+        databases = new Databases(resources);
+    }
+
+    public Databases databases() {
+        return databases;
     }
 
     /** Has somebody told of all calls from now on. */
@@ -112,10 +119,11 @@ public final class ServiceAgents {
     /**
      * Runs an agent.
      *
-     * @param by   whose child it is; it goes on when that ends, and ends with the machine
+     * @param manager whose child it is; it goes on when that ends, and ends with the machine
      * @param exit is told how it ended, if the process lives to see it
      */
-    void run(SimulatedProcess by, ServiceName name, RunAgent call, Consumer<AgentEnded> exit) {
+    void run(Rgmanager manager, ServiceName name, RunAgent call, Consumer<AgentEnded> exit) {
+        var by = manager.process();
         String service = name.text();
         boolean check = call.operation().equals("status") || call.operation().equals("monitor");
         var agent = by.machine().start(AGENT);
@@ -139,14 +147,21 @@ public final class ServiceAgents {
         if (use.real() && use.operation().equals("start")) {
             resources.started(use.node(), service, use.resource());
         }
-        Consumer<Boolean> finish = failing -> {
-            int code = end(use, call, failing);
+        IntConsumer exits = code -> {
             agent.end();
             by.at(world.time().now(), () -> exit.accept(new AgentEnded(name, call.node(), code)));
         };
-        holds.stream().filter(held -> held.covers(use.resource(), use.operation())).findFirst().ifPresentOrElse(
-                held -> held.add(agent, finish),
-                () -> agent.at(world.time().now().plus(takes), () -> finish.accept(fails)));
+        Consumer<Boolean> finish = failing -> exits.accept(end(use, call, failing));
+        if (call.type().equals("db")) {
+            databases.begin(use.node(), service, call);
+            agent.at(world.time().now().plus(takes), () -> databases.score(manager, call, () -> agent.at(
+                    world.time().now(), () -> exits.accept(databases.end(use.node(), service, call,
+                            end(use, call, fails))))));
+        } else {
+            holds.stream().filter(held -> held.covers(use.resource(), use.operation())).findFirst().ifPresentOrElse(
+                    held -> held.add(agent, finish),
+                    () -> agent.at(world.time().now().plus(takes), () -> finish.accept(fails)));
+        }
         if (!call.timeout().isZero()) {
             by.at(world.time().now().plus(call.timeout()), () -> {
                 if (agent.isAlive()) {

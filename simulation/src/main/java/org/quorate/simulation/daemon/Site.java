@@ -100,7 +100,8 @@ public final class Site {
 
     /** All services of the present cluster.conf. */
     public List<ServiceName> services() {
-        return servicesOf(present()).services();
+        var configuration = servicesOf(present());
+        return configuration.services().stream().filter(one -> !configuration.replicated().isOwnerless(one)).toList();
     }
 
     ServiceConfiguration servicesOf(ClusterConfig version) {
@@ -144,7 +145,7 @@ public final class Site {
 
     /** The locks that protect a resource; none for a virtual machine, which migrates ahead of its locks. */
     Set<Part> partsOf(String resource) {
-        return resource.startsWith("vm:") ? Set.of() : parts.get(resource);
+        return resource.startsWith("vm:") ? Set.of() : parts.getOrDefault(resource, new TreeSet<>());
     }
 
     /** The quorum disk, if cluster.conf has one. */

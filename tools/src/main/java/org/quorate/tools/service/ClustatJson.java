@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.quorate.api.cman.Link;
 import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
+import org.quorate.api.rgmanager.Instance;
 import org.quorate.api.rgmanager.ServiceRecord;
 
 /** The cluster as JSON, as docs/clustat-json.md describes it. */
@@ -61,10 +62,19 @@ public final class ClustatJson {
     }
 
     private Map<String, Object> service(ServiceRecord record) {
-        return object("name", record.name().text(), "state", record.state().text(),
+        var service = new LinkedHashMap<>(object("name", record.name().text(), "state", record.state().text(),
                 "stateNumber", record.state().number(), "owner", node(record.owner()),
                 "lastOwner", node(record.lastOwner()), "restarts", record.restarts(), "since", record.transition(),
-                "frozen", record.frozen(), "partial", record.partial());
+                "frozen", record.frozen(), "partial", record.partial()));
+        if (!view.instancesOf(record).isEmpty()) {
+            service.put("instances", view.instancesOf(record).stream().map(this::instance).toList());
+        }
+        return service;
+    }
+
+    private Map<String, Object> instance(Instance of) {
+        return object("node", node(of.node()), "state", of.state(),
+                "score", of.score().isEmpty() ? null : Long.valueOf(of.score()), "note", of.note());
     }
 
     private Map<String, Object> node(int id) {

@@ -5,6 +5,9 @@ import static org.quorate.api.rgmanager.ServiceState.FAILED;
 import static org.quorate.api.rgmanager.ServiceState.RECOVERABLE;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.api.rgmanager.Instance;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Printf;
@@ -100,7 +103,22 @@ public final class ClustatText {
         }
         row("Service Name", "Owner (Last)", "State");
         row("------- ----", "----- ------", "-----");
-        shown.forEach(s -> row(s.name().text(), ownerOf(s), stateOf(s)));
+        for (var service : shown) {
+            row(service.name().text(), ownerOf(service), stateOf(service));
+            view.instancesOf(service).forEach(this::instance);
+        }
+    }
+
+    /** The note is the one field that is not cut: it may be the reason for a failure. */
+    private void instance(Instance instance) {
+        String field = "%-" + serviceWidth + "." + serviceWidth + "s";
+        text.append(Printf.format(" " + field + " " + field + " %s", "  " + view.nameOf(instance.node()),
+                instance.state(), noteOf(instance)).stripTrailing()).append('\n');
+    }
+
+    private static String noteOf(Instance instance) {
+        return Stream.of(instance.score().isEmpty() ? "" : "score " + instance.score(), instance.note())
+                .filter(part -> !part.isEmpty()).collect(Collectors.joining(", ")).replaceAll("\\p{Cc}", " ");
     }
 
     private void row(String name, String owner, String state) {
@@ -109,6 +127,11 @@ public final class ClustatText {
     }
 
     private String ownerOf(ServiceRecord service) {
+        var everywhere = view.instancesOf(service).stream().filter(instance -> instance.state().equals("started"))
+                .map(instance -> view.nameOf(instance.node())).toList();
+        if (!everywhere.isEmpty()) {
+            return String.join(" ", everywhere);
+        }
         if (!service.is(STOPPED, DISABLED, FAILED, RECOVERABLE)) {
             return view.nameOf(service.owner());
         }
@@ -132,6 +155,10 @@ public final class ClustatText {
         line("  Flags           : %s (%d)", flagsOf(service), service.flags());
         line("  Owner           : %s", view.nameOf(service.owner()));
         line("  Last Owner      : %s", view.nameOf(service.lastOwner()));
+        for (var instance : view.instancesOf(service)) {
+            line("  Instance        : %s", (view.nameOf(instance.node()) + " " + instance.state() + " "
+                    + noteOf(instance)).strip());
+        }
         line("  Last Transition : %s\n", times.ctime(service.transition()));
     }
 

@@ -11,6 +11,7 @@ import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.Link;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.rgmanager.Instance;
 import org.quorate.api.rgmanager.RgEvent;
 import org.quorate.api.rgmanager.RgProtocol;
 import org.quorate.api.rgmanager.RgReply;
@@ -32,11 +33,12 @@ import org.quorate.wire.RefusedException;
  * @param status   what cmand says of this node and the cluster
  * @param members  all nodes by id, then members that are not configured
  * @param services what rgmanager says, by name; empty if it does not run here
+ * @param instances of the services that have any
  * @param ready    whether rgmanager knows its services
  * @param silent   whether it runs here and does not answer
  */
 public record ClusterView(CmanReply.Status status, List<Node> members, Optional<List<ServiceRecord>> services,
-        boolean ready, boolean silent) {
+        List<Instance> instances, boolean ready, boolean silent) {
     private static final Duration ANSWER = Duration.ofSeconds(10);
     private static final String MEMBER = "Member";
     private static final String MANAGERS = "rgmanager";
@@ -99,7 +101,8 @@ public record ClusterView(CmanReply.Status status, List<Node> members, Optional<
             var managers = services.ready() ? (RgReply.Managers) rgmanager.call(new RgRequest.ManagersQuery(), ANSWER)
                     : new RgReply.Managers(List.of(), 0);
             return new ClusterView(status, members(status, nodes, managers),
-                    services.ready() ? Optional.of(services.services()) : Optional.empty(), services.ready(), false);
+                    services.ready() ? Optional.of(services.services()) : Optional.empty(), instances(rgmanager),
+                    services.ready(), false);
         } catch (IOException | RefusedException silent) {
             return withoutServices(status, nodes, true);
         }
@@ -107,7 +110,17 @@ public record ClusterView(CmanReply.Status status, List<Node> members, Optional<
 
     private static ClusterView withoutServices(CmanReply.Status status, List<CmanReply.Node> nodes, boolean silent) {
         return new ClusterView(status, members(status, nodes, new RgReply.Managers(List.of(), 0)), Optional.empty(),
-                true, silent);
+                List.of(), true, silent);
+    }
+
+    /** A daemon of release 0.2.0 may still run after an upgrade. It has no instances, and refuses the question. */
+    private static List<Instance> instances(FrameClient<RgRequest, RgReply, RgEvent> rgmanager) {
+        try {
+            return rgmanager.call(new RgRequest.InstancesQuery(), ANSWER) instanceof RgReply.Instances(var all) ? all
+                    : List.of();
+        } catch (IOException | RefusedException older) {
+            return List.of();
+        }
     }
 
     private static List<Node> members(CmanReply.Status status, List<CmanReply.Node> nodes,
@@ -168,6 +181,11 @@ public record ClusterView(CmanReply.Status status, List<Node> members, Optional<
     /** The service with this name. */
     public Optional<ServiceRecord> service(String name) {
         return services.orElse(List.of()).stream().filter(s -> s.name().text().equals(name)).findFirst();
+    }
+
+    /** The instances of a service; none for an ordinary one. */
+    public List<Instance> instancesOf(ServiceRecord service) {
+        return instances.stream().filter(instance -> instance.service().equals(service.name())).toList();
     }
 
     /** The name of a node. */

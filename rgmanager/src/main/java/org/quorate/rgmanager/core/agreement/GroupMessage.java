@@ -9,6 +9,10 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.attribute.AttributeReport;
+import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.attribute.Stamp;
+import org.quorate.rgmanager.core.plan.PlanCall;
 
 /** An ordered message between rgmanagers, delivered within one epoch. */
 public sealed interface GroupMessage {
@@ -27,11 +31,12 @@ public sealed interface GroupMessage {
      * @param decided  how many decisions about each service it knows of, without the decisions
      * @param rules    always {@link #MAINTENANCE}; without it, release 0.2.0 ignores maintenance
      * @param maintained whether its node is in maintenance by its cluster.conf
+     * @param attributes its table of node attributes
      */
     record Report(boolean fresh, SortedMap<Integer, Long> known, List<VersionedRecord> records,
             List<ServiceName> running, List<ServiceName> busy, boolean locked, long lockings,
             long wallSeconds, List<Occurrence> unhandled, List<Decided> decided, int rules,
-            boolean maintained) implements GroupMessage {
+            boolean maintained, AttributeReport attributes) implements GroupMessage {
         /** The rules of a manager that gives nothing to nodes in maintenance. */
         public static final int MAINTENANCE = 1;
 
@@ -41,6 +46,7 @@ public sealed interface GroupMessage {
             running = running == null ? List.of() : List.copyOf(running);
             busy = busy == null ? List.of() : List.copyOf(busy);
             unhandled = unhandled == null ? List.of() : List.copyOf(unhandled);
+            attributes = attributes == null ? AttributeReport.NONE : attributes;
             decided = decided == null ? List.of() : List.copyOf(decided);
         }
     }
@@ -93,11 +99,19 @@ public sealed interface GroupMessage {
      * @param domain  whether the failover domain chooses the member; with a stop, see {@link Intent#of}
      * @param decide  whether the one asked is to decide what is done, as the master of all events
      * @param why     what it is asked for, one line
+     * @param calls   the one call of a plan that this is, or none
      */
     record Ask(int to, long joining, long id, ServiceRequest request, ServiceName service, int target,
-            boolean domain, boolean decide, String why) implements GroupMessage {
+            boolean domain, boolean decide, String why, List<PlanCall> calls) implements GroupMessage {
         public Ask {
             why = why == null ? "" : why;
+            calls = calls == null ? List.of() : List.copyOf(calls);
+        }
+
+        /** A question outside any plan. */
+        public Ask(int to, long joining, long id, ServiceRequest request, ServiceName service, int target,
+                boolean domain, boolean decide, String why) {
+            this(to, joining, id, request, service, target, domain, decide, why, List.of());
         }
     }
 
@@ -122,6 +136,15 @@ public sealed interface GroupMessage {
 
     /** The sender's node is in maintenance from now on, or no more. */
     record Maintained(boolean on) implements GroupMessage {}
+
+    /** A node attribute is to be written; {@code id} tells the sender's writes apart. */
+    record SetAttribute(long id, NodeAttribute attribute) implements GroupMessage {}
+
+    /** The sender has the stored attributes of this age on its disk. */
+    record AttributesStored(Stamp stamp) implements GroupMessage {}
+
+    /** An administrator ends the wait for nodes that may have newer stored attributes. */
+    record ForceAttributes() implements GroupMessage {}
 
     /** The sender's manager ends: nothing is to be started there any more. */
     record Exiting() implements GroupMessage {}

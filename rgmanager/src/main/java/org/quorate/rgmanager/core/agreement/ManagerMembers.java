@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.core.agreement;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -135,6 +136,12 @@ public final class ManagerMembers {
     /** Those of them that services may be put on. */
     public List<Integer> online() {
         return managers().keySet().stream().filter(m -> !exiting.contains(m)).toList();
+    }
+
+    /** The manager that runs plans; 0 for none. It is the one that joined first, so that a join ends no plan. */
+    public int coordinator() {
+        var managers = managers();
+        return online().stream().min(Comparator.comparing(managers::get)).orElse(0);
     }
 
     /** Whether a node's manager is ending. */

@@ -19,6 +19,7 @@ import java.util.function.IntPredicate;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.GroupMessage.Report;
+import org.quorate.rgmanager.core.attribute.AttributeReport;
 
 /** The reports of one epoch, and what all members conclude from them once all are there. */
 public final class ReportExchange {
@@ -151,6 +152,13 @@ public final class ReportExchange {
     /** Nodes that are in maintenance by their own cluster.conf. */
     public List<Integer> maintained() {
         return reports.keySet().stream().filter(m -> reports.get(m).maintained()).toList();
+    }
+
+    /** Each manager's table of node attributes. */
+    public SortedMap<Integer, AttributeReport> attributes() {
+        var tables = new TreeMap<Integer, AttributeReport>();
+        reports.forEach((node, report) -> tables.put(node, report.attributes()));
+        return tables;
     }
 
     /** The time that all conclude with. */

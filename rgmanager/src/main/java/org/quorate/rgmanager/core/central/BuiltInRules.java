@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.config.xml.LeadingNumber;
+import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 
 /** The default handling of an event, unless a script stops processing: the default trigger. */
@@ -84,7 +85,7 @@ public final class BuiltInRules {
     }
 
     private List<ServiceName> byPriority() {
-        return cluster.services().stream().sorted(Comparator.comparingInt(s ->
+        return cluster.services().stream().filter(s -> !cluster.isUnit(s)).sorted(Comparator.comparingInt(s ->
                 LeadingNumber.of(cluster.property(s, "priority").orElse("0")))).toList();
     }
 
@@ -111,11 +112,15 @@ public final class BuiltInRules {
 
     private EventStep startIfNobodyRunsIt(ServiceName service, IntFunction<EventStep> then) {
         int owner = cluster.ownerOf(service);
-        boolean runs = cluster.isOnline(owner) && !cluster.isMaintained(owner);
+        boolean runs = cluster.isOnline(owner) && !cluster.isMaintained(owner)
+                && PlacementRules.written(cluster).againstStaying(service).isEmpty();
         return runs && !cluster.isUnderWay(service) ? then.apply(ScriptCodes.SUCCESS) : deferOrPlace(service, then);
     }
 
     private EventStep place(ServiceName service, IntFunction<EventStep> then) {
+        if (cluster.isUnit(service)) {
+            return then.apply(ScriptCodes.SUCCESS);
+        }
         return placing.moveOrStart(service, candidates.allowed(service), false, code -> {
             if (code != ServiceResult.FENCING.code() || !cluster.mustKeepRunning(service)) {
                 return then.apply(code);

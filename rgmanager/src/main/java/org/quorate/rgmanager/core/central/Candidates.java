@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
+import org.quorate.rgmanager.core.policy.PlacementRules;
 
 /**
  * On which members a service may run, the best first. Where the original shuffles equally good ones, here the one that
@@ -39,6 +40,12 @@ final class Candidates {
 
     /** Where a service may run now, the best first. */
     List<Integer> allowed(ServiceName service) {
+        var rules = PlacementRules.written(cluster);
+        return byDomain(service).stream().filter(node -> rules.against(service, node).isEmpty())
+                .sorted(Comparator.comparing(node -> rules.avoids(service, node).isPresent())).toList();
+    }
+
+    private List<Integer> byDomain(ServiceName service) {
         int owner = cluster.ownerOf(service);
         var online = NodeLists.first(owner, spread(cluster.available()));
         var domain = cluster.domain(service);

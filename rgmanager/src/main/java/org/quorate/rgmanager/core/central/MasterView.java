@@ -81,6 +81,6 @@ public interface MasterView extends ClusterState {
 
     /** How many services a member runs. */
     default long load(int node) {
-        return services().stream().filter(s -> ownerOf(s) == node).count();
+        return declared().stream().filter(s -> ownerOf(s) == node).count();
     }
 }

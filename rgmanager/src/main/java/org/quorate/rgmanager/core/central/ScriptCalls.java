@@ -59,7 +59,7 @@ public final class ScriptCalls {
         return switch (function) {
             case "nodes_online" -> new EventStep.Reply(NodeLists.text(cluster.available()));
             case "service_list" ->
-                    new EventStep.Reply(ScriptLine.line(cluster.services().stream().map(ServiceName::text)
+                    new EventStep.Reply(ScriptLine.line(cluster.declared().stream().map(ServiceName::text)
                     .toList()));
             case "service_status" -> status(service(words), words.size() > 1 && words.get(1).equals("1"));
             case "service_domain_info" -> domain(service(words));

@@ -40,7 +40,7 @@ final class UserRequests {
                     orders.byOwner(user.request(), service, user.target(), then);
             case STATUS, STOP_RECOVER, START_RECOVER, EXITING, INIT, STATUS_INQUIRY, CONDITIONAL_STOP,
                     CONDITIONAL_START, START_REMOTE, STOP_EXITING, LOCK, UNLOCK, LOCK_QUERY, STATUS_ELSEWHERE,
-                    EXPECT, ARRIVED ->
+                    EXPECT, ARRIVED, FORCE ->
                     then.apply(ScriptCodes.ERR_INVALID);
         };
     }

@@ -73,8 +73,8 @@ public final class ChangePreview {
     private List<ServiceChange> tell() {
         old.services().forEach(s -> stopped.put(s, stopped(s)));
         delta.carryOver();
-        var all = new LinkedHashSet<>(old.services());
-        all.addAll(now.services());
+        var all = new LinkedHashSet<>(old.declared());
+        all.addAll(now.declared());
         return all.stream().map(this::change).toList();
     }
 
@@ -146,7 +146,8 @@ public final class ChangePreview {
             return new ServiceChange(service, Kind.ADDED, record.owner(), afterwards(service), resourceChanges);
         }
         if (delta.down(service) == Delta.Down.DISABLE) {
-            String why = causes.whyStopped(old.root(service).orElseThrow().path());
+            String why = InstanceChange.replaces(old, now, service) ? "its instances change, on all nodes"
+                    : causes.whyStopped(old.root(service).orElseThrow().path());
             return new ServiceChange(service, comesUp(service) ? Kind.RESTARTED : Kind.STOPPED, record.owner(),
                     why + "; " + afterwards(service), resourceChanges);
         }

@@ -32,22 +32,27 @@ public record ChangeScope(SortedSet<ServiceName> changed, SortedSet<ServiceName>
     }
 
     private static boolean isSame(ServiceConfiguration old, ServiceConfiguration now, ServiceName service) {
-        return old.has(service) && now.has(service)
+        return old.has(service) && now.has(service) && !InstanceChange.replaces(old, now, service)
                 && isSame(old.root(service).orElseThrow(), now.root(service).orElseThrow());
     }
 
     private static boolean isSame(TreeNode old, TreeNode now) {
-        return Comparison.of(old.resource(), now.resource()) == Comparison.EQUAL
-                && old.children().size() == now.children().size()
+        return Comparison.of(old.resource(), now.resource()) == Comparison.EQUAL && haveSameChildren(old, now);
+    }
+
+    static boolean haveSameChildren(TreeNode old, TreeNode now) {
+        return old.children().size() == now.children().size()
                 && IntStream.range(0, old.children().size())
                         .allMatch(i -> isSame(old.children().get(i), now.children().get(i)));
     }
 
     /** The names of a service's resources, itself included, and of its objects, in either configuration. */
     private static Set<String> uses(ServiceConfiguration old, ServiceConfiguration now, ServiceName service) {
-        return Stream.of(old, now).flatMap(configuration -> Stream.concat(
+        // A primary and its instances wait together.
+        return Stream.of(old, now).flatMap(configuration -> Stream.of(
                 configuration.root(service).stream().flatMap(TreeNode::subtree).map(use -> use.resource().fullName()),
-                configuration.parts(service).stream().map(part -> "object " + part)))
+                configuration.parts(service).stream().map(part -> "object " + part),
+                Stream.of(configuration.replicated().serviceOf(service).text())).flatMap(names -> names))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -23,12 +23,18 @@ public final class ServiceDelta {
 
     /** What is done to a service of the old configuration by the member that runs it. */
     public Delta.Down down(ServiceName service) {
+        if (InstanceChange.replaces(old, now, service)) {
+            return Delta.Down.DISABLE;
+        }
         var down = delta.down(old.root(service).orElseThrow());
         return down == Delta.Down.CONDITIONAL_STOP && !now.has(service) ? Delta.Down.DISABLE : down;
     }
 
     /** What is done to a service of the new configuration. */
     public Delta.Up up(ServiceName service) {
+        if (InstanceChange.replaces(old, now, service)) {
+            return Delta.Up.INITIALIZE;
+        }
         var up = delta.up(now.root(service).orElseThrow());
         return up == Delta.Up.CONDITIONAL_START && !old.has(service) ? Delta.Up.INITIALIZE : up;
     }

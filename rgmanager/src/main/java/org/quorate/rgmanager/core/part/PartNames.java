@@ -6,6 +6,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.rgmanager.core.rule.AgentApi;
 import org.quorate.rgmanager.core.tree.ResourceAttribute;
+import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
 /** Tells from a resource's type and attributes what it is on the machine. */
@@ -21,7 +22,7 @@ public final class PartNames {
     public static SortedSet<Part> of(TreeNode node) {
         var parts = new TreeSet<Part>();
         var resource = node.resource();
-        if (ANYWHERE.contains(resource.type())) {
+        if (ANYWHERE.contains(resource.type()) || node.role() == Role.PROMOTION) {
             return parts;
         }
         String type = resource.rule().api() == AgentApi.OCF

@@ -2,6 +2,7 @@ package org.quorate.rgmanager.core.policy;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.domain.Score;
@@ -38,12 +39,12 @@ public interface ClusterState {
 
     /** How many services run or start on a member, by their records. */
     default long writtenLoad(int node) {
-        return services().stream().filter(service -> MemberChoice.runner(record(service)) == node).count();
+        return declared().stream().filter(service -> MemberChoice.runner(record(service)) == node).count();
     }
 
     /** The same by {@link #expected}. */
     default long expectedLoad(int node) {
-        return services().stream().filter(service -> MemberChoice.runner(expected(service)) == node).count();
+        return declared().stream().filter(service -> MemberChoice.runner(expected(service)) == node).count();
     }
 
     /** What cluster.conf says. */
@@ -103,6 +104,16 @@ public interface ClusterState {
         return configuration().services();
     }
 
+    /** The same without instances, as cluster.conf declares them. Only these count as a member's load. */
+    default List<ServiceName> declared() {
+        return configuration().declared();
+    }
+
+    /** Whether it is a primary or an instance, which only a plan starts or moves. */
+    default boolean isUnit(ServiceName service) {
+        return configuration().replicated().isUnit(service);
+    }
+
     /** What cluster.conf says of a service. */
     default ServicePolicy policy(ServiceName service) {
         return configuration().policy(service);
@@ -113,19 +124,29 @@ public interface ClusterState {
         return false;
     }
 
-    private List<Integer> inUse(List<Integer> online) {
-        return online.stream().filter(n -> !isMaintained(n)).toList();
+    /** The value of a node attribute: the one that lasts until the node's reboot, or else the stored one. */
+    default Optional<String> attribute(int node, String name) {
+        return Optional.empty();
     }
 
-    /** Its failover domain's opinion of a member, were just these members online. */
+    /** The absent nodes that may know more than all members, which have just started; usually none. */
+    default List<Integer> missedAtColdStart() {
+        return List.of();
+    }
+
+    /** What the services that may run on a member need together, by their records. */
+    default SortedMap<String, Long> usedCapacity(int node) {
+        return configuration().relations().needsOf(service -> record(service).holder() == node);
+    }
+
+    /** How its failover domain and its rules rate a member, were just these members online. */
     default Score score(ServiceName service, int node, List<Integer> online) {
-        return configuration().score(service, node, inUse(online), record(service));
+        return new NodeScores(this, service).of(node, online);
     }
 
     /** Why it has that opinion; to be read behind the member's name. */
     default String scoreWhy(ServiceName service, int node, List<Integer> online) {
-        return isMaintained(node) ? "in maintenance"
-                : configuration().scoreWhy(service, node, inUse(online), record(service));
+        return new NodeScores(this, service).why(node, online);
     }
 
     /** Whether its failover domain lets nobody else run it. */

@@ -104,7 +104,7 @@ public final class Evaluation {
         if (record.is(STOPPED) && record.transition() == 0 && !cluster.policy(service).autostart()) {
             return new Verdict.Disable();
         }
-        if (!choice.dependencyMet(service) || !choice.mayRunBeside(service, member)) {
+        if (cluster.isUnit(service) || !choice.dependencyMet(service) || !choice.mayRunBeside(service, member)) {
             return new Verdict.Leave();
         }
         return switch (cluster.score(service, member, cluster.online())) {
@@ -123,7 +123,7 @@ public final class Evaluation {
     /** Whether the owner of a service should move it to a member that came. */
     public Verdict considerMove(ServiceName service, int newcomer) {
         var record = cluster.record(service);
-        if (!record.is(STARTED, STARTING) || record.frozen()) {
+        if (!record.is(STARTED, STARTING) || record.frozen() || cluster.isUnit(service)) {
             return new Verdict.Leave();
         }
         List<Integer> online = cluster.online();

@@ -19,13 +19,16 @@ public final class MemberChoice {
     private final ClusterState cluster;
     private final Function<ServiceName, ServiceRecord> records;
     private final IntToLongFunction loads;
+    private final Function<ClusterState, PlacementRules> rules;
 
     /** Chooses by what these surroundings say, and by what this member has asked to be written. */
     public MemberChoice(ClusterState cluster) {
-        this(cluster, cluster::expected, cluster::expectedLoad);
+        this(cluster, cluster::expected, cluster::expectedLoad, PlacementRules::expected);
     }
 
-    private MemberChoice(ClusterState cluster, Function<ServiceName, ServiceRecord> records, IntToLongFunction loads) {
+    private MemberChoice(ClusterState cluster, Function<ServiceName, ServiceRecord> records, IntToLongFunction loads,
+            Function<ClusterState, PlacementRules> rules) {
+        this.rules = rules;
         this.cluster = cluster;
         this.records = records;
         this.loads = loads;
@@ -33,7 +36,7 @@ public final class MemberChoice {
 
     /** Chooses by what is written alone: all members choose the same. */
     public static MemberChoice ofAll(ClusterState cluster) {
-        return new MemberChoice(cluster, cluster::record, cluster::writtenLoad);
+        return new MemberChoice(cluster, cluster::record, cluster::writtenLoad, PlacementRules::written);
     }
 
     /**
@@ -54,8 +57,18 @@ public final class MemberChoice {
         return againstRoom(service, node).isEmpty();
     }
 
-    /** What a member runs that leaves no room for a service; empty if there is room. */
+    /** Why a member has no room for a service; empty if it has. It is asked again when a start is written. */
     public Optional<String> againstRoom(ServiceName service, int node) {
+        var replicated = cluster.configuration().replicated();
+        var byRule = rules.apply(cluster).against(service, node);
+        if (byRule.isPresent() || replicated.isInstance(service)) {
+            return byRule;
+        }
+        return againstExclusive(service, node).or(() -> replicated.hasPrimary(service) && !runsOn(service, node)
+                ? new Promotion(cluster, service).against(node) : Optional.empty());
+    }
+
+    private Optional<String> againstExclusive(ServiceName service, int node) {
         var exclusive = exclusivesOn(node).filter(s -> !s.equals(service)).findFirst();
         if (exclusive.isPresent()) {
             return Optional.of(exclusive.get() + ", which is exclusive, runs on " + cluster.nameOf(node));
@@ -63,7 +76,7 @@ public final class MemberChoice {
         if (!cluster.policy(service).exclusive()) {
             return Optional.empty();
         }
-        return cluster.services().stream().filter(s -> !s.equals(service) && runsOn(s, node)).findFirst()
+        return cluster.declared().stream().filter(s -> !s.equals(service) && runsOn(s, node)).findFirst()
                 .map(s -> service + " is exclusive, and " + s + " runs on " + cluster.nameOf(node));
     }
 

@@ -18,6 +18,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.placement.ServiceSettings;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
 import org.quorate.rgmanager.core.domain.FailoverDomains;
 import org.quorate.rgmanager.core.domain.Score;
@@ -61,6 +62,10 @@ public final class ServiceConfiguration {
     private final List<ServiceName> services;
     /** Those of {@link #services} that are exclusive; immutable. */
     private final List<ServiceName> exclusives;
+    /** Those of {@link #services} that are no instances; immutable. */
+    private final List<ServiceName> declared;
+    private final ReplicatedServices replicated;
+    private final Relations relations;
     private final CheckSlots slots;
     private final EventTriggers triggers;
     private final Recipients recipients;
@@ -68,12 +73,18 @@ public final class ServiceConfiguration {
     private ServiceConfiguration(ClusterConfig cluster, ResourceRules types, Optional<Integer> edition) {
         this.cluster = cluster;
         this.types = types;
-        resources = ResourceConfiguration.read(cluster.root(), types, Defaults.FOR_INLINE);
+        cluster.nodes().forEach(node -> nodes.put(node.id(), node.name()));
+        resources = ResourceConfiguration.read(cluster.root(), types, Defaults.FOR_INLINE, List.copyOf(nodes.keySet()));
         this.edition = edition.orElse(cluster.version());
         domains = FailoverDomains.read(cluster);
-        cluster.nodes().forEach(node -> nodes.put(node.id(), node.name()));
         resources.tree().roots().forEach(this::addRoot);
         services = List.copyOf(roots.keySet());
+        var settings = ServiceSettings.allOf(cluster.root());
+        replicated = new ReplicatedServices(settings, nodes.keySet(), roots);
+        relations = new Relations(cluster, settings, replicated);
+        declared = services.stream().filter(service -> !replicated.isInstance(service)).toList();
+        roots.forEach((service, root) -> policies.put(service, ServicePolicy.of(root).expanded(service,
+                Optional.ofNullable(settings.get(replicated.serviceOf(service).text())), replicated)));
         services.forEach(this::index);
         exclusives = services.stream().filter(service -> policy(service).exclusive()).toList();
         triggers = EventTriggers.read(cluster);
@@ -85,7 +96,6 @@ public final class ServiceConfiguration {
     private void addRoot(TreeNode root) {
         var name = new ServiceName(root.resource().fullName());
         roots.put(name, root);
-        policies.put(name, ServicePolicy.of(root));
         var all = new TreeSet<Part>();
         addParts(root, all);
         parts.put(name, Collections.unmodifiableSortedSet(all));
@@ -164,6 +174,19 @@ public final class ServiceConfiguration {
         return services;
     }
 
+    /** The same without instances. */
+    public List<ServiceName> declared() {
+        return declared;
+    }
+
+    public ReplicatedServices replicated() {
+        return replicated;
+    }
+
+    public Relations relations() {
+        return relations;
+    }
+
     /** Those of these services that it has, each once, in the order of the tree. */
     public List<ServiceName> inOrder(Stream<ServiceName> some) {
         return some.filter(this::has).distinct().sorted(Comparator.comparing(positions::get)).toList();
@@ -225,7 +248,8 @@ public final class ServiceConfiguration {
 
     /** Whether a node that cannot stop this service is to be fenced. */
     public boolean fencesAfterFailedStop(ServiceName service) {
-        return StopFailure.fences(cluster.root(), service);
+        var whole = replicated.serviceOf(service);
+        return StopFailure.fences(cluster.root(), whole, replicated.hasPrimary(whole));
     }
 
     /** Names of the nodes by their ids. */
@@ -311,6 +335,11 @@ public final class ServiceConfiguration {
         boolean running = record.is(ServiceState.STARTED, ServiceState.STARTING);
         return ScoreReason.of(domainOf(service), online, node,
                 Optional.of(new Score.Whereabouts(running, record.owner())));
+    }
+
+    /** Whether its failover domain lets a service run on a node at all. */
+    public boolean allows(ServiceName service, int node) {
+        return domainOf(service).filter(domain -> domain.restricted() && domain.node(nameOf(node)).isEmpty()).isEmpty();
     }
 
     /** Whether only members of its failover domain may run a service. */

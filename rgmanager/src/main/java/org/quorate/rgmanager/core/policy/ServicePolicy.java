@@ -2,8 +2,10 @@ package org.quorate.rgmanager.core.policy;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.DependList;
+import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
@@ -36,6 +38,23 @@ public record ServicePolicy(Optional<String> domain, boolean autostart, boolean 
                 DependList.of(service.property("depend").orElse("")).stream().map(ServiceName::parse).toList(),
                 service.property("depend_mode").filter("soft"::equalsIgnoreCase).isPresent(),
                 migrates);
+    }
+
+    /**
+     * The same with the dependencies that {@code with} and instances make. An instance depends on the other service's
+     * instance on its node. What needs just any instance is left to {@link PlacementRules}.
+     */
+    ServicePolicy expanded(ServiceName name, Optional<ServiceSettings> settings, ReplicatedServices replicated) {
+        var unit = replicated.unit(name);
+        var after = Stream.concat(depend.stream(),
+                settings.stream().flatMap(one -> one.with().stream()).map(ServiceName::parse)).distinct();
+        if (unit.filter(ReplicatedServices.Unit::isInstance).isPresent()) {
+            return new ServicePolicy(domain, true, false, recovery, after.map(other -> replicated.has(other)
+                    ? ReplicatedServices.instance(other, unit.get().node()) : other).toList(), dependsSoftly, false);
+        }
+        return new ServicePolicy(domain, autostart, exclusive && unit.isEmpty(), recovery,
+                after.filter(other -> unit.isPresent() ? !replicated.has(other) : !replicated.isOwnerless(other))
+                        .toList(), dependsSoftly, migratable);
     }
 
     /** Whether it is left to the administrator after any failure. */

@@ -14,10 +14,10 @@ final class StopFailure {
 
     private StopFailure() {}
 
-    /** Whether a failed stop of this service leads to fencing. */
-    static boolean fences(Element cluster, ServiceName service) {
+    /** Whether a failed stop of this service leads to fencing; {@code byDefault} where neither says. */
+    static boolean fences(Element cluster, ServiceName service, boolean byDefault) {
         return cluster.child("rm").flatMap(rm -> own(rm, service).or(() -> rm.attribute(ATTRIBUTE)))
-                .filter("fence"::equalsIgnoreCase).isPresent();
+                .map("fence"::equalsIgnoreCase).orElse(byDefault);
     }
 
     private static Optional<String> own(Element rm, ServiceName service) {

@@ -7,6 +7,7 @@ import static org.quorate.api.rgmanager.ServiceState.STOPPING;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
@@ -28,8 +29,9 @@ public record StopOrder(ClusterState cluster) {
 
     /** The dependents that this member has to stop now. */
     public List<ServiceName> toStopHere(ServiceName service) {
+        // What needs an instance is moved, not stopped, when the rules bar its node.
         return goingFirst(service).stream().filter(record -> record.owner() == cluster.self() && !record.is(STOPPING))
-                .map(ServiceRecord::name).toList();
+                .map(ServiceRecord::name).filter(cluster.configuration().dependents(service)::contains).toList();
     }
 
     /** Whether no dependent is left that has not begun to stop. */
@@ -52,9 +54,20 @@ public record StopOrder(ClusterState cluster) {
         if (cluster.locked() && !cluster.ending()) {
             return List.of();
         }
-        return cluster.configuration().dependents(service).stream()
+        return Stream.concat(cluster.configuration().dependents(service).stream(), needingInstance(service))
                 .filter(dependent -> !cluster.policy(dependent).dependsSoftly()).map(cluster::record)
                 .filter(record -> record.is(STARTING, STARTED, MIGRATING, STOPPING) && !record.frozen()
                         && cluster.isOnline(record.owner())).toList();
+    }
+
+    /** The services that cannot stay where they are without this instance. */
+    private Stream<ServiceName> needingInstance(ServiceName instance) {
+        var configuration = cluster.configuration();
+        if (!configuration.replicated().isInstance(instance)) {
+            return Stream.empty();
+        }
+        return configuration.relations().affectedBy(configuration.replicated().serviceOf(instance))
+                .filter(follower -> PlacementRules.written(cluster)
+                        .missingInstance(follower, cluster.record(follower).owner()).isPresent());
     }
 }

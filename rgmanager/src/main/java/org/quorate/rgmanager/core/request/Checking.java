@@ -8,12 +8,11 @@ import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.policy.RecoveryChoice;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
-import org.quorate.rgmanager.core.tree.Threshold;
 import org.quorate.rgmanager.core.walk.Operation;
 
 /** The steps of a status check, and of the recovery if it fails. */
@@ -103,6 +102,10 @@ final class Checking {
     }
 
     private RequestStep fail(String why) {
+        if (context.cluster().isUnit(context.name())) {
+            // The agents of all instances are to hear of the stop first, so it is left to a plan.
+            return Answer.because(ServiceResult.FAILURE, why);
+        }
         return new RequestStep.Because(why, () -> new Stopping(context).stop(STOP_RECOVER, stopped -> stopped.isDone()
                 ? recoverUnlessCentral(why) : Answer.because(ServiceResult.FAILURE, stopped.why())));
     }
@@ -113,39 +116,12 @@ final class Checking {
     }
 
     private RequestStep recover(String why) {
-        var restarts = context.cluster().restarts(context.name());
-        String policy = context.policy().recovery().toLowerCase(Locale.ROOT);
-        return switch (policy) {
-            case "disable" -> {
-                restarts.ifPresent(Threshold::clear);
-                yield disable(why, "recovery policy disable");
-            }
-            case "relocate" -> {
-                restarts.ifPresent(Threshold::clear);
-                yield relocate(why, "recovery policy relocate");
-            }
-            default -> restart(why, restarts, policy);
-        };
-    }
-
-    private RequestStep restart(String why, Optional<Threshold> restarts, String policy) {
-        var now = context.cluster().now();
-        if (restarts.isPresent() && restarts.get().exhausted(now)) {
-            String usedUp = "recovery policy " + policy + ", and " + restarts.get().words(now) + " are used up";
-            restarts.get().clear();
-            return policy.contains("disable") ? disable(why, usedUp) : relocate(why, usedUp);
-        }
-        restarts.ifPresent(r -> r.add(now));
-        String rule = "recovery policy " + policy + restarts.map(r -> ", " + r.words(now)).orElse("");
-        return new RequestStep.Because(rule + "; " + why, () -> new Starting(context).start(START_RECOVER));
-    }
-
-    private RequestStep disable(String why, String rule) {
-        return new RequestStep.Because(rule + "; " + why, () -> new Stopping(context).stop(DISABLE, answer -> answer));
-    }
-
-    private RequestStep relocate(String why, String rule) {
-        return new RequestStep.Because(rule + "; " + why,
-                () -> new Relocating(context).relocate(0, List.of(), answer -> answer));
+        var cluster = context.cluster();
+        var choice = RecoveryChoice.after(context.policy(), cluster.restarts(context.name()), cluster.now());
+        return new RequestStep.Because(choice.rule() + "; " + why, () -> switch (choice.action()) {
+            case RESTART -> new Starting(context).start(START_RECOVER);
+            case RELOCATE -> new Relocating(context).relocate(0, List.of(), answer -> answer);
+            case DISABLE -> new Stopping(context).stop(DISABLE, answer -> answer);
+        });
     }
 }

@@ -174,4 +174,10 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
         return refusals.isEmpty() ? "no other member's rgmanager has joined"
                 : refusals.stream().collect(Collectors.joining("; "));
     }
+
+    /** It is an instance, which has no commands of its own. */
+    public String isInstance() {
+        return service + " is an instance; name " + cluster.configuration().replicated().serviceOf(service)
+                + ", and the node with -m";
+    }
 }

@@ -11,7 +11,9 @@ import static org.quorate.api.rgmanager.ServiceState.STARTING;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 import static org.quorate.api.rgmanager.ServiceState.UNINITIALIZED;
 
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
@@ -23,6 +25,10 @@ import org.quorate.rgmanager.core.walk.Operation;
 
 /** The first step of each request: the table of contents. */
 public final class RequestPlans {
+    /** What only a plan does to a primary or an instance; it starts them with START_REMOTE. */
+    private static final Set<ServiceRequest> PLANNED = EnumSet.of(ServiceRequest.START, ServiceRequest.START_RECOVER,
+            ServiceRequest.ENABLE, RESTART, ServiceRequest.RELOCATE, ServiceRequest.MIGRATE);
+
     private final ClusterState cluster;
 
     /** Decides by what these surroundings say. */
@@ -39,6 +45,14 @@ public final class RequestPlans {
      */
     public RequestStep begin(ServiceRequest request, ServiceName service, int target, boolean domain) {
         var context = new ServiceContext(service, cluster);
+        if (request == ServiceRequest.ENABLE && cluster.configuration().replicated().has(service)) {
+            // Its coordinator asks, and starts it once this is written.
+            return new RequestStep.Write(r -> Optional.of(context.in(r, STOPPED)).filter(_ -> r.is(STOPPED, DISABLED)),
+                    false, Answer::done, Answer::done);
+        }
+        if (cluster.isUnit(service) && PLANNED.contains(request)) {
+            return Answer.because(ServiceResult.INVALID, "only its plans start or move " + service);
+        }
         return switch (request) {
             case START, START_RECOVER, START_REMOTE, ENABLE -> start(request, context, target, domain);
             case STOP, STOP_USER, STOP_RECOVER, STOP_EXITING, DISABLE -> stop(request, context, domain);
@@ -58,6 +72,7 @@ public final class RequestPlans {
                             context.reasons().didNotStop(stopped.why())) : new RequestStep.NotArrived(Answer::done));
             case CONDITIONAL_STOP -> conditional(context, Operation.CONDITIONAL_STOP);
             case CONDITIONAL_START -> conditional(context, Operation.CONDITIONAL_START);
+            case FORCE -> Answer.because(ServiceResult.INVALID, service + " has no primary; leave out --force");
             case EXITING, STATUS_INQUIRY, LOCK, UNLOCK, LOCK_QUERY, EXPECT -> Answer.because(ServiceResult.INVALID,
                     request.words() + " does not apply to a single service");
         };

@@ -19,6 +19,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.domain.Score;
+import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.walk.Operation;
 
@@ -127,17 +128,23 @@ final class Starting {
     }
 
     private RequestStep write(ServiceRequest asked, Function<Answer, RequestStep> then) {
-        return new RequestStep.Write(r -> taken().isEmpty()
+        return new RequestStep.Write(r -> taken(asked).isEmpty()
                 && Advice.toStart(r, asked, context.cluster()) instanceof Advice.Go
                 ? Optional.of(starting(r)) : Optional.empty(), false,
                 () -> new RequestStep.Operate(Operation.START, started -> ended(started, then)),
-                () -> taken().map(why -> then.apply(Answer.because(ServiceResult.EXCLUSIVE, why)))
+                () -> taken(asked).map(why -> then.apply(Answer.because(ServiceResult.EXCLUSIVE, why)))
                         .orElseGet(() -> startHere(asked, then)));
     }
 
     /** Why there is no room here; another service may have begun to start since this one was found fit. */
     private Optional<String> taken() {
         return context.choice().againstRoom(context.name(), context.self());
+    }
+
+    /** A start that nobody has asked for also gives way to a soft apart. */
+    private Optional<String> taken(ServiceRequest asked) {
+        return taken().or(() -> asked == ServiceRequest.START
+                ? PlacementRules.expected(context.cluster()).yields(context.name(), context.self()) : Optional.empty());
     }
 
     private ServiceRecord starting(ServiceRecord record) {
@@ -187,7 +194,7 @@ final class Starting {
             case TRY_AGAIN -> new RequestStep.Because(answer.why(), () -> context.giveUpRecovery(
                     () -> Answer.because(ServiceResult.FAILURE, answer.why())));
             default -> new RequestStep.Because(answer.why(), () -> new Stopping(context).stop(
-                    cluster.central() ? STOP : STOP_RECOVER,
+                    cluster.central() || cluster.isUnit(context.name()) ? STOP : STOP_RECOVER,
                     stopped -> stopped.isDone() ? Answer.because(ServiceResult.FAILURE, answer.why())
                     : context.markFailed(() -> Answer.because(ServiceResult.ABORTED,
                             RefusalReasons.then(answer.why(), stopped.why())))));

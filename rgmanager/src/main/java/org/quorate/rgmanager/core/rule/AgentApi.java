@@ -9,9 +9,6 @@ public enum AgentApi {
     /** Not at all: there is no agent on this node. */
     ABSENT;
 
-    /** It works, but not as it should; OCF 1.1. */
-    private static final int DEGRADED = 190;
-
     /** The agent's word for an operation. */
     public String word(String operation) {
         return switch (this) {
@@ -41,7 +38,7 @@ public enum AgentApi {
         return switch (this) {
             case RGMANAGER, ABSENT -> exitCode;
             case OCF -> operation.equals("stop") && exitCode == AgentExit.NOT_RUNNING
-                    || operation.equals("status") && exitCode == DEGRADED ? 0 : exitCode;
+                    || operation.equals("status") && exitCode == AgentExit.DEGRADED ? 0 : exitCode;
         };
     }
 }

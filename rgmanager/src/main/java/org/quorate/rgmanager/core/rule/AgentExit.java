@@ -12,6 +12,15 @@ public final class AgentExit {
     /** It does not run, and nothing of it: said by those of the Open Cluster Framework and by those that migrate. */
     public static final int NOT_RUNNING = 7;
 
+    /** The check of a promoted resource: it works. */
+    public static final int PROMOTED = 8;
+    /** The check of a promoted resource: it has failed. */
+    public static final int PROMOTED_FAILED = 9;
+    /** It works, but not as it should; OCF 1.1. */
+    public static final int DEGRADED = 190;
+    /** The same of a promoted resource. */
+    public static final int PROMOTED_DEGRADED = 191;
+
     private static final List<String> TEXTS = List.of("success", "generic error", "invalid argument(s)",
             "function not implemented", "insufficient privileges", "program not installed",
             "program not configured");
@@ -23,6 +32,14 @@ public final class AgentExit {
         if (type.equals(OcfName.ELEMENT) && code == NOT_RUNNING) {
             return "not running";
         }
+        if (type.equals(OcfName.ELEMENT) && isPromoted(code)) {
+            return code == PROMOTED_FAILED ? "promoted and failed" : "promoted";
+        }
         return code >= 0 && code < TEXTS.size() ? TEXTS.get(code) : "unspecified";
+    }
+
+    /** Whether a check with this result says that the resource is promoted. */
+    public static boolean isPromoted(int code) {
+        return code == PROMOTED || code == PROMOTED_FAILED || code == PROMOTED_DEGRADED;
     }
 }

@@ -31,6 +31,7 @@ public final class OcfRule {
     /** Of an agent that does not say; long enough for any. */
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final Duration INTERVAL = Duration.ofSeconds(10);
+    private static final Set<String> OPERATIONS = Set.of("start", "stop", "promote", "demote", "notify");
 
     private OcfRule() {}
 
@@ -98,8 +99,7 @@ public final class OcfRule {
             // Many have a "status" too, which is another operation with times of its own.
             String word = action.attribute("name", "");
             boolean check = word.equals("monitor");
-            if (word.equals("start") || word.equals("stop")
-                    || check && LeadingNumber.of(action.attribute("depth", "0")) <= 0) {
+            if (OPERATIONS.contains(word) || check && LeadingNumber.of(action.attribute("depth", "0")) <= 0) {
                 String name = AgentApi.OCF.operation(word);
                 Duration interval = action.attribute("interval").map(AgentDuration::parse)
                         .filter(given -> !given.isZero()).orElse(INTERVAL);

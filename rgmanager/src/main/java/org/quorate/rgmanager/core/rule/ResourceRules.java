@@ -42,9 +42,7 @@ public final class ResourceRules {
          * @param elements of cluster.conf that name it
          */
         public Reader addOcf(OcfName name, String agent, Optional<Element> metaData, List<Element> elements) {
-            ResourceRule rule = OcfRule.of(agent, metaData, elements);
-            rule.refusal().ifPresent(why -> messages.add(Diagnostic.error(name + " is refused: " + why)));
-            rules.ofOcf.put(name, rule);
+            rules.ofOcf.put(name, OcfRule.of(agent, metaData, elements));
             return this;
         }
 

@@ -18,6 +18,7 @@ import org.quorate.rgmanager.core.agreement.DecisionHistory;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ManagerMembers;
 import org.quorate.rgmanager.core.agreement.ReplicatedRecords;
+import org.quorate.rgmanager.core.attribute.AttributeTable;
 import org.quorate.rgmanager.core.central.MasterView;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.policy.MemberChoice;
@@ -45,6 +46,10 @@ public final class CoreContext implements MasterView {
     private final ReplicatedRecords records;
     private final DecisionHistory history = new DecisionHistory();
     private final RetrySchedule retries = new RetrySchedule();
+    private final AttributeTable attributes = new AttributeTable();
+    /** {@link #usedCapacity} of the nodes that it was asked for; cleared when a service with needs changes. */
+    private final SortedMap<Integer, SortedMap<String, Long>> usedCapacities = new TreeMap<>();
+    private final LocalUnits units = new LocalUnits(this);
     /** One test for each queue in which an administrator's stop may wait; fixed once the core is built. */
     private final List<Predicate<ServiceName>> stopQueues = new ArrayList<>();
     /** The effects of the current event, in order; empty between events. */
@@ -76,10 +81,20 @@ public final class CoreContext implements MasterView {
     private void recordChanged(ServiceName service) {
         changes.touch(service);
         configuration.dependents(service).forEach(changes::touch);
+        configuration.relations().affectedBy(service).forEach(changes::touch);
+        if (configuration.replicated().isUnit(service)) {
+            var whole = configuration.replicated().serviceOf(service);
+            changes.touch(whole);
+            configuration.relations().affectedBy(whole).forEach(changes::touch);
+        }
+        if (configuration.relations().hasNeeds(service)) {
+            usedCapacities.clear();
+        }
     }
 
     private int runner(ServiceRecord record) {
-        return configuration.has(record.name()) ? MemberChoice.runner(record) : 0;
+        boolean counts = configuration.has(record.name()) && !configuration.replicated().isInstance(record.name());
+        return counts ? MemberChoice.runner(record) : 0;
     }
 
     public ServiceChanges changes() {
@@ -141,6 +156,7 @@ public final class CoreContext implements MasterView {
                     formerUsers.computeIfAbsent(part, _ -> new TreeSet<>()).add(service));
         }
         configuration = next;
+        usedCapacities.clear();
         changes.touchAll();
         next.services().forEach(changes::touch);
         parts.configured();
@@ -158,6 +174,35 @@ public final class CoreContext implements MasterView {
 
     public RunningAgents calls() {
         return calls;
+    }
+
+    public AttributeTable attributes() {
+        return attributes;
+    }
+
+    /** Touches the services for which it matters what attributes a node has, or whether it takes services. */
+    public void nodesChanged() {
+        configuration.replicated().all().forEach(changes::touch);
+        configuration.relations().requiring().forEach(changes::touch);
+    }
+
+    @Override
+    public Optional<String> attribute(int node, String name) {
+        return attributes.value(node, name);
+    }
+
+    @Override
+    public List<Integer> missedAtColdStart() {
+        return attributes.missed();
+    }
+
+    @Override
+    public SortedMap<String, Long> usedCapacity(int node) {
+        return usedCapacities.computeIfAbsent(node, MasterView.super::usedCapacity);
+    }
+
+    public LocalUnits units() {
+        return units;
     }
 
     public UnstableNodes unstable() {

@@ -14,6 +14,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.plan.PlanCall;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 
@@ -65,6 +66,24 @@ public final class PeerCalls {
     public void askMaster(int to, RgRequest.Act act, String why, Consumer<Answer> then) {
         put(new GroupMessage.Ask(to, context.members().joining(), ++last, act.request(), act.service(), act.target(),
                 act.domain(), true, why), then);
+    }
+
+    /**
+     * Asks for one call of a plan.
+     *
+     * @return the id of the question, for {@link #cancel}
+     */
+    public long askForPlan(int to, ServiceRequest request, ServiceName unit, boolean vouched, PlanCall call, String why,
+            Consumer<Answer> then) {
+        long id = ++last;
+        put(new GroupMessage.Ask(to, context.members().joining(), id, request, unit, 0, vouched, false, why,
+                List.of(call)), then);
+        return id;
+    }
+
+    /** A question is not asked again, and its answer is ignored. */
+    public void cancel(long id) {
+        open.remove(id);
     }
 
     private void put(GroupMessage.Ask ask, Consumer<Answer> then) {

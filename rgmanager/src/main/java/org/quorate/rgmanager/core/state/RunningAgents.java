@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.policy.Promotion;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.time.Moment;
@@ -30,6 +31,7 @@ public final class RunningAgents {
     private final SortedSet<ServiceName> heldUp = new TreeSet<>();
 
     private final AgentQueue queue = new AgentQueue();
+    private final AgentLanes lanes = new AgentLanes();
     /** The latest ticket; only grows. */
     private long tickets;
     /** The moment of the latest AgentsDue timer; none is set before it has passed. */
@@ -51,16 +53,34 @@ public final class RunningAgents {
         queue.add(new AgentQueue.Waiting(service, agent, priority, ticket));
     }
 
+    /** The same for a call of an instance's agent, which also waits for earlier calls of that instance's agents. */
+    public void beginFor(ServiceName instance, ServiceName caller, RunAgent agent, AgentPriority priority,
+            long ticket) {
+        var call = new AgentQueue.Waiting(caller, agent, priority, ticket);
+        if (lanes.add(instance, call)) {
+            queue.add(call);
+        }
+    }
+
     /** Runs the calls whose turn it is. It ends each event, when all that compete are known. */
     public void dispatch() {
         for (var next = queue.next(context.now()); next.isPresent(); next = queue.next(context.now())) {
             running.put(next.get().service(), new Call(next.get().agent(), context.now(), SLOW));
-            context.put(new ServicesEffect.RunTheAgent(next.get().service(), next.get().agent()));
+            run(next.get().service(), next.get().agent());
         }
         if (queue.size() > 0 && !context.now().isBefore(wakeUp)) {
             wakeUp = queue.nextFreeSlot();
             context.put(new ServicesEffect.WakeAt(wakeUp, new ServicesEvent.AgentsDue()));
         }
+    }
+
+    /** The check that a promotion has waited for may have ruled this node out. */
+    private void run(ServiceName service, RunAgent agent) {
+        Optional.of(agent).filter(call -> call.operation().equals("promote"))
+                .flatMap(_ -> new Promotion(context, service).againstByScore(context.self())).ifPresentOrElse(
+                        why -> context.wake(Duration.ZERO, new ServicesEvent.AgentEnded(service, agent.node(), 1, why,
+                                ServicesEvent.AgentEnded.Cause.EXITED)),
+                        () -> context.put(new ServicesEffect.RunTheAgent(service, agent)));
     }
 
     /** Lets a service's waiting call run at once. */
@@ -70,7 +90,8 @@ public final class RunningAgents {
 
     /** Cancels a service's call if it has not begun, and returns whether so. Its AgentEnded follows as usual. */
     public boolean withdraw(ServiceName service) {
-        var call = queue.remove(service);
+        var call = queue.remove(service).or(() -> lanes.blocked(service));
+        call.flatMap(_ -> lanes.remove(service)).ifPresent(queue::add);
         call.ifPresent(one -> context.wake(Duration.ZERO, ServicesEvent.AgentEnded.killed(service,
                 one.agent().node(), ServicesEvent.AgentEnded.Cause.CANCELLED)));
         return call.isPresent();
@@ -79,6 +100,7 @@ public final class RunningAgents {
     public void ended(ServiceName service) {
         running.remove(service);
         queue.ended(service);
+        lanes.remove(service).ifPresent(queue::add);
     }
 
     /** A service's walk cannot go on before another agent has ended. */

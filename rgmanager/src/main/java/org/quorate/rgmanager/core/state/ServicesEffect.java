@@ -9,6 +9,8 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.attribute.AgentView;
+import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.trigger.EventTrigger;
 import org.quorate.rgmanager.core.trigger.Recipient;
@@ -184,6 +186,26 @@ public sealed interface ServicesEffect {
             kept = Collections.unmodifiableSortedMap(new TreeMap<>(kept));
         }
 
+        @Override
+        public String line() {
+            return "";
+        }
+    }
+
+    /** Node attributes are to be put on disk; {@link ServicesEvent.AttributesWritten} comes if that succeeds. */
+    record StoreAttributes(StoredAttributes copy) implements ServicesEffect {
+        @Override
+        public String line() {
+            return "";
+        }
+    }
+
+    /**
+     * An agent is to be answered.
+     *
+     * @param written false if its write has failed
+     */
+    record AnswerAgent(long client, boolean written, AgentView view) implements ServicesEffect {
         @Override
         public String line() {
             return "";

@@ -3,11 +3,15 @@ package org.quorate.rgmanager.core.state;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.attribute.Stamp;
+import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 
@@ -158,6 +162,21 @@ public sealed interface ServicesEvent {
 
     /** The event master's pause is over. */
     record EventStepDue(long number) implements ServicesEvent {}
+
+    /** The stored node attributes, as this node's disk has them. It comes before {@link Began}. */
+    record AttributesRead(StoredAttributes copy) implements ServicesEvent {}
+
+    /** The disk has the stored node attributes of this age. */
+    record AttributesWritten(Stamp stamp) implements ServicesEvent {}
+
+    /** An agent on this node wants an attribute written, if any, and then to see the cluster. */
+    record AgentAsked(long client, Optional<NodeAttribute> write) implements ServicesEvent {}
+
+    /** A {@code check} passes or fails on this node from now on. */
+    record CheckEnded(String check, boolean passes) implements ServicesEvent {}
+
+    /** A delay of a replicated service has passed. */
+    record PlanDue(ServiceName service) implements ServicesEvent {}
 
     /** Stopping everything takes too long. */
     record StopLate(long number) implements ServicesEvent {}

@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.config.placement.ServiceSettings;
 import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.rule.ResourceRule;
 
@@ -45,7 +46,7 @@ public final class Resource {
         this.attributes = List.copyOf(attributes);
         this.actions = List.copyOf(actions);
         this.inline = inline;
-        this.refusal = rule.refusal();
+        this.refusal = Optional.empty();
     }
 
     /** Its type's rule. */
@@ -98,9 +99,9 @@ public final class Resource {
         return inline;
     }
 
-    /** Why it is not started anywhere, if so: for what its type is, or for what another resource has. */
+    /** Why it is not started as a plain resource, if so: for what its type is, or for what another resource has. */
     public Optional<String> refusal() {
-        return refusal;
+        return rule.refusal().or(() -> refusal);
     }
 
     /**
@@ -109,10 +110,19 @@ public final class Resource {
      * has it.
      */
     public Optional<String> refusalOf(TreeNode use) {
-        return refusal.or(() -> rule.groups().stream().flatMap(group -> group.of(this::property).stream())
-                .filter(_ -> uses.getFirst() != use).findFirst()
+        return (use.role() == Role.PLAIN ? refusal() : refusal).or(() -> rule.groups().stream()
+                .flatMap(group -> group.of(this::property).stream())
+                .filter(_ -> uses.getFirst() != use.original()).findFirst()
                 .map(own -> "its agent requires " + own + " to be unique, and "
                         + rootOf(uses.getFirst()).resource().fullName() + " refers to it already; define another one"));
+    }
+
+    /** The root of this service's instance on a node. */
+    Resource instanceOn(int node) {
+        var renamed = new ArrayList<>(attributes);
+        renamed.set(0, new ResourceAttribute(attributes.getFirst().rule(), ServiceSettings.instanceName(name(), node),
+                false));
+        return new Resource(rule, renamed, actions, inline);
     }
 
     static TreeNode rootOf(TreeNode node) {

@@ -2,6 +2,7 @@ package org.quorate.rgmanager.core.tree;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.rule.ConfigPath;
 import org.quorate.rgmanager.core.rule.Diagnostic;
@@ -38,6 +39,13 @@ public record ResourceConfiguration(ResourceRules rules, ResourceList resources,
      * @param defaults which resources get the configured defaults
      */
     public static ResourceConfiguration read(Element cluster, ResourceRules types, Defaults defaults) {
+        return read(cluster, types, defaults, List.of());
+    }
+
+    /** The same, with each service that has instances expanded for these node ids. */
+    public static ResourceConfiguration read(Element cluster, ResourceRules types, Defaults defaults,
+            List<Integer> nodes) {
+        var replication = new TreeBuilder.Replication(ServiceSettings.allOf(cluster), nodes);
         List<Diagnostic> messages = new ArrayList<>();
         ConfigPath rm = ConfigPath.root(cluster, "cluster").children("rm");
         ConfigPath configured = rm.children("resource-defaults");
@@ -47,13 +55,13 @@ public record ResourceConfiguration(ResourceRules rules, ResourceList resources,
                 ResourceRules rules = types.withDefaults(configured, messages);
                 resources.read(rules, rm.children("resources"), messages);
                 yield new ResourceConfiguration(rules, resources,
-                        TreeBuilder.build(rules, resources, rm, false, messages), messages);
+                        TreeBuilder.build(rules, resources, rm, false, replication, messages), messages);
             }
             case FOR_INLINE -> {
                 resources.read(types, rm.children("resources"), messages);
                 ResourceRules rules = types.withDefaults(configured, messages);
                 yield new ResourceConfiguration(rules, resources,
-                        TreeBuilder.build(rules, resources, rm, true, messages), messages);
+                        TreeBuilder.build(rules, resources, rm, true, replication, messages), messages);
             }
         };
     }

@@ -1,7 +1,9 @@
 package org.quorate.rgmanager.core.tree;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.validation.ResourceNaming;
 import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.rule.ChildRule;
@@ -27,8 +29,20 @@ final class TreeBuilder {
     /** The caller's diagnostics; only appended to. */
     private final List<Diagnostic> messages;
     private final ResourceTree tree = new ResourceTree();
+    private final Replication replication;
+    /** Whether the resources being read belong to an instance of a service with a primary. */
+    private boolean besidePrimary;
 
-    private TreeBuilder(ResourceRules rules, ResourceList resources, boolean keepsAbsent, List<Diagnostic> messages) {
+    /**
+     * What is needed to expand a service with instances into a primary and one service for each node.
+     *
+     * @param nodes node ids; without any, nothing is expanded
+     */
+    record Replication(Map<String, ServiceSettings> services, List<Integer> nodes) {}
+
+    private TreeBuilder(ResourceRules rules, ResourceList resources, boolean keepsAbsent, Replication replication,
+            List<Diagnostic> messages) {
+        this.replication = replication;
         this.rules = rules;
         this.resources = resources;
         this.keepsAbsent = keepsAbsent;
@@ -41,8 +55,8 @@ final class TreeBuilder {
      * @param keepsAbsent whether resources without an agent are part of the tree, or left out as rg_test does it
      */
     static ResourceTree build(ResourceRules rules, ResourceList resources, ConfigPath rm, boolean keepsAbsent,
-            List<Diagnostic> messages) {
-        TreeBuilder builder = new TreeBuilder(rules, resources, keepsAbsent, messages);
+            Replication replication, List<Diagnostic> messages) {
+        TreeBuilder builder = new TreeBuilder(rules, resources, keepsAbsent, replication, messages);
         builder.undeclaredChildren(Optional.empty(), rm);
         builder.tree.roots().forEach(root -> AbsentAgent.below(root).ifPresent(why -> messages.add(Diagnostic.error(
                 root.resource().fullName() + " cannot run on this node: " + why + "; install it, then restart rgmanager"
@@ -57,7 +71,7 @@ final class TreeBuilder {
 
     /** The types that the parent declares, grouped by type; of each up to the first that is missing or invalid. */
     private void declaredChildren(TreeNode parent, ConfigPath place) {
-        for (ChildRule declared : parent.resource().rule().children()) {
+        for (ChildRule declared : parent.ruleForChildren().children()) {
             Optional<ResourceRule> rule = rules.find(declared.type())
                     .filter(r -> r.type().equals(declared.type()) && !declared.forbid());
             if (rule.isPresent()) {
@@ -89,16 +103,18 @@ final class TreeBuilder {
 
     private void absent(TreeNode parent, ConfigPath place) {
         Element element = place.elements().getFirst();
-        boolean forbidden = parent.resource().rule().children().stream()
+        boolean forbidden = parent.ruleForChildren().children().stream()
                 .anyMatch(c -> c.forbid() && c.type().equals(element.name()));
-        if (ResourceNaming.isResource(element) && !forbidden) {
+        boolean isPrimary = besidePrimary && parent.parent().isEmpty()
+                && element.name().equals(ServiceSettings.PRIMARY);
+        if (ResourceNaming.isResource(element) && !forbidden && !isPrimary) {
             children(use(AbsentAgent.resource(element), Optional.of(parent), NodeTraits.read(place)), place);
         }
     }
 
     /** In this case of letters, that is: an element written otherwise is an undeclared child. */
     private static boolean isDeclared(Optional<TreeNode> parent, String name) {
-        return parent.stream().flatMap(p -> p.resource().rule().children().stream())
+        return parent.stream().flatMap(p -> p.ruleForChildren().children().stream())
                 .anyMatch(c -> c.type().equals(name));
     }
 
@@ -121,8 +137,30 @@ final class TreeBuilder {
             return Outcome.REFUSED;
         }
         TreeNode node = use(resource.get(), parent, NodeTraits.read(place));
-        children(node, place);
+        var settings = replication.services().get(node.resource().fullName());
+        if (parent.isEmpty() && settings != null && settings.hasInstances() && !replication.nodes().isEmpty()) {
+            expand(node, place, settings.hasPrimary());
+        } else {
+            children(node, place);
+        }
         return Outcome.BUILT;
+    }
+
+    /** The service keeps its promotions and, below them, the content of primary. The rest goes to its instances. */
+    private void expand(TreeNode service, ConfigPath place, boolean hasPrimary) {
+        var instances = replication.nodes().stream()
+                .map(node -> use(service.resource().instanceOn(node), Optional.empty(), NodeTraits.read(place)))
+                .toList();
+        var first = instances.getFirst();
+        besidePrimary = hasPrimary;
+        children(first, place);
+        besidePrimary = false;
+        instances.stream().skip(1).forEach(other -> first.children().forEach(child -> child.repeatBelow(other)));
+        var innermost = service;
+        for (var replica : first.subtree().filter(use -> use.role() == Role.REPLICA).toList()) {
+            innermost = replica.promotionBelow(innermost);
+        }
+        children(innermost, place.child(ServiceSettings.PRIMARY, 1));
     }
 
     private Optional<Resource> refer(String type, String text) {
@@ -148,7 +186,8 @@ final class TreeBuilder {
                     + " is being cleared due to multiple references."));
             resource.nonCritical(false);
         }
-        TreeNode node = new TreeNode(resource, parent, own.nonCritical(resource.nonCritical()));
+        var role = besidePrimary && resource.action("promote", 0).isPresent() ? Role.REPLICA : Role.PLAIN;
+        TreeNode node = new TreeNode(resource, parent, own.nonCritical(resource.nonCritical()), role);
         resource.usedBy(node);
         parent.ifPresentOrElse(p -> p.add(node), () -> tree.add(node));
         return node;

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.rule.AgentDuration;
 import org.quorate.rgmanager.core.rule.ParameterRule;
+import org.quorate.rgmanager.core.rule.ResourceRule;
 
 /** One use of a resource in the tree, and what is known of it on this node. The walk that visits it changes it. */
 public final class TreeNode {
@@ -20,6 +21,7 @@ public final class TreeNode {
     private final Resource resource;
     private final Optional<TreeNode> parent;
     private final NodeTraits traits;
+    private final Role role;
     private final Optional<Threshold> tolerance;
     private final Optional<Threshold> restarts;
     /** Declared child types first, then the rest; fixed once the tree is built. */
@@ -27,6 +29,8 @@ public final class TreeNode {
     private final CheckMemory checks = new CheckMemory();
     /** What is known of it on this node; the same object in later configurations that leave its service alone. */
     private Local local = new Local();
+    /** The use in the first instance that this one repeats for another node, or else itself; fixed once built. */
+    private TreeNode original = this;
 
     private static final class Local {
         /** Work that a change or a failed check left for a conditional walk. */
@@ -37,7 +41,8 @@ public final class TreeNode {
         private Footprint footprint = Footprint.NONE;
     }
 
-    TreeNode(Resource resource, Optional<TreeNode> parent, NodeTraits traits) {
+    TreeNode(Resource resource, Optional<TreeNode> parent, NodeTraits traits, Role role) {
+        this.role = role;
         this.resource = resource;
         this.parent = parent;
         this.traits = traits;
@@ -54,6 +59,36 @@ public final class TreeNode {
     /** What is used. */
     public Resource resource() {
         return resource;
+    }
+
+    public Role role() {
+        return role;
+    }
+
+    TreeNode original() {
+        return original;
+    }
+
+    /** The same use, with all below it, in the instance of another node. */
+    void repeatBelow(TreeNode above) {
+        var copy = new TreeNode(resource, Optional.of(above), traits, role);
+        copy.original = this;
+        resource.usedBy(copy);
+        above.add(copy);
+        children.forEach(child -> child.repeatBelow(copy));
+    }
+
+    /** The use that promotes this one, below a node of the primary's tree. */
+    TreeNode promotionBelow(TreeNode above) {
+        var promotion = new TreeNode(resource, Optional.of(above), traits.ofRoot(), Role.PROMOTION);
+        promotion.original = this;
+        above.add(promotion);
+        return promotion;
+    }
+
+    /** The type that orders its children: below a promotion they start as they would below the service. */
+    public ResourceRule ruleForChildren() {
+        return role == Role.PROMOTION ? parent.orElseThrow().ruleForChildren() : resource.rule();
     }
 
     /** The node above; none for a root. */
@@ -88,9 +123,9 @@ public final class TreeNode {
         return parent.isEmpty() && children.isEmpty() && resource.action("migrate", 0).isPresent();
     }
 
-    /** Whether its failure is repaired without its siblings. */
+    /** Whether its failure is repaired without its siblings. Only a plan may restart what can be promoted. */
     public boolean independent() {
-        return traits.independent() || traits.nonCritical();
+        return (traits.independent() || traits.nonCritical()) && subtree().noneMatch(use -> use.role == Role.REPLICA);
     }
 
     /** Whether the service goes on without it where repair does not help. */
@@ -108,6 +143,10 @@ public final class TreeNode {
      * Only {@code __pid_file} gives something other than an absolute path, which means that nothing is watched.
      */
     public Optional<String> pidFile() {
+        if (role == Role.PROMOTION) {
+            // The instance watches the process.
+            return Optional.of("none");
+        }
         return traits.pidFile()
                 .or(() -> resource.attributes().stream().filter(a -> ParameterRule.namesPidFile(a.name()))
                         .flatMap(a -> value(a).stream()).filter(path -> path.startsWith("/")).findFirst())

@@ -29,7 +29,7 @@ final class ChildOrder {
 
     /** The children of a node, in groups that follow each other. */
     static List<Group> of(TreeNode parent, Operation operation) {
-        ResourceRule rule = parent.resource().rule();
+        ResourceRule rule = parent.ruleForChildren();
         if (rule.children().isEmpty()) {
             return of(parent.children(), operation);
         }
@@ -51,7 +51,7 @@ final class ChildOrder {
         List<Group> groups = new ArrayList<>();
         for (int n = 1; n <= LAST_LEVEL; n++) {
             List<TreeNode> nodes = new ArrayList<>();
-            for (ChildRule declared : parent.resource().rule().children()) {
+            for (ChildRule declared : parent.ruleForChildren().children()) {
                 if (level.applyAsInt(declared) == n) {
                     List<TreeNode> ofType = parent.children().stream()
                             .filter(c -> c.resource().type().equals(declared.type())).toList();

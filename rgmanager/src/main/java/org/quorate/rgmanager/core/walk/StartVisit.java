@@ -6,6 +6,7 @@ import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.tree.Footprint;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.ResourceState;
+import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.Threshold;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.VisitStep.Done;
@@ -33,8 +34,8 @@ final class StartVisit {
         return asked == Operation.CONDITIONAL_START && node.isMarked(Mark.RECONFIG)
                 ? VisitStep.runAlone(node, "reconfig", now, (exitCode, later) ->
                         ended(node, exitCode, Operation.CONDITIONAL_START, later))
-                : VisitStep.runAlone(node, "start", now, (exitCode, later) ->
-                        ended(node, exitCode, Operation.START, later));
+                : VisitStep.runAlone(node, node.role() == Role.PROMOTION ? "promote" : "start", now,
+                        (exitCode, later) -> ended(node, exitCode, Operation.START, later));
     }
 
     private static boolean isAbsent(TreeNode node) {

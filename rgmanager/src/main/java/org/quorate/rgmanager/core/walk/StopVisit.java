@@ -7,11 +7,13 @@ import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.tree.Footprint;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.ResourceState;
+import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.VisitStep.Children;
 import org.quorate.rgmanager.core.walk.VisitStep.Done;
 import org.quorate.rgmanager.core.walk.VisitStep.Run;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.time.Moment;
 
 /** Stops the children of a node, all of them, then the node itself, even if children failed. */
 final class StopVisit {
@@ -23,8 +25,24 @@ final class StopVisit {
      * @param asked the operation that came to the node; a conditional one may do without it where the service can
      */
     static VisitStep begin(TreeNode node, Operation asked) {
-        return new Children(node, Operation.STOP, true, (below, later) -> VisitStep.runAlone(node, "stop", later,
-                (exitCode, _) -> judge(node, exitCode, stopped -> new Done(ended(node, asked, below, stopped)))));
+        return new Children(node, Operation.STOP, true, (below, later) -> {
+            Function<Boolean, VisitStep> then = stopped -> new Done(ended(node, asked, below, stopped));
+            return node.role() == Role.PROMOTION ? demote(node, later, then) : stop(node, later, then);
+        });
+    }
+
+    private static VisitStep stop(TreeNode node, Moment now, Function<Boolean, VisitStep> then) {
+        return VisitStep.runAlone(node, "stop", now, (exitCode, _) -> judge(node, exitCode, then));
+    }
+
+    /** What cannot be demoted is stopped: the lock must not go before one of the two has succeeded. */
+    private static VisitStep demote(TreeNode node, Moment now, Function<Boolean, VisitStep> then) {
+        if (!node.footprint().mayRun()) {
+            return then.apply(true);
+        }
+        return node.resource().action("demote", 0).isEmpty() ? stop(node, now, then)
+                : VisitStep.runAlone(node, "demote", now,
+                        (exitCode, later) -> exitCode == 0 ? then.apply(true) : stop(node, later, then));
     }
 
     /**

@@ -5,6 +5,7 @@ import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.tree.Footprint;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.ResourceState;
+import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.Threshold;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.VisitStep.Again;
@@ -22,9 +23,11 @@ final class Visit {
      * @param mine whether the node belongs to what is operated on; others are only passed through
      */
     static VisitStep begin(TreeNode node, Operation operation, boolean mine, CheckSlots slots, Moment now) {
-        if (!mine) {
-            return operation == Operation.STATUS ? new StatusVisit(node, slots).children(false)
-                    : VisitStep.children(node, operation, false);
+        // What is promoted is checked by its instance.
+        if (!mine || node.role() == Role.PROMOTION && (operation == Operation.STATUS
+                || operation == Operation.INQUIRY)) {
+            return operation == Operation.STATUS ? new StatusVisit(node, slots).children(mine)
+                    : VisitStep.children(node, operation, mine);
         }
         return switch (operation) {
             case START -> start(node, now);

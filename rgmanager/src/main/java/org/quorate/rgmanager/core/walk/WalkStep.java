@@ -67,8 +67,13 @@ public sealed interface WalkStep {
 
         /** The same call with one more variable in its environment. */
         public RunAgent with(String variable, String value) {
+            return with(Map.of(variable, value));
+        }
+
+        /** The same call with more variables in its environment. */
+        public RunAgent with(Map<String, String> variables) {
             var more = new LinkedHashMap<>(environment);
-            more.put(variable, value);
+            more.putAll(variables);
             return new RunAgent(node, agent, type, name, operation, arguments, depth, more, timeout, pidFile);
         }
 

@@ -67,7 +67,7 @@ public final class Assignments {
 
     /** Whether nobody runs a service that somebody may run. */
     public boolean isWanting(ServiceRecord record) {
-        if (record.frozen()) {
+        if (record.frozen() || context.isUnit(record.name())) {
             return false;
         }
         if (record.is(STOPPED)) {

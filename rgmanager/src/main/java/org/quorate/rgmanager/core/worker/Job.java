@@ -24,6 +24,11 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
         return origin instanceof Origin.Change;
     }
 
+    /** A change waits for the stop of an instance, so it must not hold back what that stop waits for. */
+    boolean mayBeginDuringChange() {
+        return isForChange() || origin instanceof Origin.Instance;
+    }
+
     /** Whether somebody does not want the service to start any more, so that its start need not be waited for. */
     boolean endsWaiting() {
         return (request == ServiceRequest.DISABLE || request == ServiceRequest.STOP_USER) && !isOwn();
@@ -61,6 +66,9 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
         /** This manager, to take a new configuration into use. */
         record Change() implements Origin {}
 
+        /** This manager, since the stop of the primary's instance waits for it. */
+        record Instance() implements Origin {}
+
         /** A client on this node. */
         record Client(long number) implements Origin {}
 
@@ -84,6 +92,6 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
     }
 
     boolean isOwn() {
-        return origin instanceof Origin.Self || isForDependency() || isForChange();
+        return origin instanceof Origin.Self || isForDependency() || mayBeginDuringChange();
     }
 }

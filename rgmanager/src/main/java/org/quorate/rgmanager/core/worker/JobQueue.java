@@ -79,7 +79,7 @@ final class JobQueue {
      * @param onlyForChange whether only a job for a new configuration may begin
      */
     Optional<Job> next(boolean onlyForChange) {
-        current = waiting.stream().filter(j -> !onlyForChange || j.isForChange()).findFirst();
+        current = waiting.stream().filter(j -> !onlyForChange || j.mayBeginDuringChange()).findFirst();
         current.ifPresent(waiting::remove);
         return current;
     }

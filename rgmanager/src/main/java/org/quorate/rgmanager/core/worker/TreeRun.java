@@ -31,6 +31,9 @@ final class TreeRun {
     private final ServiceConfiguration configuration;
     private final TreeWalk walk;
     private final long ticket;
+    private final Optional<UnitCalls> unit;
+    /** Whether the walk has taken its first step; never reset. */
+    private boolean begun;
     /** The place of its calls in the queue; an emergency raises it. */
     private AgentPriority priority;
     /** One line for each failed agent call of this walk; only appended to. */
@@ -46,6 +49,7 @@ final class TreeRun {
         this.context = context;
         this.configuration = configuration;
         ticket = context.calls().ticket();
+        unit = UnitCalls.of(service, configuration, context);
         priority = switch (operation) {
             case STOP, CONDITIONAL_STOP -> AgentPriority.AT_ONCE;
             case START -> context.record(service).lastOwner() == 0 ? AgentPriority.START : AgentPriority.RECOVERY;
@@ -76,11 +80,21 @@ final class TreeRun {
 
     /** Begins, or goes on after it was held up; the result if that was all. */
     Optional<Outcome> goOn() {
+        if (unit.filter(UnitCalls::isForeign).isPresent()) {
+            return Optional.of(Outcome.NOTHING);
+        }
+        if (!begun && isStop() && unit.filter(UnitCalls::waitsForPrimary).isPresent()) {
+            heldUp = true;
+            context.calls().holdUp(service);
+            return Optional.empty();
+        }
+        begun = true;
         return advance(walk.next(context.now()));
     }
 
     /** Goes on after an agent; the result if that was all. */
-    Optional<Outcome> agentEnded(AgentEnded ended) {
+    Optional<Outcome> agentEnded(AgentEnded told) {
+        var ended = unit.flatMap(calls -> running.map(agent -> calls.judged(agent, told))).orElse(told);
         if (ended.cause() == AgentEnded.Cause.CANCELLED) {
             // It says nothing about the resource, which is checked again if it stays.
             walk.dropCheck();
@@ -106,6 +120,11 @@ final class TreeRun {
     /** Whether another walk has to end something first. */
     boolean isHeldUp() {
         return heldUp;
+    }
+
+    /** Whether it is the stop of an instance, and waits for the primary. */
+    boolean waitsForPrimary() {
+        return heldUp && !begun;
     }
 
     /** Whether it checks the service's status. */
@@ -169,7 +188,9 @@ final class TreeRun {
                 case RunAgent agent -> {
                     running = Optional.of(agent);
                     boolean repairs = isCheck() && !ActionRule.hasDepths(agent.operation());
-                    context.calls().begin(service, agent, repairs ? AgentPriority.RECOVERY : priority, ticket);
+                    var place = repairs ? AgentPriority.RECOVERY : priority;
+                    unit.ifPresentOrElse(calls -> calls.begin(agent, place, ticket),
+                            () -> context.calls().begin(service, agent, place, ticket));
                     return Optional.empty();
                 }
                 case Announce(var line) -> {

@@ -24,6 +24,8 @@ import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
+import org.quorate.rgmanager.core.tree.Role;
+import org.quorate.rgmanager.core.tree.TreeNode;
 
 /** Carries out the requests for one service on this member, one after the other. */
 public final class Worker {
@@ -344,6 +346,22 @@ public final class Worker {
         if (isIdle()) {
             accept(Job.own(STATUS, 0, "a status check is due"));
         }
+    }
+
+    /** Checks the resources that can be promoted, whatever their intervals. */
+    public void checkRoles() {
+        var replicas = runner.configuration().flatMap(by -> by.root(service)).stream().flatMap(TreeNode::subtree)
+                .filter(use -> use.role() == Role.REPLICA).toList();
+        replicas.forEach(use -> use.checks().processExited());
+        if (!replicas.isEmpty() && record().is(STARTED) && record().owner() == context.self()) {
+            accept(Job.own(STATUS, 0, "its role may change"));
+        }
+    }
+
+    /** Whether it is an instance whose stop waits for the primary on this node. */
+    public boolean waitsForPrimary() {
+        return runner.waiting() instanceof WaitCondition.Tree(var run, _) && run.waitsForPrimary()
+                || runner.waiting() instanceof WaitCondition.AllStopped(var stop) && stop.waitsForPrimary();
     }
 
     /** The main process of a resource has exited: it is checked as soon as nothing else goes on. */

@@ -29,6 +29,8 @@ public final class Workers {
         working = context.changes().watch("working", service -> find(service).filter(w -> !w.isIdle()).isPresent());
         stopping = context.changes().watch("emergency", s -> find(s).filter(Worker::inEmergency).isPresent());
         context.proposals(service -> find(service).flatMap(Worker::proposed));
+        context.units().lockedTrees(service -> find(service).filter(worker -> worker.lock().isHeld())
+                .flatMap(Worker::configuration).flatMap(by -> by.root(service)));
         context.stopsWaitIn(service -> find(service).filter(Worker::isStopWaiting).isPresent());
     }
 

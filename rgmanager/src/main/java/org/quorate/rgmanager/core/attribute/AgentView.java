@@ -1,0 +1,22 @@
+package org.quorate.rgmanager.core.attribute;
+
+import java.util.List;
+import java.util.SortedMap;
+import org.quorate.api.rgmanager.ServiceName;
+
+/**
+ * The cluster as an agent may see it.
+ *
+ * @param nodes   the names of all nodes by id
+ * @param members the node ids of the members
+ */
+public record AgentView(int self, boolean quorate, SortedMap<Integer, String> nodes, List<Integer> members,
+        List<NodeAttribute> attributes, List<Running> resources) {
+    /**
+     * A resource of an instance that may be running.
+     *
+     * @param agent such as {@code ocf:heartbeat:pgsql}
+     */
+    public record Running(ServiceName service, String resource, String agent, int node, boolean promoted,
+            boolean failed) {}
+}

@@ -1,0 +1,45 @@
+package org.quorate.rgmanager.core.attribute;
+
+import org.quorate.api.rgmanager.ServiceName;
+
+/** The attributes that mean something to rgmanager. */
+public final class AttributeNames {
+    private static final String OWN = "#";
+
+    private AttributeNames() {}
+
+    /** Whether only the rgmanager of the attribute's node may write it. */
+    public static boolean isOwn(String name) {
+        return name.startsWith(OWN);
+    }
+
+    /** The result of a {@code check}: 1 or 0. */
+    public static String check(String check) {
+        return OWN + "check-" + check;
+    }
+
+    /** Why a unit has failed on the node. It lasts until the unit's next start there. */
+    public static String fault(ServiceName unit) {
+        return OWN + "fault-" + unit;
+    }
+
+    /** Set while the node's instance is promoted although the node is not the primary. */
+    public static String usurper(ServiceName service) {
+        return OWN + "usurper-" + service;
+    }
+
+    /** Set by an agent that wants no instance on the node. */
+    public static String ban(ServiceName service) {
+        return "ban-" + service;
+    }
+
+    /** The promotion score. */
+    public static String score(String resource) {
+        return "master-" + resource;
+    }
+
+    /** An agent's text for the instance's row in clustat. */
+    public static String note(String resource) {
+        return "note-" + resource;
+    }
+}

@@ -1,0 +1,72 @@
+package org.quorate.rgmanager.core.policy;
+
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.attribute.AttributeNames;
+
+/** Whether a node may become the primary of a service, by its instance and by what the agents say of it. */
+public record Promotion(ClusterState cluster, ServiceName service) {
+    private static final long INFINITY = 1_000_000;
+    private static final Pattern SCORE = Pattern.compile("([+-]?)(?:([0-9]{1,18})|INFINITY)");
+
+    /** Why a node is no candidate; to be read behind its name. */
+    public Optional<String> against(int node) {
+        var instance = cluster.expected(ReplicatedServices.instance(service, node));
+        if (!instance.is(STARTED)) {
+            return Optional.of("its instance is " + instance.state().text());
+        }
+        return fault(instance.name(), node).map(why -> "its instance has failed: " + why)
+                .or(() -> cluster.attribute(node, AttributeNames.ban(service)).map(_ -> "its instance is banned"))
+                .or(() -> againstByScore(node)).or(this::againstAll);
+    }
+
+    /** Why no node at all is a candidate. */
+    public Optional<String> againstAll() {
+        return cluster.configuration().nodes().keySet().stream()
+                .filter(node -> cluster.attribute(node, AttributeNames.usurper(service)).isPresent()).findFirst()
+                .map(node -> "the instance on " + cluster.nameOf(node) + " is promoted, and not stopped yet")
+                .or(() -> resources().isEmpty() || cluster.missedAtColdStart().isEmpty() ? Optional.empty()
+                        : Optional.of(cluster.missedAtColdStart().stream().map(cluster::nameOf)
+                                .collect(Collectors.joining(" or ")) + " may have newer data; start it, or run"
+                                + " clusvcadm -e " + service + " -m NODE --force"));
+    }
+
+    /** Why a unit has failed on a node, if it has. */
+    public Optional<String> fault(ServiceName unit, int node) {
+        return cluster.attribute(node, AttributeNames.fault(unit));
+    }
+
+    /** The negative score with which an agent rules a node out, in words. */
+    public Optional<String> ruledOut(int node) {
+        return resources().stream().filter(resource -> scoreOf(resource, node).filter(score -> score < 0).isPresent())
+                .findFirst().map(resource -> "the agent of " + resource + " has given it the score "
+                        + cluster.attribute(node, AttributeNames.score(resource)).orElseThrow());
+    }
+
+    /** Why a node is no candidate by its scores: one is negative, or missing. */
+    public Optional<String> againstByScore(int node) {
+        return ruledOut(node).or(() -> resources().stream().filter(resource -> scoreOf(resource, node).isEmpty())
+                .findFirst().map(resource -> "the agent of " + resource + " has given it no score"));
+    }
+
+    /** The sum of a node's scores; empty if it has none. */
+    public Optional<Long> score(int node) {
+        return resources().stream().flatMap(resource -> scoreOf(resource, node).stream()).reduce(Long::sum);
+    }
+
+    private Optional<Long> scoreOf(String resource, int node) {
+        return cluster.attribute(node, AttributeNames.score(resource)).map(text -> SCORE.matcher(text.strip()))
+                .filter(Matcher::matches).map(score -> (score.group(1).equals("-") ? -1 : 1)
+                        * (score.group(2) == null ? INFINITY : Math.min(INFINITY, Long.parseLong(score.group(2)))));
+    }
+
+    private List<String> resources() {
+        return cluster.configuration().replicated().promoted(service);
+    }
+}

@@ -1,0 +1,109 @@
+package org.quorate.rgmanager.core.replication;
+
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
+
+import java.util.Optional;
+import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.request.RefusalReasons;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.state.CoreContext;
+
+/** Why a request of clusvcadm for a service with instances is not carried out. */
+record AdminRefusals(Instances instances) {
+    /** The answer to a request that cannot be carried out, or need not be. */
+    Optional<Answer> of(GroupMessage.Ask ask) {
+        var request = ask.request();
+        if (request == ServiceRequest.FREEZE || request == ServiceRequest.UNFREEZE) {
+            return Optional.empty();
+        }
+        if (instances.head().frozen()) {
+            return because(ServiceResult.FROZEN, reasons().of(ServiceResult.FROZEN));
+        }
+        return switch (request) {
+            case DISABLE, STOP, STOP_USER -> unreachable();
+            case ENABLE, START, FORCE -> notNow().or(() -> enable(ask));
+            case RELOCATE -> disabled().or(this::notNow).or(() -> relocate(ask.target()));
+            case RESTART -> disabled().or(this::notNow).or(() -> absent(ask.target()));
+            case CONVALESCE -> disabled().or(this::notNow).or(() -> absent(ask.target()))
+                    .or(() -> ask.target() == 0 && instances.primary() == 0
+                            ? because(ServiceResult.INVALID, "name the instance with -m") : Optional.empty());
+            default -> because(ServiceResult.INVALID, request.words() + " does not apply to a service with instances");
+        };
+    }
+
+    /** A disable cannot say that nothing runs while a node that has a part of it cannot be asked. */
+    private Optional<Answer> unreachable() {
+        return instances.nodes(node -> instances.mayRun(node) || instances.head().holder() == node).stream()
+                .flatMap(node -> unreachable(node).stream()).findFirst();
+    }
+
+    private Optional<Answer> unreachable(int node) {
+        return switch (context().presence(node)) {
+            case VICTIM -> because(ServiceResult.FENCING, reasons().notFenced(node));
+            case SILENT -> because(ServiceResult.TRY_AGAIN, reasons().away(node));
+            case ONLINE, GONE -> Optional.empty();
+        };
+    }
+
+    private Optional<Answer> disabled() {
+        return instances.isWanted() ? Optional.empty()
+                : because(ServiceResult.INVALID, reasons().of(ServiceResult.INVALID));
+    }
+
+    private Optional<Answer> notNow() {
+        if (instances.head().is(FAILED)) {
+            return because(ServiceResult.FAILURE, reasons().of(ServiceResult.FAILURE));
+        }
+        if (context().locked()) {
+            return because(ServiceResult.TRY_AGAIN, reasons().locked());
+        }
+        if (context().reconfiguring(instances.service())) {
+            return because(ServiceResult.TRY_AGAIN, "the configuration is changing; try again when that is over");
+        }
+        return context().victims().stream().findFirst()
+                .flatMap(victim -> because(ServiceResult.FENCING, reasons().away(victim) + "; see fence_tool ls"))
+                .or(() -> unreachable(instances.head().holder()));
+    }
+
+    private Optional<Answer> enable(GroupMessage.Ask ask) {
+        if (ask.request() == ServiceRequest.FORCE && !instances.hasPrimary()) {
+            return because(ServiceResult.INVALID, instances.service() + " has no primary; leave out --force");
+        }
+        int primary = instances.primary();
+        return primary == 0 ? absent(ask.target()) : Optional.of(new Answer(ServiceResult.RUNNING, primary,
+                instances.service() + " is started on " + context().nameOf(primary)));
+    }
+
+    private Optional<Answer> relocate(int target) {
+        int primary = instances.primary();
+        if (!instances.hasPrimary()) {
+            return because(ServiceResult.INVALID, instances.service() + " runs on all nodes, and has no primary");
+        }
+        if (target != 0) {
+            return instances.againstPromotion(target).map(why ->
+                    new Answer(ServiceResult.FAILURE, primary, context().nameOf(target) + ": " + why));
+        }
+        return instances.nodes(node -> node != primary && instances.againstPromotion(node).isEmpty()).isEmpty()
+                ? Optional.of(new Answer(ServiceResult.FAILURE, primary, "no other node can be promoted: "
+                        + instances.whyNoCandidate())) : Optional.empty();
+    }
+
+    private Optional<Answer> absent(int target) {
+        return target == 0 || context().isOnline(target) ? Optional.empty()
+                : because(ServiceResult.FAILURE, reasons().away(target));
+    }
+
+    private static Optional<Answer> because(ServiceResult result, String why) {
+        return Optional.of(new Answer(result, 0, why));
+    }
+
+    private CoreContext context() {
+        return instances.context();
+    }
+
+    private RefusalReasons reasons() {
+        return new RefusalReasons(instances.service(), context());
+    }
+}

@@ -1,0 +1,188 @@
+package org.quorate.rgmanager.core.replication;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.ReportExchange;
+import org.quorate.rgmanager.core.attribute.AttributeNames;
+import org.quorate.rgmanager.core.attribute.AttributeTable;
+import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.attribute.Stamp;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+
+/** The writes of this node to the table of attributes, and the copy on its disk. */
+public final class AttributeWrites {
+    private static final int MOST_VALUES = 4096;
+    private static final int LONGEST = 1024;
+
+    private final CoreContext context;
+    private final AttributeTable table;
+    /** The writes that the group has not delivered, by id; all are sent again after each agreement. */
+    private final SortedMap<Long, Write> undelivered = new TreeMap<>();
+    /** The answers that wait until most managers have the table as it is now on their disks. */
+    private final List<Unstored> unstored = new ArrayList<>();
+    /** The age of what each manager has said, in this epoch, is on its disk. */
+    private final SortedMap<Integer, Stamp> onDisk = new TreeMap<>();
+    /** The values that this manager's own attributes are to have; they are written again if the table loses them. */
+    private final SortedMap<String, String> own = new TreeMap<>();
+    /** The latest write of each key that was applied here alone; they are sent after the next agreement. */
+    private final List<NodeAttribute> madeAlone = new ArrayList<>();
+    /** The id of the latest write; only grows. */
+    private long ids;
+    /** The age of the latest copy given to the disk. */
+    private Stamp given = Stamp.NONE;
+
+    private record Write(NodeAttribute attribute, Consumer<Boolean> then) {}
+
+    private record Unstored(Stamp stamp, Consumer<Boolean> then) {}
+
+    public AttributeWrites(CoreContext context) {
+        this.context = context;
+        table = context.attributes();
+    }
+
+    /** An agent's write; {@code then} hears whether it is delivered, and stored if it lasts forever. */
+    void writeForAgent(NodeAttribute attribute, Consumer<Boolean> then) {
+        boolean fits = attribute.deleted() || attribute.name().length() + attribute.value().length() <= LONGEST
+                && (table.all().size() < MOST_VALUES || table.value(attribute.node(), attribute.name()).isPresent());
+        if (fits && !AttributeNames.isOwn(attribute.name())) {
+            write(attribute, then);
+        } else {
+            context.say(Weight.WARNING, "refusing an agent's node attribute: at most " + MOST_VALUES + " are kept, of "
+                    + LONGEST + " characters each, and no name starts with #");
+            then.accept(false);
+        }
+    }
+
+    void write(NodeAttribute attribute, Consumer<Boolean> then) {
+        if (isAlone() || context.agreed() && !table.isUnderstood()) {
+            // Agents repeat a failed write until it succeeds, also in a stop that has to end without quorum.
+            if (!attribute.forever() && attribute.node() == context.self()) {
+                madeAlone.removeIf(attribute::hasKeyOf);
+                madeAlone.add(attribute);
+            }
+            then.accept(!attribute.forever() && apply(attribute));
+        } else if (context.agreed() && table.has(attribute)
+                && undelivered.values().stream().noneMatch(write -> write.attribute().hasKeyOf(attribute))) {
+            answer(attribute, true, then);
+        } else {
+            undelivered.put(++ids, new Write(attribute, then));
+            if (context.agreed()) {
+                context.tell(new GroupMessage.SetAttribute(ids, attribute));
+            }
+        }
+    }
+
+    private boolean isAlone() {
+        return !context.quorate() || !context.members().takesPart();
+    }
+
+    /** Sets one of this manager's own attributes, or removes it. */
+    public void keep(String name, Optional<String> value) {
+        var cut = value.map(text -> text.substring(0, Math.min(text.length(), LONGEST)));
+        if (!cut.equals(Optional.ofNullable(own.get(name)))) {
+            own.compute(name, (_, _) -> cut.orElse(null));
+            publish(name);
+        }
+    }
+
+    private void publish(String name) {
+        write(NodeAttribute.of(context.self(), name, false, Optional.ofNullable(own.get(name))), _ -> { });
+    }
+
+    /** All managers have reported. */
+    public void agreed(ReportExchange exchange) {
+        table.agree(context.members().epoch(), exchange.attributes(), context.configuration().nodes().keySet(),
+                context.members()::startOf);
+        onDisk.clear();
+        var late = List.copyOf(madeAlone);
+        madeAlone.clear();
+        late.forEach(attribute -> write(attribute, _ -> { }));
+        writeAgain();
+        var names = new TreeSet<>(own.keySet());
+        table.all().stream().filter(value -> value.node() == context.self()).map(NodeAttribute::name)
+                .filter(AttributeNames::isOwn).forEach(names::add);
+        names.forEach(this::publish);
+    }
+
+    private void writeAgain() {
+        var writes = List.copyOf(undelivered.values());
+        undelivered.clear();
+        writes.forEach(write -> write(write.attribute(), write.then()));
+    }
+
+    /** The group delivers a write, perhaps one of this node. */
+    public void delivered(int from, GroupMessage.SetAttribute message) {
+        boolean applied = apply(message.attribute());
+        var write = from == context.self() ? undelivered.remove(message.id()) : null;
+        if (write != null) {
+            answer(write.attribute(), applied, write.then());
+        }
+    }
+
+    private boolean apply(NodeAttribute attribute) {
+        context.nodesChanged();
+        return table.write(attribute, context.members().startOf(attribute.node()));
+    }
+
+    private void answer(NodeAttribute attribute, boolean applied, Consumer<Boolean> then) {
+        if (applied && attribute.forever() && table.isComplete()) {
+            unstored.add(new Unstored(table.stamp(), then));
+        } else {
+            then.accept(applied && !attribute.forever());
+        }
+    }
+
+    /** This node's disk has a copy. */
+    public void written(Stamp stamp) {
+        if (context.agreed() && table.isUnderstood()) {
+            context.tell(new GroupMessage.AttributesStored(stamp));
+        }
+    }
+
+    /** A manager's disk has a copy. */
+    public void stored(int node, Stamp stamp) {
+        onDisk.put(node, stamp);
+    }
+
+    private boolean isOnMostDisks(Stamp stamp) {
+        return 2 * onDisk.values().stream().filter(there -> there.compareTo(stamp) >= 0).count()
+                > context.members().managers().size();
+    }
+
+    /** Stores what has changed, and gives the answers that waited for that. A cluster that uses none stores nothing. */
+    public void look() {
+        if (!undelivered.isEmpty() && isAlone()) {
+            writeAgain();
+        }
+        if (!context.agreed() || !table.isComplete()) {
+            return;
+        }
+        if (!given.equals(table.stamp()) && isInUse()) {
+            given = table.stamp();
+            context.put(new ServicesEffect.StoreAttributes(table.toStore()));
+        }
+        while (!unstored.isEmpty() && isOnMostDisks(unstored.getFirst().stamp())) {
+            unstored.removeFirst().then().accept(true);
+        }
+    }
+
+    private boolean isInUse() {
+        return !context.configuration().replicated().all().isEmpty() || !given.equals(Stamp.NONE)
+                || !unstored.isEmpty() || table.all().stream().anyMatch(NodeAttribute::forever);
+    }
+
+    /** Quorum is lost: no write will be stored. */
+    public void forget() {
+        table.forget();
+        unstored.forEach(answer -> answer.then().accept(false));
+        unstored.clear();
+    }
+}

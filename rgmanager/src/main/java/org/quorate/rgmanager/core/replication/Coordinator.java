@@ -1,0 +1,184 @@
+package org.quorate.rgmanager.core.replication;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.plan.Plan;
+import org.quorate.rgmanager.core.policy.PlacementRules;
+import org.quorate.rgmanager.core.policy.RecoveryChoice;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.Decisions;
+import org.quorate.rgmanager.core.state.PeerCalls;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.time.Moment;
+
+/** Decides when one service gets its next plan, and with which goal. It acts only on the coordinating manager. */
+final class Coordinator {
+    /** The wait after a plan that a node refused for the moment. */
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private final CoreContext context;
+    private final PeerCalls peers;
+    private final Instances instances;
+    private final Announced announced;
+    private final Setbacks starts;
+    private final Setbacks promotions;
+    private final Planner planner;
+    private final AdminRequests requests;
+    /** The one plan in progress. */
+    private Optional<PlanRun> run = Optional.empty();
+    /** No plan without an administrator's request begins before this. */
+    private Moment notBefore = Moment.START;
+    /** The record version of each failed instance whose failure is counted in {@link #starts}. */
+    private final SortedMap<Integer, Long> counted = new TreeMap<>();
+
+    Coordinator(Instances instances, PeerCalls peers, AttributeWrites attributes) {
+        this.instances = instances;
+        this.peers = peers;
+        context = instances.context();
+        announced = new Announced(instances);
+        starts = new Setbacks(context, instances.service());
+        promotions = new Setbacks(context, instances.service());
+        planner = new Planner(instances, announced, starts, promotions);
+        requests = new AdminRequests(planner, peers, attributes, this::begin);
+    }
+
+    Announced announced() {
+        return announced;
+    }
+
+    AdminRequests requests() {
+        return requests;
+    }
+
+    /** Something has changed that the service's plans depend on. */
+    void look() {
+        if (context.members().coordinator() != context.self()) {
+            resign("the coordinator of its plans has changed; try again");
+            return;
+        }
+        run.ifPresent(this::abortIfOvertaken);
+        if (run.isEmpty()) {
+            requests.next();
+        }
+        if (run.isEmpty() && !requests.isBusy() && mayPlan()) {
+            countFailures();
+            begin(goal(), false, _ -> { });
+        }
+        requests.answerWaiting(run.isPresent());
+    }
+
+    /** This manager runs no plans for the service any more. */
+    void resign(String why) {
+        run.ifPresent(running -> running.abort(ServiceResult.TRY_AGAIN, why));
+        requests.refuseAll(why);
+    }
+
+    private void abortIfOvertaken(PlanRun running) {
+        if (!context.victims().isEmpty() && !running.disables()) {
+            running.abort(ServiceResult.FENCING, context.nameOf(context.victims().getFirst()) + " has failed");
+        } else if (running.isStarting() && running.plan().promote().isEmpty() && (requests.isAnotherWaiting()
+                || announced.primary() != instances.primary() || instances.primaryFault().isPresent()
+                || instances.primary() != 0 && instances.unwanted(instances.primary()).isPresent())) {
+            running.abort(ServiceResult.TRY_AGAIN, "something more urgent has come up; the start goes on");
+        }
+    }
+
+    /** Until a victim is fenced it may still be sending data, and its locks are frozen. */
+    private boolean mayPlan() {
+        return !context.locked() && !instances.head().frozen() && !context.reconfiguring(instances.service())
+                && context.victims().isEmpty() && !instances.isPrimaryUnsettled()
+                && !context.now().isBefore(notBefore);
+    }
+
+    /** An instance that keeps crashing is restarted at once the first time, and after a pause from then on. */
+    private void countFailures() {
+        for (int node : instances.nodes(node -> instances.runs(node) && instances.fault(node).isPresent())) {
+            Long version = context.records().version(instances.on(node));
+            if (!version.equals(counted.put(node, version))) {
+                starts.add(node, 1);
+            }
+        }
+    }
+
+    private Goal goal() {
+        int primary = instances.primary();
+        if (primary == 0) {
+            return Goal.of(Goal.Primary.STAYS, requests.preferred(), "");
+        }
+        var service = instances.service();
+        var mustGo = instances.promotion().ruledOut(primary)
+                .or(() -> PlacementRules.written(context).againstStaying(service).filter(_ -> mustLeaveFor(primary)));
+        return instances.primaryFault().map(this::recovery)
+                .or(() -> mustGo.map(why -> Goal.of(Goal.Primary.MOVES, 0, context.nameOf(primary) + ": " + why)))
+                .orElse(Goal.NONE);
+    }
+
+    /** A failed requirement moves the primary only if there is a candidate: a dead gateway stops nothing. */
+    private boolean mustLeaveFor(int primary) {
+        return context.configuration().relations().required(instances.service()).isEmpty()
+                || planner.best(0, node -> node != primary) != 0;
+    }
+
+    private Goal recovery(String fault) {
+        var choice = RecoveryChoice.after(context.policy(instances.service()), context.restarts(instances.service()),
+                context.now());
+        return Goal.of(switch (choice.action()) {
+            case RESTART -> Goal.Primary.RESTARTS;
+            case RELOCATE -> Goal.Primary.MOVES;
+            case DISABLE -> Goal.Primary.ENDS;
+        }, 0, choice.rule() + "; " + fault);
+    }
+
+    private void begin(Goal goal, boolean vouched, Consumer<Optional<Answer>> then) {
+        var plan = planner.toward(goal);
+        if (plan.steps().isEmpty()) {
+            then.accept(Optional.empty());
+            return;
+        }
+        String why = goal.why().isEmpty() ? planner.why(plan) : goal.why();
+        new Decisions(context).tell(instances.service(), plan.words(context::nameOf), why);
+        var order = new PlanRun.Order(goal.primary() == Goal.Primary.ENDS, vouched, why);
+        run = Optional.of(new PlanRun(instances, peers, plan, order, new PlanRun.Listener() {
+            @Override
+            public void stepEnded(Plan ended, Plan.Step step) {
+                announced.ended(ended, step);
+            }
+
+            @Override
+            public void stepFailed(Plan.Step step, int node, Answer answer) {
+                failed(step, node, answer);
+            }
+
+            @Override
+            public void ended(Optional<Answer> failure) {
+                run = Optional.empty();
+                if (failure.isEmpty() && !plan.promote().isEmpty()) {
+                    promotions.clear();
+                }
+                context.changes().touch(instances.service());
+                then.accept(failure);
+            }
+        }));
+        run.get().next();
+    }
+
+    private void failed(Plan.Step step, int node, Answer answer) {
+        boolean tried = answer.result() == ServiceResult.FAILURE || answer.result() == ServiceResult.ABORTED;
+        if (tried && step == Plan.Step.START) {
+            starts.add(node, 0);
+        } else if (tried && step == Plan.Step.PROMOTE) {
+            // Some agents elect by failing a promotion, so the first failure on each node is free.
+            promotions.add(node, 1);
+        } else if (answer.result() != ServiceResult.NO_NODE) {
+            notBefore = context.now().plus(PAUSE);
+            context.wake(PAUSE, new ServicesEvent.PlanDue(instances.service()));
+        }
+        new Decisions(context).tellOnce(instances.service(), step.word() + " failed on " + context.nameOf(node),
+                answer.why().isEmpty() ? answer.result().text() : answer.why());
+    }
+}

@@ -1,0 +1,109 @@
+package org.quorate.rgmanager.core.replication;
+
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.agents.OcfName;
+import org.quorate.api.rgmanager.Instance;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.rgmanager.core.attribute.AgentView;
+import org.quorate.rgmanager.core.attribute.AttributeNames;
+import org.quorate.rgmanager.core.request.RefusalReasons;
+import org.quorate.rgmanager.core.rule.AgentApi;
+import org.quorate.rgmanager.core.rule.OcfRule;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.tree.Role;
+import org.quorate.rgmanager.core.tree.TreeNode;
+
+/** The instances of one service as people and agents see them. */
+record InstanceRows(Instances instances) {
+    /** One for each node that may have an instance, or still has one. */
+    List<Instance> all() {
+        var configuration = context().configuration();
+        return instances.nodes(node -> configuration.allows(instances.service(), node) || instances.mayRun(node))
+                .stream().map(this::on).toList();
+    }
+
+    private Instance on(int node) {
+        return new Instance(instances.service(), node, state(node),
+                instances.promotion().score(node).filter(_ -> instances.mayRun(node)).map(String::valueOf).orElse(""),
+                note(node));
+    }
+
+    private String state(int node) {
+        var record = instances.recordOn(node);
+        if (instances.mayRun(node) && !context().isOnline(node)) {
+            return "unknown";
+        }
+        if (record.is(FAILED) || instances.fault(node).isPresent() && instances.isWanted()) {
+            return "failed";
+        }
+        if (!instances.mayRun(node)) {
+            return "stopped";
+        }
+        if (record.is(STARTED) && instances.hasPrimary()) {
+            return instances.head().is(STARTED) && instances.head().owner() == node ? "primary" : "replica";
+        }
+        return record.state().text();
+    }
+
+    private String note(int node) {
+        if (!context().isOnline(node)) {
+            return new RefusalReasons(instances.service(), context()).away(node);
+        }
+        if (instances.recordOn(node).is(FAILED)) {
+            return "it could not be stopped; clusvcadm -c " + instances.service() + " -m " + context().nameOf(node)
+                    + " tries again";
+        }
+        if (!instances.isWanted()) {
+            return "";
+        }
+        return instances.fault(node).or(() -> instances.unwanted(node)).orElseGet(() -> resources(node)
+                .filter(_ -> instances.mayRun(node))
+                .flatMap(use -> context().attribute(node, AttributeNames.note(use.resource().name())).stream())
+                .collect(Collectors.joining("; ")));
+    }
+
+    /** Why the instance on a node does not run; with node 0, why none does. */
+    String whyStopped(int node) {
+        return all().stream().filter(row -> node == 0 || row.node() == node).map(row -> context().nameOf(row.node())
+                + ": " + (row.note().isEmpty() ? row.state() : row.note())).collect(Collectors.joining("; "));
+    }
+
+    /** The service's record. Without a primary, it is started while any instance is, and the first one owns it. */
+    ServiceRecord summary() {
+        var head = instances.head();
+        var started = instances.nodes(node -> instances.mayRun(node) && instances.recordOn(node).is(STARTED));
+        if (instances.hasPrimary() || started.isEmpty()) {
+            return head;
+        }
+        return head.ownedBy(started.getFirst()).in(STARTED, started.stream()
+                .mapToLong(node -> instances.recordOn(node).transition()).min().orElseThrow());
+    }
+
+    /** A victim's instance counts until it is fenced, so that no agent elects a new primary before. */
+    Stream<AgentView.Running> running() {
+        return instances.nodes(instances::mayRun).stream().flatMap(node -> resources(node).map(use ->
+                new AgentView.Running(instances.service(), use.resource().name(), agentOf(use), node,
+                        use.role() == Role.REPLICA && instances.head().holder() == node,
+                        instances.fault(node).isPresent() && instances.recordOn(node).is(STARTED))));
+    }
+
+    private static String agentOf(TreeNode use) {
+        var resource = use.resource();
+        return resource.rule().api() != AgentApi.OCF ? resource.type() : new OcfName(
+                resource.property(OcfRule.PROVIDER).orElse(""), resource.property(OcfRule.VARIANT).orElse(""))
+                .toString();
+    }
+
+    private Stream<TreeNode> resources(int node) {
+        return context().configuration().root(instances.on(node)).stream().flatMap(root -> root.subtree().skip(1));
+    }
+
+    private CoreContext context() {
+        return instances.context();
+    }
+}

@@ -1,0 +1,123 @@
+package org.quorate.rgmanager.core.replication;
+
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.rgmanager.core.attribute.AttributeNames;
+import org.quorate.rgmanager.core.domain.Score;
+import org.quorate.rgmanager.core.policy.MemberChoice;
+import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.policy.Promotion;
+import org.quorate.rgmanager.core.policy.ReplicatedServices;
+import org.quorate.rgmanager.core.state.CoreContext;
+
+/** The primary and the instances of one service, as the records and attributes show them now. */
+record Instances(CoreContext context, ServiceName service) {
+    ServiceRecord head() {
+        return context.record(service);
+    }
+
+    ServiceName on(int node) {
+        return ReplicatedServices.instance(service, node);
+    }
+
+    ServiceRecord recordOn(int node) {
+        return context.record(on(node));
+    }
+
+    Promotion promotion() {
+        return new Promotion(context, service);
+    }
+
+    boolean hasPrimary() {
+        return context.configuration().replicated().hasPrimary(service);
+    }
+
+    /** The ids of the nodes that meet a condition, ascending. */
+    List<Integer> nodes(Predicate<Integer> condition) {
+        return context.configuration().nodes().keySet().stream().filter(condition).toList();
+    }
+
+    /** Whether the service is to run at all. */
+    boolean isWanted() {
+        return !head().is(DISABLED) && (head().transition() != 0 || context.policy(service).autostart());
+    }
+
+    /** The node on which the primary is started and looked after; 0 for none. A failed start is also written so. */
+    int primary() {
+        return isAtRest(head()) ? head().owner() : 0;
+    }
+
+    /** Whether a node is starting or stopping the primary, or has it and cannot be asked. */
+    boolean isPrimaryUnsettled() {
+        return head().owner() != 0 && primary() == 0;
+    }
+
+    /** Whether a node's instance is started and looked after. */
+    boolean runs(int node) {
+        return isAtRest(recordOn(node));
+    }
+
+    private boolean isAtRest(ServiceRecord record) {
+        return record.is(STARTED) && context.online().contains(record.owner())
+                && !context.records().note(record.name()).startDue();
+    }
+
+    /** Whether anything of a node's instance may be running. */
+    boolean mayRun(int node) {
+        return recordOn(node).holder() != 0 && context.presence(node) != Presence.GONE;
+    }
+
+    /** Why a node is to have no instance. */
+    Optional<String> unwanted(int node) {
+        if (!isWanted()) {
+            return Optional.of("the service is disabled");
+        }
+        if (context.score(on(node), node, List.of(node)) == Score.ILLEGAL) {
+            return Optional.of(context.scoreWhy(on(node), node, List.of(node)));
+        }
+        if (context.attribute(node, AttributeNames.ban(service)).isPresent()) {
+            return Optional.of("its agent has banned it; clusvcadm -c " + service + " -m " + context.nameOf(node)
+                    + " lifts that");
+        }
+        var choice = new MemberChoice(context);
+        return choice.dependencyMet(on(node)) || context.policy(service).dependsSoftly() && mayRun(node)
+                ? Optional.empty() : choice.decisiveDependency(on(node)).map(other -> "it depends on " + other
+                        + ", which is " + context.record(other).state().text());
+    }
+
+    /** Why a node's instance has failed, if it has. */
+    Optional<String> fault(int node) {
+        return promotion().fault(on(node), node);
+    }
+
+    /** Why the primary has failed, by its instance or by its content. */
+    Optional<String> primaryFault() {
+        return primary() == 0 ? Optional.empty() : fault(primary()).or(() -> promotion().fault(service, primary()));
+    }
+
+    /** Why a node that is not the primary cannot become it now; to be read behind its name. */
+    Optional<String> againstPromotion(int node) {
+        if (!context.online().contains(node)) {
+            return Optional.of(context.isOnline(node) ? "its rgmanager is shutting down" : "it is not online");
+        }
+        if (context.score(service, node, List.of(node)) == Score.ILLEGAL) {
+            return Optional.of(context.scoreWhy(service, node, List.of(node)));
+        }
+        return MemberChoice.ofAll(context).againstRoom(service, node).or(() -> unwanted(node))
+                .or(() -> runs(node) ? Optional.empty() : Optional.of("its instance is not running"));
+    }
+
+    /** What is against each node, for an answer to an administrator. */
+    String whyNoCandidate() {
+        return promotion().againstAll().orElseGet(() -> nodes(node -> node != primary()).stream()
+                .flatMap(node -> againstPromotion(node).map(why -> context.nameOf(node) + ": " + why).stream())
+                .collect(Collectors.joining("; ")));
+    }
+}

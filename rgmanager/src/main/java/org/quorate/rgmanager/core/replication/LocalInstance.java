@@ -1,0 +1,206 @@
+package org.quorate.rgmanager.core.replication;
+
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.api.rgmanager.ServiceState.STARTING;
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.attribute.AttributeNames;
+import org.quorate.rgmanager.core.plan.Plan;
+import org.quorate.rgmanager.core.plan.PlanCall;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.rule.AgentExit;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.Decisions;
+import org.quorate.rgmanager.core.state.PeerCalls;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.tree.Role;
+import org.quorate.rgmanager.core.tree.TreeNode;
+import org.quorate.rgmanager.core.worker.Job;
+import org.quorate.rgmanager.core.worker.Worker;
+import org.quorate.rgmanager.core.worker.Workers;
+import org.quorate.time.Moment;
+
+/** This node's part in one service with instances: it serves the calls of plans, and makes its failures known. */
+final class LocalInstance {
+    /** Some agents elect in their checks, so those come this often while there is no primary. */
+    private static final Duration ELECTION = Duration.ofSeconds(1);
+
+    private final CoreContext context;
+    private final Workers workers;
+    private final PeerCalls peers;
+    private final AttributeWrites attributes;
+    private final Instances instances;
+    private final ServiceName service;
+    private final ServiceName instance;
+    private final Notifications notifications;
+    /** The CHECKED and PROMOTED calls that are not answered yet. */
+    private final Map<PeerCalls.Key, PlanCall.Phase> awaited = new LinkedHashMap<>();
+    /** The next check of an election is not before this. */
+    private Moment nextElection = Moment.START;
+    /** Whether the primary was told to stop for the instance's stop that waits now. */
+    private boolean primaryTold;
+    /** Whether all promotions of the primary's current or last start have succeeded. */
+    private boolean promoted;
+
+    LocalInstance(Instances instances, Workers workers, PeerCalls peers, AttributeWrites attributes) {
+        this.instances = instances;
+        this.workers = workers;
+        this.peers = peers;
+        this.attributes = attributes;
+        context = instances.context();
+        service = instances.service();
+        instance = instances.on(context.self());
+        notifications = new Notifications(context, instance);
+    }
+
+    Notifications notifications() {
+        return notifications;
+    }
+
+    /** The coordinator asks for a call of a plan. */
+    void asked(PeerCalls.Key key, GroupMessage.Ask ask, PlanCall call) {
+        switch (call.phase()) {
+            case PRE, POST -> workers.of(instance).configuration().filter(_ -> instances.runs(context.self()))
+                    .ifPresentOrElse(by -> notifications.begin(call, by, () -> answer(key, ServiceResult.SUCCESS)),
+                            () -> answer(key, ServiceResult.NO));
+            case RUN -> {
+                notifications.cancel();
+                if (call.step() == Plan.Step.START && !instances.mayRun(context.self())) {
+                    setFault(instance, Optional.empty());
+                }
+                promoted &= call.step() != Plan.Step.PROMOTE;
+                context.units().begin(ask.service(), call.plan());
+                workers.of(ask.service()).accept(new Job(ask.request(), 0, ask.domain(), new Job.Origin.Peer(key),
+                        ask.why()));
+            }
+            case CHECKED, PROMOTED -> awaited.put(key, call.phase());
+        }
+        context.changes().touch(service);
+    }
+
+    /** A job of the primary or of this node's instance is over. Its failure is made known before it is answered. */
+    void jobEnded(ServiceName unit, Job job, Answer answer) {
+        boolean failed = answer.result() == ServiceResult.FAILURE || answer.result() == ServiceResult.ABORTED;
+        if (job.origin() instanceof Job.Origin.Peer) {
+            context.units().end(unit);
+        }
+        if (job.request() == ServiceRequest.STATUS) {
+            if (answer.result() == ServiceResult.FAILURE && context.record(unit).is(STARTED)) {
+                checkFailed(unit, answer.why());
+            }
+        } else if (job.request() == ServiceRequest.START_REMOTE && failed
+                && (unit.equals(instance) ? !instances.runs(context.self()) : hasFailedToPromote())) {
+            setFault(instance, Optional.of(answer.why()));
+        } else if (context.agreed() && !context.ending()) {
+            // A start sets the score, and a demotion may have stopped the resource.
+            workers.of(instance).checkRoles();
+        }
+    }
+
+    private boolean hasFailedToPromote() {
+        return !promoted && !context.configuration().replicated().promoted(service).isEmpty()
+                && context.records().note(service).failedStarts().containsKey(context.self());
+    }
+
+    private void checkFailed(ServiceName unit, String why) {
+        if (instances.promotion().fault(unit, context.self()).isEmpty()) {
+            new Decisions(context).tellOnce(service, "failed on " + context.nameOf(context.self()), why);
+        }
+        setFault(unit, Optional.of(why));
+        boolean usurps = workers.of(unit).configuration().flatMap(by -> by.root(unit)).stream()
+                .flatMap(TreeNode::subtree)
+                .anyMatch(use -> use.role() == Role.REPLICA && AgentExit.isPromoted(use.checks().lastResult()));
+        if (usurps) {
+            attributes.keep(AttributeNames.usurper(service), Optional.of("1"));
+            context.say(Weight.HARM, instance + " is promoted, but this node is not the primary: stopping it");
+            workers.of(instance).accept(Job.own(ServiceRequest.STOP, 0, "it is promoted without being the primary"));
+        }
+    }
+
+    private void setFault(ServiceName unit, Optional<String> why) {
+        attributes.keep(AttributeNames.fault(unit), why);
+    }
+
+    /** Something of the service has changed. */
+    void look() {
+        stopPrimaryFirst();
+        if (!context.agreed()) {
+            return;
+        }
+        if (!context.victims().isEmpty() || context.ending()) {
+            notifications.cancel();
+        }
+        if (instances.head().owner() != context.self()) {
+            setFault(service, Optional.empty());
+        }
+        if (!instances.mayRun(context.self())) {
+            attributes.keep(AttributeNames.usurper(service), Optional.empty());
+        }
+        promoted |= instances.head().is(STARTING) && context.units().isPrimaryInTheWay(service)
+                && context.units().promotions(service).allMatch(TreeNode::inUse);
+        answerAwaited();
+        elect();
+    }
+
+    private void stopPrimaryFirst() {
+        var waiting = workers.find(instance).filter(Worker::waitsForPrimary);
+        if (waiting.isPresent() && !context.units().isPrimaryInTheWay(service)) {
+            waiting.get().resume();
+        } else if (waiting.isPresent() && context.agreed() && !primaryTold) {
+            primaryTold = true;
+            workers.of(service).accept(new Job(ServiceRequest.STOP, 0, false, new Job.Origin.Instance(),
+                    "its instance is about to stop"));
+        }
+        primaryTold &= waiting.isPresent();
+    }
+
+    private void answerAwaited() {
+        for (var key : List.copyOf(awaited.keySet())) {
+            boolean promotion = awaited.get(key) == PlanCall.Phase.PROMOTED;
+            boolean done = promotion && (promoted || instances.primary() == context.self());
+            if (done || workers.of(promotion ? service : instance).isIdle()) {
+                awaited.remove(key);
+                answer(key, done ? ServiceResult.YES : ServiceResult.NO);
+            }
+        }
+    }
+
+    private void elect() {
+        boolean election = instances.runs(context.self()) && instances.head().is(STOPPED) && instances.isWanted()
+                && !instances.head().frozen() && !context.configuration().replicated().promoted(service).isEmpty();
+        if (election && !context.now().isBefore(nextElection)) {
+            boolean begins = !context.now().isBefore(nextElection.plus(ELECTION));
+            nextElection = context.now().plus(ELECTION);
+            context.wake(ELECTION, new ServicesEvent.PlanDue(service));
+            // A plan may be about to promote, and a check would only be in its way.
+            if (!begins && workers.of(instance).isIdle()) {
+                workers.of(instance).checkRoles();
+            }
+        }
+    }
+
+    private void answer(PeerCalls.Key key, ServiceResult result) {
+        peers.answer(key, new Answer(result, 0, ""));
+    }
+
+    /** Quorum is lost, and everything stops. */
+    void forget() {
+        notifications.cancel();
+        awaited.clear();
+        Stream.of(service, instance).forEach(unit -> {
+            context.units().end(unit);
+            setFault(unit, Optional.empty());
+        });
+    }
+}

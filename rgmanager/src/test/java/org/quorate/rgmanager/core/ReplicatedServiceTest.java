@@ -1,0 +1,371 @@
+package org.quorate.rgmanager.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.quorate.api.rgmanager.ServiceRequest.CONVALESCE;
+import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
+import static org.quorate.api.rgmanager.ServiceRequest.ENABLE;
+import static org.quorate.api.rgmanager.ServiceRequest.FORCE;
+import static org.quorate.api.rgmanager.ServiceRequest.FREEZE;
+import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.api.rgmanager.ServiceRequest.RESTART;
+import static org.quorate.api.rgmanager.ServiceRequest.UNFREEZE;
+import static org.quorate.api.rgmanager.ServiceResult.SUCCESS;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.api.rgmanager.Instance;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+
+/** A database on three nodes with an address on its primary. n1 has the best score, then n2. */
+class ReplicatedServiceTest {
+    private static final String DB = """
+            <service name="db" instances="all" %s><db name="pg" port="1"/>
+              <primary><ip address="10.0.0.1"/></primary></service>""";
+    private static final String META = "OCF_RESKEY_CRM_meta_";
+
+    private ServiceWorld cluster;
+    private World world;
+    private SimulatedDatabases databases;
+
+    private void start(boolean central, String attributes) {
+        cluster = new ServiceWorld(central, DB.formatted(attributes));
+        world = cluster.world;
+        databases = world.databases;
+        databases.scores.putAll(Map.of(1, "30", 2, "20"));
+        cluster.pass(30);
+        cluster.act(RELOCATE, "db", 1);
+        cluster.pass(5);
+        assertPrimary(1, 1, 2, 3);
+        databases.calls.clear();
+    }
+
+    private void start() {
+        start(false, "");
+    }
+
+    private void assertPrimary(int node, Integer... running) {
+        assertThat(databases.promoted()).as(cluster::story).isEqualTo(node == 0 ? List.of() : List.of(node));
+        assertThat(cluster.nodeOf("db")).as(cluster::story).isEqualTo(node);
+        assertThat(databases.running()).as(cluster::story).containsExactly(running);
+    }
+
+    private List<String> callsOn(int node) {
+        return databases.calls.stream().filter(call -> call.startsWith("n" + node)).map(call -> call.substring(3))
+                .toList();
+    }
+
+    private List<String> states() {
+        return cluster.instances().stream().map(Instance::state).toList();
+    }
+
+    @Test
+    void coldStartRunsAllInstancesAndPromotesTheBest() {
+        start();
+        databases.scores.put(3, "INFINITY");
+        world.durations.put("start db:pg on 3", Duration.ofSeconds(20));
+        assertThat(cluster.act(DISABLE, "db", 0).result()).isEqualTo(SUCCESS);
+        assertPrimary(0);
+        assertThat(callsOn(1)).containsExactly("pre demote", "demote", "post demote", "pre stop", "stop");
+
+        assertThat(cluster.act(ENABLE, "db", 0).owner()).isEqualTo(3);
+
+        assertPrimary(3, 1, 2, 3);
+        assertThat(cluster.status().services()).extracting(record -> record.name().text(), ServiceRecord::owner)
+                .containsExactly(tuple("service:db", 3));
+        assertThat(cluster.instances()).extracting(Instance::state, Instance::score)
+                .containsExactly(tuple("replica", "30"), tuple("replica", "20"), tuple("primary", "1000000"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void switchoverIsOnePlanBetweenNotifications(boolean central) {
+        start(central, "");
+
+        assertThat(cluster.act(RELOCATE, "db", 3)).isEqualTo(new RgReply.Ended(SUCCESS, 3, ""));
+
+        assertPrimary(3, 1, 2, 3);
+        assertThat(callsOn(1)).containsExactly("pre demote", "demote", "post demote", "pre promote", "post promote");
+        assertThat(callsOn(3)).containsExactly("pre demote", "post demote", "pre promote", "promote", "post promote");
+        assertThat(databases.variables.get("n1 demote")).containsEntry(META + "notify_promote_uname", "n3")
+                .containsEntry(META + "notify_slave_resource", "pg:1 pg:2")
+                .containsEntry(META + "notify_stop_uname", " ").containsEntry(META + "clone_max", "3");
+        cluster.pass(60);
+        assertPrimary(3, 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void failoverWaitsForTheFencingAndTellsOfTheDeadNode(boolean central) {
+        start(central, "");
+        world.fencingFails = true;
+        world.crash(world.node(1));
+        cluster.pass(60);
+        assertThat(databases.calls).isEmpty();
+        assertThat(states()).containsExactly("unknown", "replica", "replica");
+
+        world.powerCycle(world.node(1));
+        cluster.pass(30);
+
+        assertPrimary(2, 1, 2, 3);
+        assertThat(callsOn(2)).startsWith("pre demote", "post demote", "pre stop", "post stop", "pre promote",
+                "promote", "post promote");
+        assertThat(databases.variables.get("n3 pre promote")).containsAllEntriesOf(Map.of(
+                META + "notify_active_uname", "n1 n2 n3", META + "notify_master_uname", "n1",
+                META + "notify_demote_uname", "n1", META + "notify_stop_uname", "n1",
+                META + "notify_slave_uname", "n2 n3", META + "notify_promote_uname", "n2"));
+    }
+
+    @Test
+    void noPrimaryIsBetterThanOneThatItsAgentRulesOut() {
+        start();
+        databases.scores.putAll(Map.of(2, "-INFINITY", 3, ""));
+        cluster.pass(15);
+        assertThat(cluster.act(RELOCATE, "db", 2).why()).contains("has given it the score -INFINITY");
+        assertThat(cluster.act(RELOCATE, "db", 0).why()).contains("n3: the agent of pg has given it no score");
+
+        databases.scores.put(1, "-1");
+        cluster.pass(30);
+        assertPrimary(0, 1, 2, 3);
+        assertThat(cluster.why("db").waitsFor()).startsWith("a node that can be promoted: n1: the agent");
+
+        databases.scores.put(3, "0");
+        cluster.pass(2);
+        assertPrimary(3, 1, 2, 3);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # recovery | primary | the calls on n1, without notifications
+        restart    | 1       | demote stop stop start promote
+        relocate   | 2       | demote stop stop start
+        disable    | 0       | demote stop stop
+        """)
+    void crashedPrimaryFollowsTheRecoveryPolicy(String recovery, int primary, String calls) {
+        start(false, "recovery='" + recovery + "'");
+
+        databases.state(world.node(1)).clear();
+        cluster.pass(20);
+
+        assertPrimary(primary, primary == 0 ? new Integer[0] : new Integer[] {1, 2, 3});
+        assertThat(callsOn(1).stream().filter(call -> !call.contains(" "))).containsExactly(calls.split(" "));
+    }
+
+    @Test
+    void crashedReplicaIsRestartedAlone() {
+        start();
+
+        databases.state(world.node(3)).clear();
+        cluster.pass(20);
+
+        assertPrimary(1, 1, 2, 3);
+        assertThat(callsOn(3)).containsExactly("pre stop", "stop", "start", "post start");
+        assertThat(callsOn(1)).containsExactly("pre stop", "post stop", "pre start", "post start");
+    }
+
+    @Test
+    void failedPromotionRestartsThatInstanceAndTriesAnother() {
+        start(false, "max_restarts='1' restart_expire_time='1h' recovery='restart-disable'");
+        world.exitCodes.put("promote db:pg on 2", 1);
+
+        world.crash(world.node(1));
+        cluster.pass(40);
+
+        assertPrimary(3, 1, 2, 3);
+        assertThat(callsOn(2).stream().filter(call -> !call.contains(" ")))
+                .containsExactly("promote", "demote", "stop", "start");
+    }
+
+    @Test
+    void demotionThatStopsTheDatabaseIsFollowedByARestart() {
+        start();
+        databases.demoteStops = true;
+
+        cluster.act(RELOCATE, "db", 2);
+        cluster.pass(2);
+
+        assertPrimary(2, 1, 2, 3);
+    }
+
+    @Test
+    void primaryThatCannotBeDemotedOrStoppedIsFenced() {
+        start();
+        world.exitCodes.putAll(Map.of("demote db:pg on 1", 1, "stop db:pg on 1", 1));
+        long boots = world.node(1).boots;
+
+        assertThat(cluster.act(RELOCATE, "db", 2).result()).isNotEqualTo(SUCCESS);
+        world.exitCodes.clear();
+        cluster.pass(120);
+
+        assertThat(world.node(1).boots).isEqualTo(boots + 1);
+        assertPrimary(2, 1, 2, 3);
+    }
+
+    @Test
+    void instancePromotedByHandIsStopped() {
+        start();
+
+        databases.state(world.node(3)).add("promoted");
+        cluster.pass(20);
+
+        assertPrimary(1, 1, 2, 3);
+        assertThat(callsOn(3)).startsWith("stop");
+    }
+
+    @Test
+    void failedStartIsShownAndTriedAgain() {
+        start();
+        world.exitCodes.put("start db:pg on 3", 1);
+        assertThat(cluster.act(RESTART, "db", 3).why()).contains("returned 1");
+        cluster.pass(100);
+        assertThat(cluster.instances().getLast().note()).contains("start on db \"pg\" returned 1");
+        assertThat(states()).containsExactly("primary", "replica", "failed");
+        assertThat(callsOn(3).stream().filter("start"::equals)).hasSize(4);
+
+        world.exitCodes.clear();
+        assertThat(cluster.act(CONVALESCE, "db", 3).result()).isEqualTo(SUCCESS);
+        assertPrimary(1, 1, 2, 3);
+    }
+
+    @Test
+    void slowStartAndHungNotificationDoNotHoldUpAFailover() {
+        start();
+        world.durations.put("start db:pg on 3", Duration.ofSeconds(1000));
+        databases.state(world.node(3)).clear();
+        cluster.pass(20);
+        world.durations.put("notify db:pg on 2", Duration.ofSeconds(150));
+        world.ask(world.node(2), new RgRequest.Act(RELOCATE, ServiceName.parse("db"), 2, false));
+        cluster.pass(2);
+        world.durations.remove("notify db:pg on 2");
+
+        world.crash(world.node(1));
+        cluster.pass(30);
+
+        assertThat(databases.promoted()).as(cluster::story).containsExactly(2);
+    }
+
+    @Test
+    void withoutQuorumTheContentStopsFirstAndTheInstanceLast() {
+        start();
+        world.fencingFails = true;
+        world.durations.put("stop ip:10.0.0.1", Duration.ofSeconds(30));
+
+        world.cutOff(world.node(1));
+        cluster.pass(25);
+        assertThat(callsOn(1)).isEmpty();
+        cluster.pass(30);
+
+        assertThat(callsOn(1)).containsExactly("demote", "stop");
+    }
+
+    @Test
+    void restartedManagerAdoptsPrimaryAndInstance() {
+        start();
+
+        world.crashManager(world.node(1));
+        cluster.pass(10);
+        world.startManager(world.node(1));
+        cluster.pass(60);
+
+        assertPrimary(1, 1, 2, 3);
+        assertThat(databases.calls).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shutdownAndMaintenanceHandOverThePrimary(boolean central) {
+        start(central, "");
+        cluster.update(DB.formatted(""), 1);
+        cluster.pass(10);
+        assertPrimary(2, 2, 3);
+
+        world.node(2).tell(new ServicesEvent.EndAsked());
+        cluster.pass(10);
+
+        assertPrimary(3, 3);
+    }
+
+    @Test
+    void frozenServiceIsLeftAlone() {
+        start();
+        assertThat(cluster.act(FREEZE, "db", 0).result()).isEqualTo(SUCCESS);
+        databases.state(world.node(2)).clear();
+        cluster.pass(60);
+        assertThat(databases.calls).isEmpty();
+        assertThat(cluster.act(RELOCATE, "db", 3).result()).isEqualTo(ServiceResult.FROZEN);
+
+        cluster.act(UNFREEZE, "db", 0);
+        cluster.pass(20);
+
+        assertPrimary(1, 1, 2, 3);
+    }
+
+    @Test
+    void changeOfTheContentLeavesTheDatabaseAloneAndOneOfTheInstancesRestartsAll() {
+        start();
+        cluster.update(DB.formatted("").replace("10.0.0.1", "10.0.0.2"));
+        cluster.pass(20);
+        assertThat(databases.calls).isEmpty();
+        assertThat(world.node(1).running.get(ServiceName.parse("db")))
+                .containsExactly("service:db", "service:db/db:pg/ip:10.0.0.2");
+
+        cluster.update(DB.formatted("").replace("port=\"1\"", "port=\"2\""));
+        cluster.pass(20);
+        assertThat(databases.running()).containsExactly(1, 2, 3);
+        assertThat(databases.promoted()).hasSize(1);
+        assertThat(callsOn(1)).startsWith("demote", "stop");
+        assertThat(databases.variables.get("n3 start")).containsEntry("OCF_RESKEY_port", "2");
+
+        cluster.update("");
+        cluster.pass(20);
+        assertPrimary(0);
+    }
+
+    @Test
+    void staleNodeThatStartsAloneWaitsForTheOtherOrForTheAdministrator() {
+        start();
+        for (int node : List.of(3, 2, 1)) {
+            world.node(node).tell(new ServicesEvent.EndAsked());
+            cluster.pass(10);
+        }
+        world.startManager(world.node(2));
+        world.startManager(world.node(3));
+        cluster.pass(60);
+        assertPrimary(0, 2, 3);
+        assertThat(cluster.why("db").waitsFor()).contains("n1 may have newer data");
+
+        assertThat(cluster.act(FORCE, "db", 3).owner()).isEqualTo(3);
+        assertPrimary(3, 2, 3);
+    }
+
+    @Test
+    void lastingAttributeIsOnMostDisksWhenItsWriteReturnsAndOutlastsARestartOfAll() {
+        start();
+        var stale = NodeAttribute.of(3, "status", true, Optional.of("stale"));
+        var disks = new ArrayList<Long>();
+        databases.write(world.node(1), stale, _ -> disks.add(world.nodes().stream()
+                .filter(node -> node.attributes.values().contains(stale)).count()));
+        cluster.pass(1);
+        assertThat(disks).singleElement().matches(count -> count >= 2);
+
+        world.nodes().forEach(world::crashManager);
+        world.nodes().forEach(world::startManager);
+        cluster.pass(60);
+
+        assertThat(cluster.why("db").nodes().getLast().why()).contains("status=stale");
+        assertThat(databases.promoted()).hasSize(1);
+    }
+}

@@ -1,0 +1,83 @@
+package org.quorate.rgmanager.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import org.quorate.api.rgmanager.Explanation;
+import org.quorate.api.rgmanager.Instance;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+
+/** Three nodes in a {@link World}, with the few things that a test of placement does and asks. */
+final class ServiceWorld {
+    final World world;
+    private final String settings;
+    private int version = 1;
+
+    ServiceWorld(boolean central, String services) {
+        this(4, 3, central, services);
+    }
+
+    ServiceWorld(long seed, int nodes, boolean central, String services) {
+        settings = central ? "central_processing='1'" : "";
+        world = new World(new Random(seed), nodes, () -> Fixture.configuration(1, nodes, settings, services));
+        world.fencingIsAlwaysTold = true;
+    }
+
+    void pass(int seconds) {
+        world.runUntil(world.now().plus(Duration.ofSeconds(seconds)));
+    }
+
+    /** Puts another configuration in force, with these nodes in maintenance. */
+    void update(String services, int... maintained) {
+        int next = ++version;
+        int nodes = world.nodes().size();
+        world.configure(() -> Fixture.maintained(next, nodes, settings, services, maintained));
+    }
+
+    /** Asks as clusvcadm does, and lets time pass until the answer is there. */
+    RgReply.Ended act(ServiceRequest request, String service, int target) {
+        return (RgReply.Ended) ask(new RgRequest.Act(request, ServiceName.parse(service), target, false));
+    }
+
+    RgReply ask(RgRequest request) {
+        long client = world.ask(world.nodes().stream().filter(node -> node.joining != 0).toList().getLast(), request);
+        for (int second = 0; second < 100 && !world.answers.containsKey(client); second++) {
+            pass(1);
+        }
+        assertThat(world.answers).as("answered").containsKey(client);
+        return world.answers.get(client);
+    }
+
+    RgReply.Services status() {
+        return (RgReply.Services) ask(new RgRequest.AgreedQuery());
+    }
+
+    List<Instance> instances() {
+        return ((RgReply.Instances) ask(new RgRequest.InstancesQuery())).instances();
+    }
+
+    Explanation why(String service) {
+        return ((RgReply.Explained) ask(new RgRequest.ExplainQuery(ServiceName.parse(service)))).explanation();
+    }
+
+    /** The node on which a service's resources run; 0 for none. */
+    int nodeOf(String service) {
+        return world.nodes().stream().filter(node -> node.running.containsKey(ServiceName.parse(service)))
+                .mapToInt(node -> node.id).findFirst().orElse(0);
+    }
+
+    void check(int node, String name, boolean passes) {
+        world.node(node).tell(new ServicesEvent.CheckEnded(name, passes));
+    }
+
+    /** The end of what has happened, for the message of a failure. */
+    String story() {
+        return String.join("\n", world.story.subList(Math.max(0, world.story.size() - 60), world.story.size()));
+    }
+}
