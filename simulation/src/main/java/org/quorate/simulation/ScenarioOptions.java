@@ -94,6 +94,11 @@ final class ScenarioOptions {
         select(given, RedundancyScenario::alone);
     }
 
+    @Option(names = "--replicated", description = "A primary with replicas, instances, and rules between services.")
+    void replicated(boolean given) {
+        select(given, ReplicatedScenario::of);
+    }
+
     private void select(boolean given, LongFunction<Simulation> scenario) {
         if (given) {
             selected = scenario;

@@ -26,6 +26,7 @@ class SeedsTest {
             new Seeds("quorum disk faults", 60, QuorumDiskScenario::of),
             new Seeds("watchdogs", 40, WatchdogScenario::of),
             new Seeds("arbiter and two links", 20, RedundancyScenario::amongOthers),
+            new Seeds("replicated services", 60, ReplicatedScenario::of),
             new Seeds("redundancy alone", 8, RedundancyScenario::alone));
 
     @ParameterizedTest(name = "{0}")

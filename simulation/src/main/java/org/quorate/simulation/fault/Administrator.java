@@ -118,6 +118,12 @@ public final class Administrator {
                     records.forEach(record -> tidy(manager, record));
                 }
             });
+            manager.ask(new RgRequest.InstancesQuery(), reply -> {
+                if (reply instanceof RgReply.Instances(var instances)) {
+                    instances.stream().filter(one -> one.state().equals("failed"))
+                            .forEach(one -> order(manager, ServiceRequest.CONVALESCE, one.service(), one.node()));
+                }
+            });
         });
     }
 

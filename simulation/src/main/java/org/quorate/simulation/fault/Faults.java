@@ -37,6 +37,18 @@ public final class Faults {
         return List.of(brokenResources());
     }
 
+    /** The agent of a replicated database rules its node out for a while. */
+    public static Fault staleReplicas() {
+        return new Fault("stale replica", Duration.ofSeconds(20), scene -> {
+            var node = scene.node().machine().id();
+            var databases = scene.site().agents().databases();
+            scene.say("the database on node " + node + " is stale for a while");
+            databases.setStale(node, true);
+            scene.site().world().time().after(scene.chance().between(Duration.ofSeconds(2), Duration.ofSeconds(30)),
+                    () -> databases.setStale(node, false));
+        });
+    }
+
     /** Machines lose their power and get it back. */
     public static Fault crashes() {
         return new Fault("crash", Duration.ofSeconds(40), scene -> scene.nodeThatIsOn().ifPresent(node -> {
