@@ -35,7 +35,7 @@ final class CustomType {
         String kind = parameter.type();
         ValueType type = kind.equals("boolean") ? new ValueType.Truth() : new ValueType.Text(kind);
         return new AttributeRule(parameter.name(), type, parameter.preset(), traits, parameter.inherit(),
-                Live.RESOURCE, "");
+                Live.RESOURCE, parameter.summary());
     }
 
     private static boolean isOne(Element element, String attribute) {

@@ -6,9 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.config.Secrets;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.xml.Setting;
+import org.quorate.metadata.AgentDescription;
 
 /**
  * A fence agent's standard input: one {@code name=value} a line. First what the node says of the device,
@@ -17,8 +20,9 @@ import org.quorate.config.xml.Setting;
  *
  * @param lines        the arguments in their order, in the spelling that the agent knows
  * @param translations what was spelt otherwise, such as {@code blade is called plug now}
+ * @param secrets      the arguments that the agent's metadata describes as credentials
  */
-public record AgentInput(List<Setting> lines, List<String> translations) {
+public record AgentInput(List<Setting> lines, List<String> translations, Set<String> secrets) {
     /** Shortest time limit: most devices answer within seconds, slow ones in less than two minutes. */
     static final Duration LEAST_LIMIT = Duration.ofSeconds(120);
 
@@ -27,6 +31,7 @@ public record AgentInput(List<Setting> lines, List<String> translations) {
     public AgentInput {
         lines = List.copyOf(lines);
         translations = List.copyOf(translations);
+        secrets = Set.copyOf(secrets);
     }
 
     /**
@@ -56,7 +61,10 @@ public record AgentInput(List<Setting> lines, List<String> translations) {
             // Told to every agent since ever, and complained about by those of today.
             chosen.remove("agent");
         }
-        return new AgentInput(List.copyOf(chosen.values()), translations);
+        var secrets = agent.document().stream().flatMap(document -> document.parameters().stream())
+                .filter(one -> Secrets.isSecret(one.name(), one.type(), one.summary()))
+                .map(AgentDescription.Parameter::name).collect(Collectors.toSet());
+        return new AgentInput(List.copyOf(chosen.values()), translations, secrets);
     }
 
     /** A line end inside a value would begin an argument of its own. */
@@ -91,10 +99,12 @@ public record AgentInput(List<Setting> lines, List<String> translations) {
         return shown;
     }
 
-    private static boolean isSecret(Setting setting) {
+    private boolean isSecret(Setting setting) {
         var name = setting.name().toLowerCase(Locale.ROOT);
         return setting.isSecret() && !name.endsWith("script") || name.equals("community") || name.contains("secret")
-                || name.contains("token");
+                || name.contains("token")
+                // A SCSI reservation key only names a node, and a failure cannot be understood without it.
+                || !name.equals("key") && (Secrets.isSecret(name) || secrets.contains(setting.name()));
     }
 
     /** How long the agent is told to wait before it does anything. */

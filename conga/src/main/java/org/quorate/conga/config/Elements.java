@@ -21,6 +21,11 @@ public final class Elements {
         return settings;
     }
 
+    /** The element and all below it, in document order. */
+    public static Stream<Element> descendants(Element element) {
+        return Stream.concat(Stream.of(element), element.children().stream().flatMap(Elements::descendants));
+    }
+
     /** The type, and the name if there is one: {@code ip:10.0.0.1}. */
     static String label(Element element) {
         return element.name() + Stream.of("ref", "name", "address", "InstanceName", "SID")

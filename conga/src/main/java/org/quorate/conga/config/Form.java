@@ -3,6 +3,7 @@ package org.quorate.conga.config;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.quorate.config.Secrets;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.ElementRule;
 import org.quorate.config.schema.Live;
@@ -41,7 +42,7 @@ public record Form(String name, String help, boolean repeats, List<Field> fields
             if (rule.required()) {
                 traits.add("required");
             }
-            if (SecretMask.isSecret(rule.name())) {
+            if (Secrets.isSecret(rule.name(), rule.type().toString(), rule.meaning())) {
                 traits.add("secret");
             }
             return new Field(rule.name(), rule.meaning(), rule.type().toString(), rule.preset().orElse(""), choices,
@@ -71,7 +72,8 @@ public record Form(String name, String help, boolean repeats, List<Field> fields
         String type = parameter.type();
         var traits = Stream.of(parameter.mustBeGiven() ? "required" : "",
                 parameter.flags().contains("deprecated") ? "old" : "",
-                SecretMask.isSecret(name) ? "secret" : "").filter(trait -> !trait.isEmpty()).toList();
+                Secrets.isSecret(name, type, parameter.summary()) ? "secret" : "")
+                .filter(trait -> !trait.isEmpty()).toList();
         var choices = type.equals("boolean") ? List.of("1", "0") : parameter.choices();
         var aliases = Stream.concat(parameter.obsoletes().stream().filter(old -> !old.isEmpty()),
                 OldSpellings.formerNames(name).stream());

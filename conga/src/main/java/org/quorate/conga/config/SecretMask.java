@@ -1,15 +1,20 @@
 package org.quorate.conga.config;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.config.Secrets;
+import org.quorate.config.xml.Element;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.security.Tokens;
 
@@ -18,29 +23,83 @@ import org.quorate.conga.security.Tokens;
  *
  * <p>It works on the text, so it also covers elements that are commented out. A placeholder is bound to the name of
  * its attribute: copied to another one, it stays a placeholder.
+ *
+ * <p>Equal stored values get equal placeholders, so that versions can be compared. Text that a user typed must
+ * therefore pass through {@link #seal} before it meets {@link #hide} or a stored text; otherwise the user could test
+ * guesses. For the same reason, two clusters never share a mask.
  */
 public final class SecretMask {
     private static final Pattern ATTRIBUTE =
             Pattern.compile("(?<![\\w.:-])([\\w.:-]++)(\\s*+=\\s*+)(\"[^\"<]*+\"|'[^'<]*+')");
     private static final Pattern PLACEHOLDER = Pattern.compile("hidden:[0-9a-f]{12}");
 
-    private final String key = Tokens.secret();
+    private final String key;
+    private final Set<String> described;
 
-    public static boolean isSecret(String attribute) {
-        return Secrets.isSecret(attribute);
+    /**
+     * A text in which typed secrets have random placeholders.
+     *
+     * @param secrets the quoted values that were taken out, for {@link #fill}
+     */
+    public record Sealed(ConfigText text, Map<String, String> secrets) {}
+
+    /** A mask with a key of its own, which knows secrets by their names and values alone. */
+    public SecretMask() {
+        this(Tokens.secret(), Set.of());
     }
 
+    private SecretMask(String key, Set<String> described) {
+        this.key = key;
+        this.described = described;
+    }
+
+    /** This mask for a text whose agents describe these parameters as credentials. */
+    public SecretMask with(Collection<String> parameters) {
+        return new SecretMask(key, Set.copyOf(parameters));
+    }
+
+    /** Masks a stored text. */
     public ConfigText hide(ConfigText config) {
-        return replace(config, found -> holdsSecret(found) ? '"' + placeholder(found) + '"' : found.group(3));
+        return replace(config, found -> holdsSecret(found) ? quoted(placeholder(found)) : found.group(3));
     }
 
-    /** Restores the placeholders that stand for secrets of the sources. */
-    public ConfigText restore(ConfigText masked, List<ConfigText> sources) {
-        var known = new HashMap<String, String>();
-        secrets(sources).forEach(found -> known.put(found.group(1) + placeholder(found), found.group(3)));
-        var restored = replace(masked, found -> known.getOrDefault(found.group(1) + value(found), found.group(3)));
+    /** Masks the secrets that a user typed, whatever their values. The result has no other secrets. */
+    public Sealed seal(ConfigText typed) {
+        var secrets = new HashMap<String, String>();
+        var text = replace(typed, found -> {
+            if (!holdsSecret(found)) {
+                return isPlaceholder(value(found)) ? quoted(value(found)) : found.group(3);
+            }
+            String placeholder = randomPlaceholder();
+            secrets.put(found.group(1) + placeholder, found.group(3));
+            return quoted(placeholder);
+        });
+        return new Sealed(text, secrets);
+    }
+
+    /** The quoted values behind the placeholders that {@link #hide} gives to a text. */
+    public Map<String, String> secretsOf(ConfigText stored) {
+        var secrets = new HashMap<String, String>();
+        secrets(stored).forEach(found -> secrets.put(found.group(1) + placeholder(found), found.group(3)));
+        return secrets;
+    }
+
+    /** Puts stored secrets back into a sealed text, such that {@link #hide} gives that text again. */
+    public ConfigText restore(ConfigText sealed, Map<String, String> stored) {
+        var restored = fill(sealed, stored);
         // After an unclosed quote, a restored value may not be recognised again. The placeholders stay then.
-        return hide(restored).equals(hide(masked)) ? restored : masked;
+        return hide(restored).equals(sealed) ? restored : sealed;
+    }
+
+    /** Replaces the placeholders that have an entry in the secrets. */
+    public static ConfigText fill(ConfigText masked, Map<String, String> secrets) {
+        return replace(masked, found -> secrets.getOrDefault(found.group(1) + value(found), found.group(3)));
+    }
+
+    /** Those of the secrets whose placeholders are in the text. */
+    public static Map<String, String> usedIn(ConfigText masked, Map<String, String> secrets) {
+        return ATTRIBUTE.matcher(masked.text()).results().map(found -> found.group(1) + value(found))
+                .filter(secrets::containsKey).distinct().collect(Collectors.toMap(one -> one, secrets::get));
     }
 
     /** Refuses a text in which a placeholder would become the password. */
@@ -50,12 +109,72 @@ public final class SecretMask {
         }
     }
 
-    /** A filter for messages of daemons and agents, which may quote a value. */
-    public static UnaryOperator<String> scrubber(List<ConfigText> sources) {
-        var values = secrets(sources).flatMap(found -> Stream.of(value(found), decoded(found))).distinct()
+    /**
+     * A masked draft in a form that may be compared with the active configuration. A secret that is still in its
+     * place has its value; any other has a placeholder, and so counts as changed.
+     */
+    public ConfigText comparable(ConfigText masked, ConfigText active) {
+        var values = new HashMap<List<String>, String>();
+        var shown = Elements.descendants(hide(active).root()).iterator();
+        Elements.descendants(active.root()).forEach(element -> shown.next().attributes().stream()
+                .filter(one -> isPlaceholder(one.value())).forEach(one -> values.put(
+                        List.of(Elements.label(element), one.name(), one.value()), element.attribute(one.name(), ""))));
+        return masked.edit(edit -> Elements.descendants(edit.root()).forEach(element -> {
+            for (var one : element.attributes()) {
+                String stored = values.get(List.of(Elements.label(element), one.name(), one.value()));
+                if (stored != null) {
+                    edit.set(element, one.name(), stored);
+                } else if (holdsSecret(one.name(), one.value())) {
+                    // The parser has the last word: odd quotes can lead the search in the text astray.
+                    edit.set(element, one.name(), randomPlaceholder());
+                }
+            }
+        }));
+    }
+
+    /**
+     * A filter for messages that may quote a stored secret. It searches for the values, so it is only for messages
+     * that quote no typed text.
+     */
+    public UnaryOperator<String> scrubber(ConfigText stored) {
+        var values = secrets(stored).flatMap(found -> Stream.of(value(found), decoded(found))).distinct()
                 .sorted(Comparator.comparingInt(String::length).reversed()).map(Pattern::quote).toList();
         var any = Pattern.compile("(?<!\\w)(" + String.join("|", values) + ")(?!\\w)");
         return line -> values.isEmpty() ? line : any.matcher(line).replaceAll("(hidden)");
+    }
+
+    /**
+     * A filter for the prediction of a change, which quotes typed and stored values of resources, each after its
+     * attribute's name. It ends a message at the name of a secret, and never looks for the values.
+     */
+    public UnaryOperator<String> truncator(List<ConfigText> stored) {
+        var names = Stream.concat(described.stream(), stored.stream().flatMap(one -> one.root().children("rm"))
+                .flatMap(Elements::descendants).flatMap(element -> element.attributes().stream())
+                .filter(one -> holdsSecret(one.name(), one.value())).map(Element.Attribute::name))
+                .distinct().map(Pattern::quote).toList();
+        var any = Pattern.compile("(?i)(?<![\\w:-])(" + String.join("|", names) + ")[ =]");
+        return line -> {
+            var name = any.matcher(line);
+            int end = Math.min(Secrets.startOfEmbedded(line),
+                    !names.isEmpty() && name.find() ? name.end() : line.length());
+            return end == line.length() ? line : line.substring(0, end) + "(hidden)";
+        };
+    }
+
+    private Stream<MatchResult> secrets(ConfigText config) {
+        return ATTRIBUTE.matcher(config.text()).results().filter(this::holdsSecret);
+    }
+
+    private boolean holdsSecret(MatchResult found) {
+        return holdsSecret(found.group(1), value(found).contains("&") ? decoded(found) : value(found));
+    }
+
+    private boolean holdsSecret(String attribute, String value) {
+        return !isPlaceholder(value) && Secrets.holdsSecret(attribute, value, described);
+    }
+
+    private static boolean isPlaceholder(String value) {
+        return PLACEHOLDER.matcher(value).matches();
     }
 
     private static String decoded(MatchResult found) {
@@ -63,21 +182,24 @@ public final class SecretMask {
                 .orElse(value(found));
     }
 
-    private static Stream<MatchResult> secrets(List<ConfigText> sources) {
-        return sources.stream().flatMap(one -> ATTRIBUTE.matcher(one.text()).results()).filter(SecretMask::holdsSecret);
-    }
-
-    private static boolean holdsSecret(MatchResult found) {
-        String value = value(found);
-        return !PLACEHOLDER.matcher(value).matches() && Secrets.holdsSecret(found.group(1), value);
-    }
-
     private static String value(MatchResult found) {
         return found.group(3).substring(1, found.group(3).length() - 1);
     }
 
+    private static String quoted(String placeholder) {
+        return '"' + placeholder + '"';
+    }
+
     private String placeholder(MatchResult found) {
-        return "hidden:" + Tokens.digest(key + found.group(1) + found.group(3)).substring(0, 12);
+        return placeholder(key + found.group(1) + found.group(3));
+    }
+
+    private static String randomPlaceholder() {
+        return placeholder(Tokens.secret());
+    }
+
+    private static String placeholder(String source) {
+        return "hidden:" + Tokens.digest(source).substring(0, 12);
     }
 
     private static ConfigText replace(ConfigText config, Function<MatchResult, String> quotedValue) {

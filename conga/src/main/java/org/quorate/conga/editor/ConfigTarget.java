@@ -22,7 +22,11 @@ public interface ConfigTarget {
 
     List<Finding> validate(ConfigText config) throws IOException;
 
-    List<NodeAgents.Power> test(NodeAgents.FenceTest test) throws IOException, InterruptedException;
+    /** The parameters that the agents named in a text describe as credentials. */
+    List<String> secretParameters(ConfigText config) throws IOException;
+
+    /** Queries a fence device. The result also counts for {@code shown}, the same text as {@link DraftApi#shown}. */
+    List<NodeAgents.Power> test(NodeAgents.FenceTest test, ConfigText shown) throws IOException, InterruptedException;
 
     Impact preview(ConfigText next) throws IOException;
 

@@ -5,30 +5,52 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.Merge;
+import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Json;
 import org.quorate.conga.security.Tokens;
 
-/** One user's unapplied changes. Callers synchronize on it from reading it to changing it. */
+/**
+ * One user's unapplied changes. Callers synchronize on it from reading it to changing it.
+ *
+ * <p>Secrets that the user typed are kept apart from the text until it is applied. No comparison of texts can
+ * therefore tell whether one of them equals a stored secret.
+ */
 public final class Draft {
     private static final int UNDO_CHARACTERS = 1 << 20;
 
     private final Optional<Path> file;
-    private final Deque<ConfigText> undo = new ArrayDeque<>();
-    private Content content = new Content(new ConfigText(""), new ConfigText(""), "");
+    private final SecretMask mask;
+    private final Deque<Content> undo = new ArrayDeque<>();
+    private Content content = new Content(new ConfigText(""), new ConfigText(""), "", Map.of(), List.of());
 
-    /** The revision changes with the text, so that two windows cannot overwrite each other. */
-    private record Content(ConfigText base, ConfigText text, String revision) {}
+    /**
+     * One state of the draft.
+     *
+     * @param text      has the stored secrets, and placeholders for the typed ones
+     * @param revision  changes with the text, so that two windows cannot overwrite each other
+     * @param typed     the typed secrets
+     * @param described the agents' secret parameters with which the text was sealed, and must be masked
+     */
+    private record Content(ConfigText base, ConfigText text, String revision, Map<String, String> typed,
+            List<String> described) {
+        int size() {
+            return text.text().length() + 1
+                    + typed.entrySet().stream().mapToInt(one -> one.getKey().length() + one.getValue().length()).sum();
+        }
+    }
 
     /** A draft that is kept in this file, or else in memory. */
-    public Draft(Optional<Path> file) throws IOException {
+    public Draft(Optional<Path> file, SecretMask mask) throws IOException {
         this.file = file;
+        this.mask = mask;
         if (file.isPresent()) {
             content = Json.load(file.get(), Content.class).orElse(content);
         }
@@ -38,8 +60,26 @@ public final class Draft {
         return content.base();
     }
 
-    ConfigText text() {
-        return content.text();
+    ConfigText maskedBase() {
+        return mask().hide(content.base());
+    }
+
+    ConfigText maskedText() {
+        return mask().hide(content.text());
+    }
+
+    /** The text with all its secrets. Only those who may apply it can learn anything that depends on it. */
+    ConfigText completeText() {
+        return SecretMask.fill(content.text(), content.typed());
+    }
+
+    /** See {@link SecretMask#comparable}. */
+    ConfigText comparableText() {
+        return mask().comparable(maskedText(), base());
+    }
+
+    SecretMask mask() {
+        return mask.with(content.described());
     }
 
     String revision() {
@@ -47,16 +87,11 @@ public final class Draft {
     }
 
     boolean changed() {
-        return !base().equals(text());
+        return !content.base().equals(content.text());
     }
 
     boolean canUndo() {
         return !undo.isEmpty();
-    }
-
-    /** All texts whose secrets the user may have seen placeholders for. */
-    List<ConfigText> sources() {
-        return Stream.concat(Stream.of(base(), text()), undo.stream()).toList();
     }
 
     void requireRevision(String revision) {
@@ -65,34 +100,83 @@ public final class Draft {
         }
     }
 
-    void reset(ConfigText current) throws IOException {
-        store(current, current);
+    /** Lets a draft without changes follow the active configuration. */
+    void follow(ConfigText current, List<String> described) throws IOException {
+        if (!changed() && !(base().equals(current) && content.described().containsAll(described))) {
+            reset(current, described);
+        }
+    }
+
+    void reset(ConfigText current, List<String> described) throws IOException {
+        store(current, current, Map.of(), described);
         undo.clear();
     }
 
-    void change(ConfigText next) throws IOException {
-        var before = text();
-        store(base(), next);
-        undo.push(before);
-        while (undo.size() > 1 && undo.stream().mapToInt(one -> one.text().length() + 1).sum() > UNDO_CHARACTERS) {
-            undo.removeLast();
-        }
+    /** Makes the draft's own text its base, after it has been applied. */
+    void applied(ConfigText applied) throws IOException {
+        reset(applied, content.described());
+    }
+
+    /** Takes over a stored text, in a draft without changes. */
+    void load(ConfigText stored, List<String> described) throws IOException {
+        var before = content;
+        store(base(), stored, Map.of(), joined(described));
+        remember(before);
+    }
+
+    /** Takes over a masked text that the user has edited. */
+    void change(ConfigText edited, List<String> described) throws IOException {
+        var before = content;
+        accept(base(), edited, joined(described));
+        remember(before);
     }
 
     void undo() throws IOException {
         if (canUndo()) {
-            store(base(), undo.pop());
+            var last = undo.pop();
+            store(base(), last.text(), last.typed(), last.described());
         }
     }
 
+    /** The masked texts to merge with a newer configuration. */
+    Merge mergeWith(ConfigText current, List<String> described) {
+        return new Merge(maskedBase(), maskedText(), mask.with(joined(described)).hide(current));
+    }
+
     /** Moves the changes onto a newer configuration; see {@link Merge#result}. */
-    void rebase(ConfigText current, Map<String, String> choices) throws IOException {
-        store(current, new Merge(base(), text(), current).result(choices));
+    void rebase(ConfigText current, List<String> described, Map<String, String> choices) throws IOException {
+        accept(current, mergeWith(current, described).result(choices), joined(described));
         undo.clear();
     }
 
-    private void store(ConfigText base, ConfigText text) throws IOException {
-        var next = new Content(base, text, Tokens.random(12));
+    /** Resolves the placeholders of all states that the user may have seen. */
+    private void accept(ConfigText base, ConfigText edited, List<String> described) throws IOException {
+        var next = mask.with(described);
+        var sealed = next.seal(edited);
+        var typed = new HashMap<>(sealed.secrets());
+        var stored = new HashMap<>(next.secretsOf(base));
+        stored.putAll(next.secretsOf(base()));
+        Stream.concat(Stream.of(content), undo.stream()).forEach(seen -> {
+            typed.putAll(seen.typed());
+            stored.putAll(mask.with(seen.described()).secretsOf(seen.text()));
+        });
+        store(base, next.restore(sealed.text(), stored), SecretMask.usedIn(sealed.text(), typed), described);
+    }
+
+    private List<String> joined(List<String> more) {
+        return Stream.concat(content.described().stream(), more.stream()).distinct().toList();
+    }
+
+    private void remember(Content before) {
+        undo.push(before);
+        while (undo.size() > 1 && undo.stream().mapToInt(Content::size).sum() > UNDO_CHARACTERS) {
+            undo.removeLast();
+        }
+    }
+
+    private void store(ConfigText base, ConfigText text, Map<String, String> typed, List<String> described)
+            throws IOException {
+        var next = new Content(base, text, Tokens.random(12), typed, described);
         if (file.isPresent() && base.equals(text)) {
             Files.deleteIfExists(file.get());
         } else if (file.isPresent()) {

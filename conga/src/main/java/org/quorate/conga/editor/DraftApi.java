@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.quorate.config.xml.Element;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.Edit;
@@ -31,7 +32,6 @@ public final class DraftApi {
     private static final int MOST_LINES = 20_000;
 
     private final Function<Exchange, ConfigTarget> targets;
-    private final SecretMask mask;
 
     /** The roots are absent where the text is malformed; {@code base} also if nothing is changed. */
     public record View(String revision, String text, List<Tree> root, List<Tree> base, List<Finding> findings,
@@ -63,21 +63,27 @@ public final class DraftApi {
 
     private record Device(String device) {}
 
-    @FunctionalInterface
-    private interface Step {
-        void take(Draft draft, ConfigText current) throws IOException;
+    /** The active configuration, and the parameters that its agents describe as secret. */
+    private record Active(ConfigText config, List<String> described) {
+        static Active of(ConfigTarget target) throws IOException {
+            var config = target.current();
+            return new Active(config, target.secretParameters(config));
+        }
     }
 
-    public DraftApi(Router<Permission> router, SecretMask mask, Function<Exchange, ConfigTarget> targets) {
+    @FunctionalInterface
+    private interface Step {
+        void take(Draft draft, Active active) throws IOException;
+    }
+
+    public DraftApi(Router<Permission> router, Function<Exchange, ConfigTarget> targets) {
         this.targets = targets;
-        this.mask = mask;
         router.add("GET", CLUSTER + "/forms", Permission.VIEW, call -> targets.apply(call).catalogue())
                 .summary("The elements and attributes of cluster.conf").returns(NodeAgents.Catalogue.class);
         router.add("GET", CLUSTER + "/forms/{agent}", Permission.VIEW,
                 call -> targets.apply(call).fenceForm(call.parameter("agent")))
                 .summary("The parameters of a fence agent").returns(Form.class);
-        router.add("POST", CLUSTER + "/fence-test", Permission.FENCE,
-                call -> test(call, targets.apply(call).current()))
+        router.add("POST", CLUSTER + "/fence-test", Permission.FENCE, this::testActive)
                 .summary("Query a fence device").takes(Device.class).returns(NodeAgents.Power[].class);
         String path = CLUSTER + "/draft";
         router.add("GET", path, Permission.VIEW, call -> view(call, (_, _) -> { }))
@@ -86,12 +92,13 @@ public final class DraftApi {
                 .summary("Replace the draft's text").takes(Text.class).returns(View.class);
         router.add("PATCH", path, Permission.EDIT, this::edit)
                 .summary("Change elements of the draft").takes(Edits.class).returns(View.class);
-        router.add("DELETE", path, Permission.EDIT, call -> view(call, Draft::reset))
+        router.add("DELETE", path, Permission.EDIT,
+                call -> view(call, (draft, active) -> draft.reset(active.config(), active.described())))
                 .summary("Discard the draft").returns(View.class);
         router.add("POST", path + "/undo", Permission.EDIT, call -> view(call, (draft, _) -> draft.undo()))
                 .summary("Undo the last change").returns(View.class);
         router.add("POST", path + "/rebase", Permission.EDIT,
-                call -> view(call, (draft, current) -> draft.rebase(current, Map.of())))
+                call -> view(call, (draft, active) -> draft.rebase(active.config(), active.described(), Map.of())))
                 .summary("Merge the draft with a newer configuration").returns(View.class);
         reviewRoutes(router, path);
     }
@@ -108,26 +115,29 @@ public final class DraftApi {
         router.add("POST", path + "/apply", Permission.APPLY, this::apply)
                 .summary("Activate the draft").takes(Apply.class).returns(Applied.class);
         // A draft can name any program as an agent, so testing it is as powerful as applying it.
-        router.add("POST", path + "/fence-test", Permission.APPLY, call -> test(call, next(call)))
+        router.add("POST", path + "/fence-test", Permission.APPLY, this::testDraft)
                 .summary("Query a fence device of the draft").takes(Device.class).returns(NodeAgents.Power[].class);
     }
 
     /** Replaces the caller's draft with an earlier configuration. */
     public View restore(Exchange call, ConfigText earlier) throws IOException {
-        return view(call, (draft, current) -> {
+        return view(call, (draft, active) -> {
             if (draft.changed()) {
                 throw ApiException.conflict("you have a draft; apply or discard it first");
             }
-            draft.change(earlier.withVersion(current.version()));
+            draft.load(earlier.withVersion(active.config().version()), targets.apply(call).secretParameters(earlier));
         });
     }
 
-    /** The text that the caller's forms show, with its passwords. */
+    /** The text that the caller's forms show, with the passwords that it has not changed. */
     public ConfigText shown(Exchange call) throws IOException {
         var target = targets.apply(call);
         var draft = target.draft(call.user());
         synchronized (draft) {
-            return draft.changed() ? draft.text() : target.current();
+            if (!draft.changed()) {
+                return target.current();
+            }
+            return draft.maskedText().parse().root().isPresent() ? draft.comparableText() : draft.maskedText();
         }
     }
 
@@ -135,35 +145,34 @@ public final class DraftApi {
         var target = targets.apply(call);
         var draft = target.draft(call.user());
         synchronized (draft) {
-            var current = mask.hide(target.current());
-            var base = mask.hide(draft.base());
-            var text = mask.hide(draft.text());
-            var objects = ObjectChange.between(base, text);
-            return new Changes(objects, current.version(),
-                    objects.isEmpty() || base.equals(current) ? List.of() : new Merge(base, text, current).conflicts());
+            var active = Active.of(target);
+            var objects = ObjectChange.between(draft.maskedBase(), draft.maskedText());
+            return new Changes(objects, active.config().version(),
+                    objects.isEmpty() || draft.base().equals(active.config()) ? List.of()
+                            : draft.mergeWith(active.config(), active.described()).conflicts());
         }
     }
 
     private View revert(Exchange call) throws IOException {
         var body = call.body(Revert.class);
-        return view(call, (draft, _) -> change(draft, body.revision(),
-                ObjectChange.revert(body.path(), mask.hide(draft.base()), mask.hide(draft.text()))));
+        return view(call, (draft, _) -> change(call, draft, body.revision(),
+                ObjectChange.revert(body.path(), draft.maskedBase(), draft.maskedText())));
     }
 
     private View merge(Exchange call) throws IOException {
         var body = call.document(Choices.class);
-        return view(call, (draft, current) -> {
+        return view(call, (draft, active) -> {
             draft.requireRevision(body.revision());
-            if (body.activeVersion() != current.version()) {
+            if (body.activeVersion() != active.config().version()) {
                 throw new ApiException(409, "outdated", "the configuration has changed again; check your choices");
             }
-            draft.rebase(current, body.choices());
+            draft.rebase(active.config(), active.described(), body.choices());
         });
     }
 
     private View replace(Exchange call) throws IOException {
         var body = call.document(Text.class);
-        return view(call, (draft, _) -> change(draft, body.revision(), new ConfigText(body.text())));
+        return view(call, (draft, _) -> change(call, draft, body.revision(), new ConfigText(body.text())));
     }
 
     private View edit(Exchange call) throws IOException {
@@ -173,35 +182,34 @@ public final class DraftApi {
         }
         return view(call, (draft, _) -> {
             draft.requireRevision(body.revision());
-            var text = mask.hide(draft.text());
+            var text = draft.maskedText();
             for (var edit : body.edits()) {
                 text = edit.applyTo(text);
             }
-            change(draft, body.revision(), text);
+            change(call, draft, body.revision(), text);
         });
     }
 
-    private void change(Draft draft, String revision, ConfigText masked) throws IOException {
+    private void change(Exchange call, Draft draft, String revision, ConfigText masked) throws IOException {
         draft.requireRevision(revision);
         if (masked.bytes().length > LONGEST_TEXT || masked.text().lines().count() > MOST_LINES) {
             throw new ApiException(413, "too-large", "the console edits at most 1 MiB and 20000 lines; use ccs_tool");
         }
-        draft.change(mask.restore(masked, draft.sources()));
+        draft.change(masked, targets.apply(call).secretParameters(masked));
     }
 
     private View view(Exchange call, Step step) throws IOException {
         var target = targets.apply(call);
         var draft = target.draft(call.user());
         synchronized (draft) {
-            var current = target.current();
-            if (!draft.changed() && !draft.base().equals(current)) {
-                draft.reset(current);
-            }
-            step.take(draft, current);
-            var text = mask.hide(draft.text());
-            var base = mask.hide(draft.base());
+            var active = Active.of(target);
+            draft.follow(active.config(), active.described());
+            step.take(draft, active);
+            var text = draft.maskedText();
+            var base = draft.maskedBase();
             return new View(draft.revision(), text.text(), tree(text), draft.changed() ? tree(base) : List.of(),
-                    target.validate(text), text.differenceFrom(base), !draft.base().equals(current), draft.canUndo());
+                    target.validate(text), text.differenceFrom(base), !draft.base().equals(active.config()),
+                    draft.canUndo());
         }
     }
 
@@ -209,24 +217,28 @@ public final class DraftApi {
         return text.parse().root().map(Tree::of).stream().toList();
     }
 
-    /** The caller's draft as it would be applied. */
-    private ConfigText next(Exchange call) throws IOException {
-        var target = targets.apply(call);
-        var draft = target.draft(call.user());
-        synchronized (draft) {
-            if (!draft.base().equals(target.current())) {
-                throw new ApiException(409, "outdated", "the configuration has changed; update the draft first");
-            }
-            Finding.requireNoError(target.validate(mask.hide(draft.text())));
-            SecretMask.requireRestored(draft.text());
-            return draft.text().withVersion(Math.max(draft.base().version() + 1, draft.text().version()));
+    /** The draft as it would be applied. */
+    private static ConfigText next(ConfigTarget target, Draft draft) throws IOException {
+        if (!draft.base().equals(target.current())) {
+            throw new ApiException(409, "outdated", "the configuration has changed; update the draft first");
         }
+        Finding.requireNoError(target.validate(draft.maskedText()));
+        var text = draft.completeText();
+        SecretMask.requireRestored(text);
+        return text.withVersion(Math.max(draft.base().version() + 1, text.version()));
     }
 
     private Impact preview(Exchange call) throws IOException {
         var target = targets.apply(call);
-        var next = next(call);
-        return target.preview(next).filtered(SecretMask.scrubber(List.of(target.current(), next)));
+        var draft = target.draft(call.user());
+        ConfigText comparable;
+        UnaryOperator<String> filter;
+        synchronized (draft) {
+            int version = next(target, draft).version();
+            comparable = draft.comparableText().withVersion(version);
+            filter = draft.mask().truncator(List.of(draft.base()));
+        }
+        return target.preview(comparable).filtered(filter);
     }
 
     private Object apply(Exchange call) throws IOException {
@@ -235,19 +247,36 @@ public final class DraftApi {
         var draft = target.draft(call.user());
         synchronized (draft) {
             draft.requireRevision(body.revision());
-            var next = next(call);
+            var next = next(target, draft);
             call.describe("version " + draft.base().version() + " to " + next.version()
                     + (body.force() ? ", forced: " : ": ") + body.comment());
             var warnings = target.apply(
                     new NodeConfiguration.Update(next.text(), call.user(), body.comment(), body.force()));
-            draft.reset(next);
+            draft.applied(next);
             return new Applied(next.version(), warnings);
         }
     }
 
-    private Object test(Exchange call, ConfigText config) throws IOException, InterruptedException {
+    private Object testActive(Exchange call) throws IOException, InterruptedException {
+        var current = targets.apply(call).current();
+        return test(call, current, current);
+    }
+
+    private Object testDraft(Exchange call) throws IOException, InterruptedException {
+        var target = targets.apply(call);
+        var draft = target.draft(call.user());
+        ConfigText next;
+        ConfigText shown;
+        synchronized (draft) {
+            next = next(target, draft);
+            shown = draft.comparableText();
+        }
+        return test(call, next, shown);
+    }
+
+    private Object test(Exchange call, ConfigText config, ConfigText shown) throws IOException, InterruptedException {
         String device = call.body(Device.class).device();
         call.describe(device);
-        return targets.apply(call).test(new NodeAgents.FenceTest(config.text(), device));
+        return targets.apply(call).test(new NodeAgents.FenceTest(config.text(), device), shown);
     }
 }

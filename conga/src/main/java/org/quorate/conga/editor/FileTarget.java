@@ -42,7 +42,13 @@ record FileTarget(Path file, NodeAgents agents, Draft only) implements ConfigTar
     }
 
     @Override
-    public List<NodeAgents.Power> test(NodeAgents.FenceTest test) throws IOException, InterruptedException {
+    public List<String> secretParameters(ConfigText config) {
+        return agents.secretParameters(config);
+    }
+
+    @Override
+    public List<NodeAgents.Power> test(NodeAgents.FenceTest test, ConfigText shown)
+            throws IOException, InterruptedException {
         return agents.test(test);
     }
 

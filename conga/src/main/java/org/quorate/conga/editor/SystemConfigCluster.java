@@ -49,13 +49,13 @@ public final class SystemConfigCluster implements Closeable {
     private record Ticket(String token) {}
 
     SystemConfigCluster(Paths paths, Path file, int port) throws IOException {
-        var target = new FileTarget(file, new NodeAgents(paths), new Draft(Optional.empty()));
+        var target = new FileTarget(file, new NodeAgents(paths), new Draft(Optional.empty(), new SecretMask()));
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new IOException(file + " is not a regular file; name a cluster.conf");
         }
         target.current();
         var cluster = new NodeConfiguration(paths);
-        new DraftApi(router, new SecretMask(), _ -> target);
+        new DraftApi(router, _ -> target);
         router.add("GET", "/api/v1/about", Permission.PUBLIC, _ -> Map.of("mode", "file"));
         router.add("POST", "/api/v1/session", Permission.PUBLIC, this::redeem);
         router.add("GET", "/api/v1/session", Permission.SELF, _ -> Map.of("user", user, "file", file.toString(),
@@ -64,8 +64,11 @@ public final class SystemConfigCluster implements Closeable {
             call.send(200, "application/json", Json.bytes(Map.of()));
             quit.countDown();
         });
-        router.add("POST", "/api/v1/send/preview", Permission.APPLY, _ -> cluster.preview(target.current())
-                .filtered(SecretMask.scrubber(List.of(target.current(), cluster.read("active")))));
+        router.add("POST", "/api/v1/send/preview", Permission.APPLY, _ -> {
+            var texts = List.of(target.current(), cluster.read("active"));
+            var described = texts.stream().flatMap(text -> target.secretParameters(text).stream()).toList();
+            return cluster.preview(texts.getFirst()).filtered(new SecretMask().with(described).truncator(texts));
+        });
         router.add("POST", "/api/v1/send", Permission.APPLY,
                 _ -> cluster.activate(new NodeConfiguration.Update(target.current().text(), user, "", false)));
         management = new ManagementApi(router, paths);

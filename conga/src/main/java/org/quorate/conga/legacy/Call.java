@@ -3,7 +3,7 @@ package org.quorate.conga.legacy;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.quorate.conga.config.SecretMask;
+import org.quorate.config.Secrets;
 
 /** A function call in a batch. A variable has one value, or the entries of a list. */
 record Call(String module, String sequence, String function, Map<String, List<String>> variables) {
@@ -20,7 +20,7 @@ record Call(String module, String sequence, String function, Map<String, List<St
     /** The variables that hold no secret, for the audit log. */
     String arguments() {
         var shown = new TreeMap<>(variables);
-        shown.keySet().removeIf(name -> name.equals(CLUSTER_CONF) || SecretMask.isSecret(name));
+        shown.keySet().removeIf(name -> name.equals(CLUSTER_CONF) || Secrets.isSecret(name));
         return shown.toString();
     }
 }

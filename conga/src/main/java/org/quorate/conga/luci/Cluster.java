@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.quorate.conga.client.RicciClient;
-import org.quorate.conga.editor.ConfigTarget;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.node.Changes;
 import org.quorate.conga.node.NodeStatus;
@@ -135,7 +134,7 @@ final class Cluster implements Closeable {
         return timeline;
     }
 
-    ConfigTarget target() {
+    ClusterTarget target() {
         return target;
     }
 

@@ -7,7 +7,6 @@ import java.util.function.BiFunction;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.conga.access.Guard;
 import org.quorate.conga.client.RicciClient;
-import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.editor.DraftApi;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
@@ -26,9 +25,8 @@ final class ClusterApi {
 
     ClusterApi(Router<Permission> router, Clusters clusters, Guard guard) {
         this.clusters = clusters;
-        var mask = new SecretMask();
-        var drafts = new DraftApi(router, mask, call -> clusters.of(call).target());
-        new HistoryApi(router, clusters, mask, drafts);
+        var drafts = new DraftApi(router, call -> clusters.of(call).target());
+        new HistoryApi(router, clusters, drafts);
         var streams = new StateStreams(clusters, guard);
         router.action("GET", "/api/v1/stream", Permission.SELF, streams::all)
                 .summary("All clusters as events: snapshot, patch, gone and alive").returnsText("text/event-stream");

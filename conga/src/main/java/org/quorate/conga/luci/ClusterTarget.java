@@ -3,6 +3,7 @@ package org.quorate.conga.luci;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.Finding;
 import org.quorate.conga.config.Form;
+import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.editor.ConfigTarget;
 import org.quorate.conga.editor.Draft;
 import org.quorate.conga.http.ApiException;
@@ -23,6 +25,7 @@ final class ClusterTarget implements ConfigTarget {
     private final Cluster cluster;
     private final Path folder;
     private final Map<String, Draft> drafts = new HashMap<>();
+    private final SecretMask mask = new SecretMask();
 
     ClusterTarget(Cluster cluster, Path folder) {
         this.cluster = cluster;
@@ -37,7 +40,7 @@ final class ClusterTarget implements ConfigTarget {
     @Override
     public synchronized Draft draft(String user) throws IOException {
         if (!drafts.containsKey(user)) {
-            drafts.put(user, new Draft(Optional.of(folder.resolve("draft-" + user + ".json"))));
+            drafts.put(user, new Draft(Optional.of(folder.resolve("draft-" + user + ".json")), mask));
         }
         return drafts.get(user);
     }
@@ -58,9 +61,29 @@ final class ClusterTarget implements ConfigTarget {
     }
 
     @Override
-    public List<NodeAgents.Power> test(NodeAgents.FenceTest test) throws IOException {
+    public List<String> secretParameters(ConfigText config) throws IOException {
+        try {
+            return List.of(cluster.any().send("POST", "secret-parameters", config, String[].class));
+        } catch (ApiException refused) {
+            if (refused.status() != 404) {
+                throw refused;
+            }
+            // The ricci of an earlier release has no such route.
+            return List.of();
+        }
+    }
+
+    /** Masks a stored version. */
+    ConfigText hide(ConfigText stored) throws IOException {
+        return mask.with(secretParameters(stored)).hide(stored);
+    }
+
+    @Override
+    public List<NodeAgents.Power> test(NodeAgents.FenceTest test, ConfigText shown) throws IOException {
         var answers = List.of(cluster.any().send("POST", "fence-test", test, NodeAgents.Power[].class));
-        cluster.proofs().record(test, answers, System.currentTimeMillis());
+        for (String text : new LinkedHashSet<>(List.of(test.text(), shown.text()))) {
+            cluster.proofs().record(new NodeAgents.FenceTest(text, test.device()), answers, System.currentTimeMillis());
+        }
         return answers;
     }
 

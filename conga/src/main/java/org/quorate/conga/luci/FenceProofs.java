@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.config.xml.Element;
 import org.quorate.conga.config.ConfigText;
@@ -57,7 +58,14 @@ final class FenceProofs {
         var uses = named(root.children("clusternodes"), proof.node()).flatMap(node -> node.children("fence"))
                 .flatMap(fence -> fence.children("method"));
         return Tokens.digest(proof.node() + named(Stream.concat(root.children("fencedevices"), uses), proof.device())
-                .map(Elements::settings).toList());
+                .map(FenceProofs::settings).toList());
+    }
+
+    /** Marks the separator inside values, so that none can pose as further attributes and test a guess of them. */
+    private static Map<String, String> settings(Element element) {
+        var settings = Elements.settings(element);
+        settings.replaceAll((_, value) -> value.replace(", ", ",\0"));
+        return settings;
     }
 
     private static Stream<Element> named(Stream<Element> parents, String name) {

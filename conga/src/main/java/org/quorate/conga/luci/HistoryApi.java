@@ -8,7 +8,6 @@ import org.quorate.api.ccs.Change;
 import org.quorate.conga.config.Blame;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.ObjectChange;
-import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.editor.DraftApi;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
@@ -21,7 +20,6 @@ final class HistoryApi {
     private static final String CLUSTER = DraftApi.CLUSTER;
 
     private final Clusters clusters;
-    private final SecretMask mask;
 
     private record Version(int version, long atMs, String by, String how) {}
 
@@ -29,20 +27,19 @@ final class HistoryApi {
 
     private record VersionChanges(int version, List<ObjectChange> objects) {}
 
-    HistoryApi(Router<Permission> router, Clusters clusters, SecretMask mask, DraftApi drafts) {
+    HistoryApi(Router<Permission> router, Clusters clusters, DraftApi drafts) {
         this.clusters = clusters;
-        this.mask = mask;
         router.add("GET", CLUSTER + "/versions", Permission.VIEW, this::versions)
                 .summary("The history of cluster.conf").returns(Version[].class);
         router.add("GET", CLUSTER + "/versions/{version}", Permission.VIEW, call -> new Difference(
-                mask.hide(version(call, "version")).differenceFrom(
-                        call.parameter("from").isEmpty() ? new ConfigText("") : mask.hide(version(call, "from")))))
+                masked(call, "version").differenceFrom(
+                        call.parameter("from").isEmpty() ? new ConfigText("") : masked(call, "from"))))
                 .summary("A version as a unified diff").query("from").returns(Difference.class);
         router.add("POST", CLUSTER + "/versions/{version}/rollback", Permission.APPLY,
                 call -> drafts.restore(call, version(call, "version")))
                 .summary("Make a draft of an earlier version").returns(DraftApi.View.class);
         router.add("GET", CLUSTER + "/versions/{version}/text", Permission.VIEW,
-                call -> mask.hide(version(call, "version")))
+                call -> masked(call, "version"))
                 .summary("A version, with placeholders for its passwords").returns(ConfigText.class);
         router.add("GET", CLUSTER + "/versions/{version}/blame", Permission.VIEW, this::blame)
                 .summary("The lines of a version, each with the version that changed it").returns(Blame.Line[].class);
@@ -84,6 +81,10 @@ final class HistoryApi {
     }
 
     private ConfigText masked(Exchange call, Version version) throws IOException {
-        return mask.hide(clusters.of(call).any().config(String.valueOf(version.version())));
+        return clusters.of(call).target().hide(clusters.of(call).any().config(String.valueOf(version.version())));
+    }
+
+    private ConfigText masked(Exchange call, String parameter) throws IOException {
+        return clusters.of(call).target().hide(version(call, parameter));
     }
 }

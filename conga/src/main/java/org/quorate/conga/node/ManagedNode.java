@@ -35,8 +35,9 @@ public record ManagedNode(Paths paths, StatusWatch status, Tasks tasks, NodeConf
     public static ManagedNode open(Paths paths, Path taskFolder, boolean installs) throws IOException {
         var changes = new Changes();
         var tasks = new Tasks(paths, taskFolder, changes, installs);
-        return new ManagedNode(paths, new StatusWatch(paths, tasks, changes), tasks, new NodeConfiguration(paths),
-                new NodeAgents(paths));
+        var agents = new NodeAgents(paths);
+        return new ManagedNode(paths, new StatusWatch(paths, tasks, agents, changes), tasks,
+                new NodeConfiguration(paths), agents);
     }
 
     public Greeting greeting() throws IOException {
@@ -66,6 +67,6 @@ public record ManagedNode(Paths paths, StatusWatch status, Tasks tasks, NodeConf
         for (String name : LOGS) {
             lines.addAll(FileTail.lines(paths.logFolder().resolve(name + ".log"), LOG_BYTES));
         }
-        return lines.stream().filter(line -> line.matches(LOG_LINE)).map(configuration.scrubber()).toList();
+        return lines.stream().filter(line -> line.matches(LOG_LINE)).map(agents.scrubber()).toList();
     }
 }

@@ -5,9 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.agents.FileFindings;
 import org.quorate.agents.InstalledAgents;
+import org.quorate.agents.OcfFolder;
+import org.quorate.agents.SecretParameters;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.schema.Schema;
 import org.quorate.conga.config.ConfigText;
@@ -26,6 +29,7 @@ public final class NodeAgents {
     private final Paths paths;
     private final AgentCatalogue fence;
     private final InstalledAgents resources;
+    private final SecretParameters secrets;
 
     /** The forms of all elements, the attributes that any resource may have, and the names of the fence agents. */
     public record Catalogue(Form cluster, List<Form> resources, List<Form.Field> anyResource,
@@ -41,6 +45,7 @@ public final class NodeAgents {
         this.paths = paths;
         fence = AgentCatalogue.of(paths);
         resources = InstalledAgents.of(paths);
+        secrets = new SecretParameters(fence, resources, OcfFolder.of(paths));
     }
 
     public Catalogue catalogue() {
@@ -60,6 +65,20 @@ public final class NodeAgents {
                 .orElseThrow(() -> ApiException.notFound("meta-data of a fence agent " + agent)));
     }
 
+    /** The parameters that the agents named in a text describe as credentials. */
+    public List<String> secretParameters(ConfigText config) {
+        return List.copyOf(secrets.in(config.text()));
+    }
+
+    /** Removes the passwords of this node's cluster.conf from text that may quote an agent's output. */
+    UnaryOperator<String> scrubber() throws IOException {
+        return scrubber(new NodeConfiguration(paths).storedText());
+    }
+
+    private UnaryOperator<String> scrubber(ConfigText config) {
+        return new SecretMask().with(secretParameters(config)).scrubber(config);
+    }
+
     public List<Finding> validate(ConfigText config) {
         var file = config.parse();
         var advice = file.root().stream().flatMap(root -> root.children("fencedevices"))
@@ -73,7 +92,7 @@ public final class NodeAgents {
     /** Runs the agent's status action. Nothing is switched. */
     public List<Power> test(FenceTest test) throws IOException, InterruptedException {
         var config = new ConfigText(test.text());
-        var scrub = SecretMask.scrubber(List.of(config));
+        var scrub = scrubber(config);
         var answers = new ArrayList<Power>();
         for (var node : ClusterConfig.read(config.bytes()).orRefuse("cluster.conf").nodes()) {
             for (var device : node.methods().stream().flatMap(method -> method.devices().stream())

@@ -7,7 +7,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.api.ccs.CcsRequest;
@@ -22,7 +21,6 @@ import org.quorate.config.NodeConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 import org.quorate.conga.config.ConfigText;
-import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.host.InitScript;
 import org.quorate.conga.http.ApiException;
 import org.quorate.system.AtomicFile;
@@ -82,9 +80,9 @@ public final class NodeConfiguration {
         return ClusterFile.read(paths.clusterConf()).root();
     }
 
-    /** Removes the file's passwords from text that may quote an agent's output. */
-    UnaryOperator<String> scrubber() throws IOException {
-        return SecretMask.scrubber(root().isPresent() ? List.of(read("disk")) : List.of());
+    /** The file, or an empty text if there is no well-formed one. */
+    ConfigText storedText() throws IOException {
+        return root().isPresent() ? read("disk") : new ConfigText("");
     }
 
     /** Replaces the file without activating it. */

@@ -35,6 +35,7 @@ public final class StatusWatch implements Closeable {
 
     private final Paths paths;
     private final Tasks tasks;
+    private final NodeAgents agents;
     private final Changes changes;
     private final RecentStatuses answered = new RecentStatuses();
     private CmanClient cman;
@@ -42,9 +43,10 @@ public final class StatusWatch implements Closeable {
 
     private record ServiceView(RgReply.Services services, RgReply.Managers managers, boolean locked) {}
 
-    StatusWatch(Paths paths, Tasks tasks, Changes changes) {
+    StatusWatch(Paths paths, Tasks tasks, NodeAgents agents, Changes changes) {
         this.paths = paths;
         this.tasks = tasks;
+        this.agents = agents;
         this.changes = changes;
     }
 
@@ -134,7 +136,7 @@ public final class StatusWatch implements Closeable {
     public Explanation explain(String service) throws IOException {
         try (var client = RgClient.connect(paths, "ricci")) {
             var why = client.explain(ServiceName.parse(service));
-            var scrub = new NodeConfiguration(paths).scrubber();
+            var scrub = agents.scrubber();
             var decisions = why.decisions().stream().map(one -> new Decision(one.number(), one.when(), one.node(),
                     one.what(), scrub.apply(one.why()), one.restarts())).toList();
             return new Explanation(why.record(), why.ready(), why.locked(), why.policy(), why.nodes(), decisions,

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.host.PackageSet;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Json;
@@ -154,9 +155,10 @@ public final class Tasks {
         var exit = FileTail.lines(file(id, "exit"), 16);
         String output = String.join("\n", FileTail.lines(file(id, "out"), 4096))
                 + (exit.isEmpty() ? "\ninterrupted; check the state before you repeat it" : "");
+        // Without the agents' metadata: the status must not wait for an agent, and fence_node has used it already.
+        var scrubber = new SecretMask().scrubber(new NodeConfiguration(paths).storedText());
         var ended = new Task(id, task.operation(), task.by(), task.atMs(),
-                exit.equals(List.of("0")) ? "succeeded" : "failed",
-                new NodeConfiguration(paths).scrubber().apply(output.strip()));
+                exit.equals(List.of("0")) ? "succeeded" : "failed", scrubber.apply(output.strip()));
         tasks.put(id, new Stored(ended, 0));
         return ended;
     }

@@ -79,6 +79,8 @@ final class AgentApi implements Router.Endpoint {
         router.add("GET", V1 + "forms", Access.READ, _ -> agents.catalogue());
         router.add("GET", V1 + "forms/{agent}", Access.READ, call -> agents.fenceForm(call.parameter("agent")));
         router.add("POST", V1 + "validate", Access.READ, call -> agents.validate(call.document(ConfigText.class)));
+        router.add("POST", V1 + "secret-parameters", Access.READ,
+                call -> agents.secretParameters(call.document(ConfigText.class)));
         router.add("POST", V1 + "fence-test", Access.FULL,
                 call -> agents.test(call.document(NodeAgents.FenceTest.class)));
     }
@@ -100,8 +102,9 @@ final class AgentApi implements Router.Endpoint {
             }
             return route.endpoint().handle(call);
         };
-        // Validation changes nothing, and follows every edit of a draft.
-        return route.path().equals(V1 + "validate") ? guarded.handle(exchange) : audit.around(exchange, guarded);
+        // These change nothing, and follow every edit of a draft.
+        return route.path().matches(V1 + "(validate|secret-parameters)") ? guarded.handle(exchange)
+                : audit.around(exchange, guarded);
     }
 
     private Clients.Client client(Exchange call) throws IOException {
@@ -125,7 +128,8 @@ final class AgentApi implements Router.Endpoint {
 
     private ConfigText readConfig(Exchange call) throws IOException {
         var config = node.configuration().read(call.parameter("which"));
-        return client(call).readOnly() ? mask.hide(config.wellFormed()) : config;
+        return client(call).readOnly() ? mask.with(node.agents().secretParameters(config)).hide(config.wellFormed())
+                : config;
     }
 
     private Task startTask(Exchange call) throws IOException, InterruptedException {

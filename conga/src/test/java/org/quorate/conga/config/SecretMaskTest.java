@@ -14,11 +14,12 @@ class SecretMaskTest {
     @ParameterizedTest
     @ValueSource(strings = {"<a passwd='S3'/>", "<a password\n=\n\"S3'$1\\\"/>", "<!-- <a community='S3'/> -->",
         "<!-- a=' --><a snmp_priv_passwd='S3'/>", "<a options='user=u,password=S3'/>", "<a key='S3&amp;'/>",
-        "<a url='https://u:S3@host'/>", "<a token='S3456789012'/>", "<a api_token='S3'/>"})
+        "<a url='https://u:S3@host'/>", "<a token='S3456789012'/>", "<a api_token='S3'/>",
+        "<a hexadecimal_kg='S3'/>", "<a options='p&#97;ssword=S3'/>"})
     void hidesASecretAndRestoresItExactly(String text) {
         var config = new ConfigText(text);
         assertThat(mask.hide(config).text()).doesNotContain("S3");
-        assertThat(mask.restore(mask.hide(config), List.of(config))).isEqualTo(config);
+        assertThat(mask.restore(mask.hide(config), mask.secretsOf(config))).isEqualTo(config);
     }
 
     @Test
@@ -39,7 +40,9 @@ class SecretMaskTest {
                 int at = random.nextInt(shown.length());
                 shown.replace(at, at + random.nextInt(3),
                         List.of("'", "\"", "<", "", " x='", " x=\"").get(random.nextInt(6)));
-                text = mask.restore(new ConfigText(shown.toString()), List.of(original, text));
+                var sealed = mask.seal(new ConfigText(shown.toString())).text();
+                assertThat(mask.hide(sealed)).as("nothing typed is left to compare").isEqualTo(sealed);
+                text = mask.restore(sealed, mask.secretsOf(original));
             }
         }
     }

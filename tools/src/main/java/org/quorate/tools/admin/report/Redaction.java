@@ -3,8 +3,11 @@ package org.quorate.tools.admin.report;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,9 +29,18 @@ final class Redaction {
     private final SortedSet<String> secrets =
             new TreeSet<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
+    private final Set<String> described = new HashSet<>();
+    private final Function<String, Set<String>> secretParameters;
+
+    /** The function gives the parameters that the agents of a configuration describe as credentials. */
+    Redaction(Function<String, Set<String>> secretParameters) {
+        this.secretParameters = secretParameters;
+    }
+
     /** Remembers the credentials in a cluster.conf, both as written and as an agent gets them. */
     void learn(byte[] configuration) {
-        ATTRIBUTE.matcher(decode(configuration)).results().filter(Redaction::isSecret).forEach(found -> {
+        described.addAll(secretParameters.apply(decode(configuration)));
+        ATTRIBUTE.matcher(decode(configuration)).results().filter(this::isSecret).forEach(found -> {
             secrets.add(value(found));
             ClusterFile.parse(("<a v=" + found.group(2) + "/>").getBytes(UTF_8)).root()
                     .flatMap(root -> root.attribute("v")).ifPresent(secrets::add);
@@ -53,7 +65,7 @@ final class Redaction {
         var result = new StringBuilder();
         int copied = 0;
         for (var found = ASSIGNMENT.matcher(text); found.find();) {
-            if (found.start() >= copied && Secrets.holdsSecret(found.group(1), found.group(2))) {
+            if (found.start() >= copied && Secrets.holdsSecret(found.group(1), found.group(2), described)) {
                 result.append(text, copied, found.end()).append(HIDDEN);
                 copied = found.end(2);
             }
@@ -78,8 +90,8 @@ final class Redaction {
         }
     }
 
-    private static boolean isSecret(MatchResult attribute) {
-        return Secrets.holdsSecret(attribute.group(1), value(attribute));
+    private boolean isSecret(MatchResult attribute) {
+        return Secrets.holdsSecret(attribute.group(1), value(attribute), described);
     }
 
     private static String value(MatchResult attribute) {

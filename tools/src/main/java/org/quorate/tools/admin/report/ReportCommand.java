@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Gatherers;
+import org.quorate.agents.SecretParameters;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.remote.NodeShell;
@@ -42,7 +43,7 @@ public final class ReportCommand implements Callable<Integer> {
     @Parameters(paramLabel = "NODE", description = "Default: all nodes in cluster.conf.")
     private List<String> given = new ArrayList<>();
 
-    private final Redaction redaction = new Redaction();
+    private final Redaction redaction = new Redaction(SecretParameters.of(Paths.ofSystem())::in);
     private final List<String> missing = new ArrayList<>();
 
     @Override

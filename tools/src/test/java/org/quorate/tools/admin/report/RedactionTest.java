@@ -5,13 +5,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RedactionTest {
-    private final Redaction redaction = new Redaction();
+    private final Redaction redaction = new Redaction(text -> text.contains("fence_own") ? Set.of("pin") : Set.of());
+
+    @Test
+    void removesWhatAnAgentDescribesAsSecret() {
+        byte[] configuration = "<fencedevice agent='fence_own' pin='4711'/>".getBytes(UTF_8);
+        redaction.learn(configuration);
+        assertThat(redaction.configuration(configuration)).contains("fence_own").doesNotContain("4711");
+        assertThat(redaction.text("4711 is wrong, and so is pin=0815".getBytes(UTF_8))).doesNotContain("4711", "0815");
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"<d passwd='hunter2'/>", "<d snmp_priv_passwd =\n\"hunter2\"/>", "<d community='hunter2'/>",
