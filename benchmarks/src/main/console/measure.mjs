@@ -90,12 +90,12 @@ await page.getByText('All is well').waitFor();
 
 // 25 users with 8 pages each, less the real page. A browser uses one connection for all its pages.
 const users = Array.from({ length: 25 }, (_, i) => `viewer${i}`);
-// They log in by certificate, because hashing 50 passwords would take longer than all the rest.
+// They log in by certificate, because checking their passwords would double the time for hashing.
 const identities = users.map(newIdentity);
 writeFileSync('/run/console/var/lib/luci/client-ca.pem', identities.join(''));
 process.kill(luciPid, 'SIGHUP');
 await write('POST', '/session/fresh', { password });
-for (const user of users) await write('PUT', `/users/${user}`, { system: true, roles: { '*': 'VIEWER' } });
+for (const user of users) await write('PUT', `/users/${user}`, { password, roles: { '*': 'VIEWER' } });
 let streams = 1;
 for (const pem of identities) {
   const connection = connect(ORIGIN, { rejectUnauthorized: false, key: pem, cert: pem });

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
+import org.quorate.conga.host.SystemAccounts;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
 import org.quorate.conga.security.Throttle;
@@ -38,7 +39,12 @@ record Authenticator(Users users, LoginPolicy policy, Throttle throttle) {
             found.set(user);
             // An unknown name may be a password typed into the wrong field.
             call.describe(user.map(Account::name).orElse("unknown user"));
-            return user.isPresent() && users.accepts(user.get(), given.password());
+            var verdict = user.isEmpty() ? SystemAccounts.Verdict.REFUSED
+                    : users.logIn(user.get(), call.address(), given.password());
+            if (verdict == SystemAccounts.Verdict.PASSWORD_EXPIRED) {
+                throw new ApiException(401, "password-expired", "your password has expired; change it with passwd");
+            }
+            return verdict == SystemAccounts.Verdict.ACCEPTED;
         });
         if (!accepted) {
             Thread.sleep(policy.refusal().minusNanos(System.nanoTime() - began));
@@ -51,8 +57,8 @@ record Authenticator(Users users, LoginPolicy policy, Throttle throttle) {
     private Proof byCertificate(Exchange call, String expected) {
         String name = call.certificate().flatMap(Authenticator::commonName).orElse("");
         call.describe("certificate " + name);
-        if (!policy.methods().contains(LoginPolicy.Method.CERTIFICATE) || users.find(name).isEmpty()
-                || !List.of("", name).contains(expected)) {
+        if (!policy.methods().contains(LoginPolicy.Method.CERTIFICATE) || !List.of("", name).contains(expected)
+                || users.find(name).filter(user -> users.admits(user, call.address())).isEmpty()) {
             throw new ApiException(401, "wrong-certificate", "the browser sent no valid certificate of this user");
         }
         return new Proof(name, LoginPolicy.Method.CERTIFICATE);

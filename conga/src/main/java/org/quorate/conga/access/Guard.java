@@ -108,10 +108,22 @@ public final class Guard {
 
     private Optional<Account> findAccount(Exchange call) {
         if (!call.header("Authorization").startsWith("Bearer ")) {
-            return findLogin(call).flatMap(login -> users.find(login.user(), login.proof().method()));
+            return findLogin(call).flatMap(login -> accountOf(login, call.address()));
         }
         return accounts.all().stream().filter(account -> findToken(call, account).isPresent()).findFirst()
-                .flatMap(account -> users.find(account.name(), account.method()));
+                .flatMap(account -> users.find(account.name(), account.method()))
+                .filter(account -> users.admits(account, call.address()));
+    }
+
+    /** Ends the session if the system refuses its account. */
+    private Optional<Account> accountOf(Sessions.Login login, String address) {
+        var account = users.find(login.user(), login.proof().method());
+        if (account.isPresent() && !users.admits(account.get(), address)) {
+            LOG.info("ending a session of {}: the system refuses the account from {}", login.user(), address);
+            sessions.end(login.user(), one -> one.id().equals(login.id()));
+            return Optional.empty();
+        }
+        return account;
     }
 
     private Optional<ApiToken> findToken(Exchange call, Account account) {

@@ -21,6 +21,7 @@ final class Users {
 
     private final Accounts accounts;
     private final SystemAccounts system;
+    private final AccountChecks checks;
     private final InstantSource clock;
     private final LoginPolicy policy;
     private final Map<String, Groups> cache = new ConcurrentHashMap<>();
@@ -32,6 +33,7 @@ final class Users {
         this.accounts = accounts;
         this.system = system;
         this.clock = clock;
+        checks = new AccountChecks(system, clock);
     }
 
     Optional<Account> find(String name) {
@@ -63,9 +65,20 @@ final class Users {
         return holders(user).anyMatch(one -> one.may(permission, cluster));
     }
 
-    boolean accepts(Account user, String password) throws IOException {
-        return policy.methods().contains(user.method()) && (user.hash().isEmpty()
-                ? system.accepts(user.name(), password) : Account.matches(password, user.hash()));
+    SystemAccounts.Verdict logIn(Account user, String address, String password) throws IOException {
+        if (!policy.methods().contains(user.method())) {
+            return SystemAccounts.Verdict.REFUSED;
+        }
+        if (user.hash().isEmpty()) {
+            return checks.logIn(user.name(), address, password);
+        }
+        return Account.matches(password, user.hash()) ? SystemAccounts.Verdict.ACCEPTED
+                : SystemAccounts.Verdict.REFUSED;
+    }
+
+    /** Whether a session, token or certificate of this user counts now. The system decides that for its accounts. */
+    boolean admits(Account user, String address) {
+        return !user.hash().isEmpty() || checks.admits(user.name(), address);
     }
 
     private Stream<Account> holders(Account user) {

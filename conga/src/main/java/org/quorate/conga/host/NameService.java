@@ -25,7 +25,15 @@ final class NameService {
 
     /** The fields of passwd(5). */
     static Optional<List<String>> entryOf(String user) throws IOException {
-        return run("getent", "passwd", user).lines().findFirst().map(line -> List.of(line.split(":")));
+        return run("getent", "--", "passwd", user).lines().findFirst().map(line -> List.of(line.split(":")));
+    }
+
+    /**
+     * Whether {@code passwd -l} has locked the password, which PAM's account modules do not report. An account that
+     * never had a password has no hash behind the mark. Needs root.
+     */
+    static boolean isLocked(String user) throws IOException {
+        return run("getent", "--", "shadow", user).matches("(?s)[^:]*:!+[$\\w./].*");
     }
 
     private static String run(String... command) throws IOException {

@@ -4,6 +4,7 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -19,24 +20,48 @@ import org.slf4j.LoggerFactory;
 
 /** Checks the password and the validity of a system account with libpam. Needs root for other users' accounts. */
 @SuppressWarnings("restricted")
-public final class Pam {
+public final class Pam implements SystemAccounts {
     private static final Logger LOG = LoggerFactory.getLogger(Pam.class);
     private static final int PROMPT_ECHO_OFF = 1;
     private static final int DISALLOW_NULL_AUTHTOK = 1;
+    private static final int ITEM_RHOST = 4;
+    private static final int SUCCESS = 0;
+    private static final int NEW_PASSWORD_REQUIRED = 12;
     private static final int CONVERSATION_ERROR = 19;
     private static final Linker LINKER = Linker.nativeLinker();
 
-    private Pam() {}
+    private final String service;
 
-    /** Blocks, but not a carrier thread: PAM sleeps in native code after a wrong password. */
-    public static boolean accepts(String service, String user, String password) {
-        return !password.isEmpty() && (user + password).indexOf(0) < 0
-                && CompletableFuture.supplyAsync(() -> check(service, user, password),
-                        task -> Thread.ofPlatform().name("pam").daemon().start(task))
-                .completeOnTimeout(false, 30, TimeUnit.SECONDS).join();
+    /** Uses the rules of this file in /etc/pam.d. */
+    public Pam(String service) {
+        this.service = service;
     }
 
-    private static boolean check(String service, String user, String password) {
+    @Override
+    public Verdict logIn(String user, String address, String password) {
+        return password.isEmpty() ? Verdict.REFUSED : ask(user, address, password);
+    }
+
+    /** The age of the password does not matter here, because it is not used. */
+    @Override
+    public boolean admits(String user, String address) throws IOException {
+        // Some account rules let a name pass that they do not know.
+        return NameService.entryOf(user).isPresent() && !NameService.isLocked(user)
+                && ask(user, address, "") != Verdict.REFUSED;
+    }
+
+    /** Blocks, but not a carrier thread: PAM sleeps in native code after a wrong password. */
+    private Verdict ask(String user, String address, String password) {
+        if ((user + address + password).indexOf(0) >= 0) {
+            return Verdict.REFUSED;
+        }
+        return CompletableFuture.supplyAsync(() -> check(user, address, password),
+                        task -> Thread.ofPlatform().name("pam").daemon().start(task))
+                .completeOnTimeout(Verdict.REFUSED, 30, TimeUnit.SECONDS).join();
+    }
+
+    /** Without a password, it checks only the account. */
+    private Verdict check(String user, String address, String password) {
         try (var arena = Arena.ofConfined()) {
             var pam = SymbolLookup.libraryLookup("libpam.so.0", Arena.global());
             var signature = FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS, ADDRESS, ADDRESS);
@@ -47,18 +72,28 @@ public final class Pam {
             var out = arena.allocate(ADDRESS);
             if ((int) function(pam, "pam_start", JAVA_INT, ADDRESS, ADDRESS, ADDRESS, ADDRESS)
                     .invokeExact(arena.allocateFrom(service), arena.allocateFrom(user), conversation, out) != 0) {
-                return false;
+                return Verdict.REFUSED;
             }
             var handle = out.get(ADDRESS, 0);
-            int status = call(pam, "pam_authenticate", handle, DISALLOW_NULL_AUTHTOK);
-            if (status == 0) {
+            int status = (int) function(pam, "pam_set_item", JAVA_INT, ADDRESS, JAVA_INT, ADDRESS)
+                    .invokeExact(handle, ITEM_RHOST, arena.allocateFrom(address));
+            if (status == SUCCESS && !password.isEmpty()) {
+                status = call(pam, "pam_authenticate", handle, DISALLOW_NULL_AUTHTOK);
+            }
+            var verdict = Verdict.REFUSED;
+            if (status == SUCCESS) {
                 status = call(pam, "pam_acct_mgmt", handle, DISALLOW_NULL_AUTHTOK);
+                verdict = switch (status) {
+                    case SUCCESS -> Verdict.ACCEPTED;
+                    case NEW_PASSWORD_REQUIRED -> Verdict.PASSWORD_EXPIRED;
+                    default -> Verdict.REFUSED;
+                };
             }
             call(pam, "pam_end", handle, status);
-            return status == 0;
+            return verdict;
         } catch (Throwable failed) {
             LOG.warn("cannot check system accounts: {}", failed.getMessage());
-            return false;
+            return Verdict.REFUSED;
         }
     }
 

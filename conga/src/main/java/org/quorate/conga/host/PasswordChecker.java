@@ -8,11 +8,14 @@ import java.io.InputStream;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The only part of luci that stays root: a shell that starts a checking program for each log-in, because PAM checks
- * other users' passwords only for root. It also removes the pid file, and it ends with luci.
+ * The only part of luci that stays root: a shell that starts a checking program for each request, because PAM checks
+ * other users' accounts only for root. It also removes the pid file, and it ends with luci.
  */
 public final class PasswordChecker implements SystemAccounts, Closeable {
     /**
@@ -28,9 +31,16 @@ public final class PasswordChecker implements SystemAccounts, Closeable {
             done""";
     private static final int LONGEST_REQUEST_BYTES = 64 << 10;
 
-    private final Process shell;
+    /** Exit statuses of the program. Any other is a failure of the check itself. */
+    private static final int ACCEPTED = 0;
+    private static final int REFUSED = 1;
+    private static final int PASSWORD_EXPIRED = 12;
 
-    /** The program gets one request on standard input, and exits with 0 if {@link #check} accepts it. */
+    private final Process shell;
+    /** Fair, so that wrong passwords cannot starve the checks of those who are logged in. */
+    private final ReentrantLock turn = new ReentrantLock(true);
+
+    /** The program gets one request on standard input, and exits with the result of {@link #check}. */
     public PasswordChecker(Path pidFile, String... program) throws IOException {
         var builder = new ProcessBuilder(
                 Stream.concat(Stream.of("sh", "-c", LOOP, pidFile.toString()), Stream.of(program)).toList());
@@ -38,23 +48,65 @@ public final class PasswordChecker implements SystemAccounts, Closeable {
     }
 
     /** The side that runs as root. */
-    public static boolean check(String service, InputStream request) throws IOException {
+    public static int check(SystemAccounts system, InputStream request) throws IOException {
+        List<String> words;
         try {
-            var words = new String(request.readNBytes(LONGEST_REQUEST_BYTES), UTF_8).strip().split(":");
-            return words.length == 2
-                    && Pam.accepts(service, URLDecoder.decode(words[0], UTF_8), URLDecoder.decode(words[1], UTF_8));
+            words = Stream.of(new String(request.readNBytes(LONGEST_REQUEST_BYTES), UTF_8).strip().split(":", -1))
+                    .map(word -> URLDecoder.decode(word, UTF_8)).toList();
         } catch (IllegalArgumentException malformed) {
-            return false;
+            return REFUSED;
         }
+        if (words.size() == 3 && words.getFirst().equals("account")) {
+            return system.admits(words.get(1), words.get(2)) ? ACCEPTED : REFUSED;
+        }
+        if (words.size() == 4 && words.getFirst().equals("login")) {
+            return status(system.logIn(words.get(1), words.get(2), words.get(3)));
+        }
+        // The luci of an earlier release runs on after an upgrade, and sends only the user and the password.
+        return words.size() == 2 ? status(system.logIn(words.get(0), "", words.get(1))) : REFUSED;
+    }
+
+    private static int status(Verdict verdict) {
+        return switch (verdict) {
+            case ACCEPTED -> ACCEPTED;
+            case REFUSED -> REFUSED;
+            case PASSWORD_EXPIRED -> PASSWORD_EXPIRED;
+        };
     }
 
     @Override
-    public synchronized boolean accepts(String user, String password) throws IOException {
-        if (!shell.isAlive()) {
-            throw new IOException("the process that checks system passwords has ended; restart luci");
+    public Verdict logIn(String user, String address, String password) throws IOException {
+        return switch (ask("login", user, address, password)) {
+            case ACCEPTED -> Verdict.ACCEPTED;
+            case PASSWORD_EXPIRED -> Verdict.PASSWORD_EXPIRED;
+            default -> Verdict.REFUSED;
+        };
+    }
+
+    @Override
+    public boolean admits(String user, String address) throws IOException {
+        int status = ask("account", user, address);
+        if (status != ACCEPTED && status != REFUSED) {
+            throw new IOException("the check of the system account failed with status " + status
+                    + "; check PAM and the name service");
         }
-        send(URLEncoder.encode(user, UTF_8) + ":" + URLEncoder.encode(password, UTF_8));
-        return "0".equals(shell.inputReader().readLine());
+        return status == ACCEPTED;
+    }
+
+    private int ask(String... words) throws IOException {
+        turn.lock();
+        try {
+            if (shell.isAlive()) {
+                send(Stream.of(words).map(word -> URLEncoder.encode(word, UTF_8)).collect(Collectors.joining(":")));
+                String status = shell.inputReader().readLine();
+                if (status != null) {
+                    return Integer.parseInt(status);
+                }
+            }
+            throw new IOException("the process that checks system accounts has ended; restart luci");
+        } finally {
+            turn.unlock();
+        }
     }
 
     private void send(String line) throws IOException {
@@ -62,10 +114,15 @@ public final class PasswordChecker implements SystemAccounts, Closeable {
     }
 
     @Override
-    public synchronized void close() throws IOException {
-        if (shell.isAlive()) {
-            send("end");
-            shell.onExit().join();
+    public void close() throws IOException {
+        turn.lock();
+        try {
+            if (shell.isAlive()) {
+                send("end");
+                shell.onExit().join();
+            }
+        } finally {
+            turn.unlock();
         }
     }
 }

@@ -4,9 +4,16 @@ import java.io.IOException;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
-/** The users of this machine. Both methods may block on a directory server. */
+/** The users of this machine. The methods may block on a directory server. */
 public interface SystemAccounts {
-    boolean accepts(String user, String password) throws IOException;
+    /** The result of a log-in. */
+    enum Verdict { ACCEPTED, REFUSED, PASSWORD_EXPIRED }
+
+    /** Checks the password and the account, for a client at this address. */
+    Verdict logIn(String user, String address, String password) throws IOException;
+
+    /** Whether the account exists, is neither locked nor expired, and may be used from this address. */
+    boolean admits(String user, String address) throws IOException;
 
     /** Empty for an unknown user, and when the look-up fails. */
     default List<String> groupsOf(String user) {

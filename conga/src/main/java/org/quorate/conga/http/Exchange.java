@@ -3,7 +3,9 @@ package org.quorate.conga.http;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -26,20 +28,29 @@ import org.eclipse.jetty.server.Response;
 public final class Exchange {
     private static final int SMALL_BODY_BYTES = 16 << 10;
     private static final int DOCUMENT_BYTES = 2 << 20;
+    private static final int SKIPPED_BYTES = 64 << 20;
     private static final Duration BODY_LIMIT = Duration.ofSeconds(20);
 
     private final Request request;
     private final Response response;
     private final Map<String, String> parameters = new HashMap<>();
     private final String id;
+    private final String address;
+    private final InputStream body;
     private String user = "";
     private String authentication = "";
     private String detail = "";
-    private boolean bodyRead;
+    /** Whether the body has ended, or is not waited for. */
+    private boolean bodyDone;
 
-    Exchange(Request request, Response response) {
+    Exchange(Request request, Response response, TrustedProxies proxies) {
         this.request = request;
         this.response = response;
+        body = Content.Source.asInputStream(request);
+        var peer = (InetSocketAddress) request.getConnectionMetaData().getRemoteSocketAddress();
+        var hops = request.getHeaders().getValuesList("X-Forwarded-For").stream()
+                .flatMap(line -> Stream.of(line.split(",", -1))).toList();
+        address = proxies.client(peer.getAddress(), hops).getHostAddress();
         id = header("X-Request-Id").matches("[\\w.-]{1,64}") ? header("X-Request-Id")
                 : HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
     }
@@ -68,8 +79,9 @@ public final class Exchange {
         return Request.getServerName(request).toLowerCase(Locale.ROOT);
     }
 
+    /** The client's IP address, also behind a trusted proxy. */
     public String address() {
-        return Request.getRemoteAddr(request);
+        return address;
     }
 
     /** A request header, or an empty string. */
@@ -130,6 +142,11 @@ public final class Exchange {
     /** Refuses a write that a page of another origin could have caused. */
     public void requireSameOrigin() {
         String origin = request.getHttpURI().getScheme() + "://" + request.getHttpURI().getAuthority();
+        if (writes() && header("Sec-Fetch-Site").equals("same-origin")
+                && !List.of("", origin).contains(header("Origin"))) {
+            throw new ApiException(403, "cross-site", "the browser asked for another host than the header Host names;"
+                    + " let the reverse proxy pass Host on unchanged");
+        }
         if (writes() && !(List.of("", "same-origin").contains(header("Sec-Fetch-Site"))
                 && List.of("", origin).contains(header("Origin"))
                 && header("Content-Type").matches("application/json(;.*)?"))) {
@@ -148,28 +165,35 @@ public final class Exchange {
     }
 
     private byte[] read(int limit) throws IOException {
-        var body = new ByteArrayOutputStream();
-        read(limit, body);
-        return body.toByteArray();
+        var bytes = new ByteArrayOutputStream();
+        if (!copyBody(limit, bytes)) {
+            throw bodyDone
+                    ? new ApiException(408, "too-slow", "send the body within " + BODY_LIMIT.toSeconds() + " s")
+                    : new ApiException(413, "too-large", "the body may have at most " + limit + " bytes");
+        }
+        return bytes.toByteArray();
     }
 
-    private void read(int limit, OutputStream body) throws IOException {
-        bodyRead = true;
+    /** Returns whether the body ended within the limits of size and time. */
+    private boolean copyBody(int limit, OutputStream out) throws IOException {
+        bodyDone = true;
         long deadline = System.nanoTime() + BODY_LIMIT.toNanos();
-        var in = Content.Source.asInputStream(request);
         int size = 0;
         var buffer = new byte[4096];
-        for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-            body.write(buffer, 0, count);
+        for (int count = body.read(buffer); count >= 0; count = body.read(buffer)) {
+            out.write(buffer, 0, count);
             size += count;
-            if (size > limit) {
-                bodyRead = limit == DOCUMENT_BYTES;
-                throw new ApiException(413, "too-large", "the body may have at most " + limit + " bytes");
-            }
-            if (System.nanoTime() - deadline > 0) {
-                throw new ApiException(408, "too-slow", "send the body within " + BODY_LIMIT.toSeconds() + " s");
+            if (size > limit || System.nanoTime() - deadline > 0) {
+                bodyDone = size <= limit;
+                return false;
             }
         }
+        return true;
+    }
+
+    /** Lets the response go out without waiting for the rest of the request. */
+    void ignoreBody() {
+        bodyDone = true;
     }
 
     public void respondWith(String header, String value) {
@@ -177,11 +201,11 @@ public final class Exchange {
     }
 
     /** Sends the whole response. */
-    public void send(int status, String type, byte[] body) throws IOException {
+    public void send(int status, String type, byte[] content) throws IOException {
         skipBody();
         response.setStatus(status);
         respondWith("Content-Type", type);
-        Content.Sink.write(response, true, ByteBuffer.wrap(body));
+        Content.Sink.write(response, true, ByteBuffer.wrap(content));
     }
 
     /** Begins a response of unknown length. Closing the stream ends it. */
@@ -192,12 +216,8 @@ public final class Exchange {
 
     /** An unread body makes Jetty reset the stream, and the client may then miss the response. */
     private void skipBody() throws IOException {
-        try {
-            if (!bodyRead) {
-                read(DOCUMENT_BYTES, OutputStream.nullOutputStream());
-            }
-        } catch (ApiException overLimit) {
-            throw new IOException(overLimit.getMessage(), overLimit);
+        if (!bodyDone) {
+            copyBody(SKIPPED_BYTES, OutputStream.nullOutputStream());
         }
     }
 

@@ -72,8 +72,9 @@ public final class Router<A> {
         var variables = new HashMap<String, String>();
         for (int i = 0; i < given.length; i++) {
             if (template[i].startsWith("{")) {
-                variables.put(template[i].substring(1, template[i].length() - 1),
-                        URLDecoder.decode(given[i].replace("+", "%2B"), UTF_8));
+                variables.put(template[i].substring(1, template[i].length() - 1), ApiException.require(
+                        URLDecoder.decode(given[i].replace("+", "%2B"), UTF_8), "[^/\\\\\\p{Cntrl}]*",
+                        "a name in the path must not contain a slash, a backslash or a control character"));
             } else if (!template[i].equals(given[i])) {
                 return Optional.empty();
             }

@@ -23,11 +23,15 @@ final class StalledConnections {
         };
     }
 
+    boolean isServing(SocketAddress peer) {
+        return running.containsKey(peer);
+    }
+
     void close(Collection<EndPoint> connections) {
         var idle = new HashSet<SocketAddress>();
         for (var connection : connections) {
             var peer = connection.getRemoteSocketAddress();
-            if (peer != null && !running.containsKey(peer)) {
+            if (peer != null && !isServing(peer)) {
                 idle.add(peer);
                 if (!suspects.add(peer)) {
                     connection.close();

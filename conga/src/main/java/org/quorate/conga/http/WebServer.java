@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
+import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
@@ -41,12 +41,18 @@ public final class WebServer implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
     private static final Duration IDLE = Duration.ofSeconds(30);
     private static final int MOST_CONNECTIONS = 400;
+    private static final int MOST_CONNECTIONS_PER_ADDRESS = 100;
+    /** Connections that may be accepted, but not counted yet. */
+    private static final int ACCEPT_BURST = 50;
     private static final int MOST_REQUESTS = 500;
+    /** Browsers also send the cookies of other applications in the domain. */
+    private static final int HEADER_BYTES = 32 << 10;
 
     private final Server server;
     private final ServerConnector connector;
     private final StalledConnections stalled = new StalledConnections();
-    private final Semaphore requests = new Semaphore(MOST_REQUESTS);
+    private final Quota requests = new Quota(MOST_REQUESTS);
+    private final TrustedProxies proxies;
     private final Router.Endpoint endpoint;
     private final SslContextFactory.Server tls = new SslContextFactory.Server();
 
@@ -58,19 +64,26 @@ public final class WebServer implements Closeable {
 
     /** A server for plain HTTP that does not listen yet. */
     public WebServer(InetSocketAddress address, Router.Endpoint endpoint) {
+        this(address, TrustedProxies.NONE, endpoint);
+    }
+
+    /** The same behind reverse proxies. */
+    public WebServer(InetSocketAddress address, TrustedProxies proxies, Router.Endpoint endpoint) {
         this.endpoint = endpoint;
+        this.proxies = proxies;
         var threads = new QueuedThreadPool(12, 2);
         threads.setReservedThreads(0);
         threads.setStopTimeout(500);
         threads.setVirtualThreadsExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server = new Server(threads);
-        connector = new ServerConnector(server, 0, 1, new HttpConnectionFactory(settings()));
+        connector = limitedConnector(server,
+                new ConnectionLimits(MOST_CONNECTIONS, MOST_CONNECTIONS_PER_ADDRESS, proxies, stalled::isServing));
         connector.setHost(address.getHostString());
         connector.setPort(address.getPort());
         connector.setIdleTimeout(IDLE.toMillis());
         connector.setAcceptedSendBufferSize(128 << 10);
         server.addConnector(connector);
-        server.addBean(new NetworkConnectionLimit(MOST_CONNECTIONS, server));
+        server.addBean(new NetworkConnectionLimit(MOST_CONNECTIONS + ACCEPT_BURST, server));
         server.setHandler(new Handler.Abstract() {
             @Override
             public boolean handle(Request request, Response response, Callback callback) {
@@ -80,10 +93,30 @@ public final class WebServer implements Closeable {
         });
     }
 
+    private static ServerConnector limitedConnector(Server server, ConnectionLimits limits) {
+        return new ServerConnector(server, 0, 1, new HttpConnectionFactory(settings())) {
+            @Override
+            protected void onEndPointOpened(EndPoint connection) {
+                super.onEndPointOpened(connection);
+                limits.opened(connection).ifPresent(EndPoint::close);
+            }
+
+            @Override
+            protected void onEndPointClosed(EndPoint connection) {
+                limits.closed(connection);
+                super.onEndPointClosed(connection);
+            }
+        };
+    }
+
     private static HttpConfiguration settings() {
         var http = new HttpConfiguration();
         http.setSendServerVersion(false);
         http.setHeaderCacheSize(0);
+        http.setRequestHeaderSize(HEADER_BYTES);
+        // A page's path holds names such as 10.0.0.1/24. Paths are matched while still encoded, and name no file.
+        http.setUriCompliance(UriCompliance.DEFAULT.with("names", UriCompliance.Violation.AMBIGUOUS_PATH_SEPARATOR,
+                UriCompliance.Violation.AMBIGUOUS_PATH_ENCODING, UriCompliance.Violation.SUSPICIOUS_PATH_CHARACTERS));
         // No SNI check: clients pin the key, and luci checks the Host header itself.
         http.addCustomizer(new SecureRequestCustomizer(false, Duration.ofDays(7).toSeconds(), false));
         return http;
@@ -151,7 +184,7 @@ public final class WebServer implements Closeable {
     }
 
     private void serve(Request request, Response response, Callback callback) {
-        var exchange = new Exchange(request, response);
+        var exchange = new Exchange(request, response, proxies);
         exchange.respondWith("X-Request-Id", exchange.id());
         exchange.respondWith("Content-Security-Policy", POLICY);
         exchange.respondWith("X-Content-Type-Options", "nosniff");
@@ -171,7 +204,8 @@ public final class WebServer implements Closeable {
     }
 
     private void answer(Exchange exchange) throws IOException, InterruptedException {
-        if (!requests.tryAcquire()) {
+        if (!requests.tryAcquire(exchange.address())) {
+            exchange.ignoreBody();
             refuse(exchange, new ApiException(503, "busy", "too many requests at once; try again"));
             return;
         }
@@ -188,7 +222,7 @@ public final class WebServer implements Closeable {
             LOG.error("{} {}, request {}", exchange.method(), exchange.path(), exchange.id(), bug);
             refuse(exchange, new ApiException(500, "internal", "internal error; see the server's log"));
         } finally {
-            requests.release();
+            requests.release(exchange.address());
         }
     }
 

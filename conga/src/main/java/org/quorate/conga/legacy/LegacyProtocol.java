@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import org.quorate.conga.audit.AuditLog;
 import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.Quota;
 import org.quorate.conga.http.RawConnection;
 import org.quorate.conga.node.ManagedNode;
 import org.quorate.conga.security.Clients;
@@ -41,7 +41,7 @@ public final class LegacyProtocol implements RawConnection.Dialogue, Closeable {
     private final ManagedNode node;
     private final Clients clients;
     private final AuditLog audit;
-    private final Semaphore connections = new Semaphore(24);
+    private final Quota connections = new Quota(24);
     private final BatchQueue batches;
 
     private record Answer(int code, String content) {
@@ -64,11 +64,12 @@ public final class LegacyProtocol implements RawConnection.Dialogue, Closeable {
 
     @Override
     public void serve(RawConnection connection) throws IOException, InterruptedException {
-        if (connections.tryAcquire()) {
+        String address = connection.address();
+        if (connections.tryAcquire(address)) {
             try {
-                converse(connection, new Caller(Identity.fingerprint(connection.certificate()), connection.address()));
+                converse(connection, new Caller(Identity.fingerprint(connection.certificate()), address));
             } finally {
-                connections.release();
+                connections.release(address);
             }
         }
     }

@@ -10,16 +10,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.node.Changes;
 import org.quorate.conga.node.NodeStatus;
+import org.quorate.conga.node.Task;
 import org.quorate.conga.security.Identity;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A managed cluster: the links to its agents, and the state merged from their reports. */
 final class Cluster implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
     private static final int SHOWN = 20;
 
     private final String name;
@@ -102,6 +107,30 @@ final class Cluster implements Closeable {
     RicciClient on(String node) {
         return Optional.ofNullable(links.get(node)).map(AgentLink::client)
                 .orElseThrow(() -> ApiException.conflict(node + " is not connected; connect it under Nodes"));
+    }
+
+    /** A task of any node. The state may not show it yet, or no longer. */
+    Task task(String id) throws IOException {
+        var shown = state().tasks().stream().filter(one -> one.task().id().equals(id)).map(ClusterState.NodeTask::node)
+                .toList();
+        var reachable = reachable();
+        var silent = new TreeSet<>(links.keySet());
+        for (String node : shown.isEmpty() ? reachable : shown) {
+            try {
+                return on(node).get("tasks/" + id, Task.class);
+            } catch (ApiException refused) {
+                if (refused.status() == 404) {
+                    silent.remove(node);
+                }
+            } catch (IOException unanswered) {
+                LOG.debug("task {}: {}", id, unanswered.getMessage());
+            }
+        }
+        if (!silent.isEmpty()) {
+            throw new IOException("task " + id + " may be on " + String.join(" or ", silent)
+                    + ", where ricci does not answer; try again");
+        }
+        throw ApiException.notFound("task " + id);
     }
 
     /** The nodes whose ricci answers. */

@@ -39,12 +39,15 @@ final class ClusterApi {
                 .summary("The state as events: snapshot, patch and alive").returnsText("text/event-stream");
         router.add("GET", CLUSTER + "/events", Permission.VIEW, call -> clusters.of(call).timeline().events())
                 .summary("The changes that luci has seen").returns(Timeline.Event[].class);
+        router.add("GET", CLUSTER + "/tasks/{id}", Permission.VIEW,
+                call -> clusters.of(call).task(Task.requireId(call.parameter("id"))))
+                .summary("One task; if it runs, the answer waits up to a second for its end").returns(Task.class);
         router.add("GET", CLUSTER + "/explain", Permission.VIEW, call -> clusters.of(call)
                 .ownerOf(call.parameter("service"))
                 .get("explain?service=" + RicciClient.encode(call.parameter("service")), JsonNode.class))
                 .summary("Why a service is where it is").query("service").returns(Explanation.class);
         router.add("GET", CLUSTER + "/nodes/{node}/log", Permission.LOGS,
-                call -> clusters.of(call).on(call.parameter("node")).get("log", String[].class))
+                call -> clusters.of(call).on(clusters.nodeOf(call)).get("log", String[].class))
                 .summary("The latest log lines of a node").returns(String[].class);
         router.add("GET", CLUSTER + "/fence-proofs", Permission.VIEW,
                 call -> clusters.of(call).proofs().validFor(drafts.shown(call)))
@@ -67,15 +70,11 @@ final class ClusterApi {
     }
 
     private Object fence(Exchange call) throws IOException {
-        var operation = call.body(Operation.class);
-        call.describe(operation.line());
+        var operation = operation(call, "fence|confirm-off");
+        new KnownNames(clusters.of(call)).require(operation);
         var agent = clusters.of(call).otherThan(operation.subject());
-        return switch (operation.action()) {
-            case "fence" -> start(call, operation, agent);
-            case "confirm-off" -> agent.send("POST", "confirm-off",
-                    new ManagedNode.Confirmation(operation.subject(), call.user()), JsonNode.class);
-            default -> throw ApiException.invalid("the action must be fence or confirm-off");
-        };
+        return operation.action().equals("fence") ? start(call, operation, agent) : agent.send("POST", "confirm-off",
+                new ManagedNode.Confirmation(operation.subject(), call.user()), JsonNode.class);
     }
 
     private void stop(Exchange call) throws IOException {
@@ -91,6 +90,7 @@ final class ClusterApi {
     private Task start(Exchange call, String actions, BiFunction<Cluster, String, RicciClient> where)
             throws IOException {
         var operation = operation(call, actions);
+        new KnownNames(clusters.of(call)).require(operation);
         return start(call, operation, where.apply(clusters.of(call), operation.subject()));
     }
 

@@ -53,6 +53,12 @@ final class Clusters implements Closeable {
         return Optional.ofNullable(byName.get(name)).orElseThrow(() -> ApiException.notFound("cluster " + name));
     }
 
+    /** The node in a request's path. */
+    String nodeOf(Exchange call) throws IOException {
+        new KnownNames(of(call)).requireNode(call.parameter("node"));
+        return call.parameter("node");
+    }
+
     synchronized Cluster add(Registration registration) throws IOException {
         if (byName.containsKey(registration.name())) {
             throw ApiException.conflict("this console has a cluster " + registration.name() + " already");

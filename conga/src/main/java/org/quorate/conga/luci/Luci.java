@@ -24,6 +24,7 @@ import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.OpenApi;
 import org.quorate.conga.http.Router;
+import org.quorate.conga.http.TrustedProxies;
 import org.quorate.conga.http.WebServer;
 import org.quorate.conga.security.HostCertificate;
 import org.quorate.conga.security.Identity;
@@ -55,14 +56,21 @@ public final class Luci implements Closeable {
     private record About(String mode, boolean setup, String fingerprint, boolean certificate,
             List<LoginPolicy.Method> methods) {}
 
+    /**
+     * How clients reach the console.
+     *
+     * @param names its host names, besides localhost
+     */
+    record Listener(InetSocketAddress address, List<String> names, TrustedProxies proxies) {}
+
     /** Starts to listen. */
-    Luci(Path folder, InetSocketAddress address, List<String> moreNames, InstantSource clock, LoginPolicy policy,
-            SystemAccounts system) throws IOException {
-        names = Stream.concat(Stream.of("localhost", HostCertificate.hostName()), moreNames.stream())
-                .map(name -> name.toLowerCase(Locale.ROOT)).toList();
-        server = new WebServer(address, this::handle);
-        certificate = new ServerCertificate(router, folder, names, server);
+    Luci(Path folder, Listener listener, InstantSource clock, LoginPolicy policy, SystemAccounts system)
+            throws IOException {
+        names = Stream.concat(Stream.of("localhost", HostCertificate.hostName()), listener.names().stream())
+                .map(name -> name.toLowerCase(Locale.ROOT)).distinct().toList();
+        server = new WebServer(listener.address(), listener.proxies(), this::handle);
         var identity = identity(folder);
+        certificate = new ServerCertificate(router, folder, names, server, clock);
         var accounts = new Accounts(folder);
         audit = new AuditLog(folder.resolve("audit"), identity, clock);
         guard = new Guard(router, accounts, system, clock, policy);
@@ -87,6 +95,7 @@ public final class Luci implements Closeable {
                 .summary("Switch debug messages on or off, until luci restarts").takes(LogLevel.class);
         server.start();
         timer.scheduleWithFixedDelay(audit::sealFinishedDay, 1, 1, TimeUnit.MINUTES);
+        timer.scheduleWithFixedDelay(certificate::renewIfDue, 1, 1, TimeUnit.HOURS);
         timer.scheduleWithFixedDelay(this::saveEvents, 10, 10, TimeUnit.SECONDS);
         timer.scheduleWithFixedDelay(new HeapSizing(0, 4.0 / 3)::check, 500, 500, TimeUnit.MILLISECONDS);
         LOG.info("listening on port {}, fingerprint {}", port(), certificate.fingerprint());

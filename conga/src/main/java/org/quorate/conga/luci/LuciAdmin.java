@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.quorate.conga.access.Accounts;
 import org.quorate.conga.cli.Program;
 import org.quorate.conga.client.RicciClient;
+import org.quorate.conga.host.Pam;
 import org.quorate.conga.host.PasswordChecker;
 import org.quorate.conga.host.ServiceUser;
 import org.quorate.conga.http.ApiException;
@@ -52,7 +53,7 @@ public final class LuciAdmin {
     /** For luci, which is not root. */
     @Command(name = "check-password", hidden = true)
     int checkPassword() throws IOException {
-        return PasswordChecker.check("luci", System.in) ? 0 : 1;
+        return PasswordChecker.check(new Pam("luci"), System.in);
     }
 
     /** Switches to luci's user, so that luci can read what is written. */

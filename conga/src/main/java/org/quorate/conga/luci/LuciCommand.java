@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.conga.access.Accounts;
 import org.quorate.conga.access.LoginPolicy;
 import org.quorate.conga.cli.Program;
@@ -18,6 +19,10 @@ import org.quorate.conga.host.Pam;
 import org.quorate.conga.host.PasswordChecker;
 import org.quorate.conga.host.ServiceUser;
 import org.quorate.conga.host.SystemAccounts;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.Network;
+import org.quorate.conga.http.TrustedProxies;
+import org.quorate.conga.security.HostNames;
 import org.quorate.daemon.Logs;
 import org.quorate.daemon.Signals;
 import org.quorate.system.Paths;
@@ -38,6 +43,10 @@ final class LuciCommand {
             description = "Another host name under which browsers reach it. May be repeated.")
     private List<String> names = new ArrayList<>();
 
+    @Option(names = "-x", paramLabel = "address", split = ",", converter = ProxyAddress.class,
+            description = "A reverse proxy, or its network, whose X-Forwarded-For is believed. May be repeated.")
+    private List<Network> proxies = new ArrayList<>();
+
     @Option(names = "-a", paramLabel = "method", split = ",", defaultValue = "local,system,certificate",
             description = "The ways to log in, in order of precedence (${DEFAULT-VALUE}).")
     private List<LoginPolicy.Method> methods;
@@ -49,6 +58,17 @@ final class LuciCommand {
     @Option(names = "-t", paramLabel = "minutes", converter = Minutes.class,
             description = "End a session after this time in all (480).")
     private Duration total = LoginPolicy.DEFAULT.total();
+
+    static final class ProxyAddress implements ITypeConverter<Network> {
+        @Override
+        public Network convert(String text) {
+            try {
+                return Network.parse(text);
+            } catch (ApiException malformed) {
+                throw new TypeConversionException(malformed.getMessage());
+            }
+        }
+    }
 
     static final class Minutes implements ITypeConverter<Duration> {
         @Override
@@ -72,7 +92,7 @@ final class LuciCommand {
             if (ServiceUser.isRoot()) {
                 LoggerFactory.getLogger(Luci.class).warn("running as root; create the system user luci to avoid that");
             }
-            return open(paths, address, token, (name, password) -> Pam.accepts("luci", name, password));
+            return open(paths, address, token, new Pam("luci"));
         }
         var checker = new PasswordChecker(paths.pidFile("luci"), "/usr/sbin/luci_admin", "check-password");
         try {
@@ -104,7 +124,9 @@ final class LuciCommand {
 
     private Luci open(Paths paths, InetSocketAddress address, Optional<String> setupToken, SystemAccounts system)
             throws IOException {
-        var luci = new Luci(Luci.folder(paths), address, names, InstantSource.system(),
+        var listener = new Luci.Listener(address, Stream.concat(HostNames.of(paths).stream(), names.stream()).toList(),
+                new TrustedProxies(proxies));
+        var luci = new Luci(Luci.folder(paths), listener, InstantSource.system(),
                 new LoginPolicy(methods, idle, total, LoginPolicy.DEFAULT.refusal()), system);
         if (setupToken.isPresent()) {
             new Accounts(Luci.folder(paths)).expectSetupToken(setupToken.get());

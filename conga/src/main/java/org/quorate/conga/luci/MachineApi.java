@@ -43,8 +43,8 @@ final class MachineApi {
                 .summary("Delete a stopped cluster from its connected machines, and forget it");
     }
 
-    private RicciClient agent(Exchange call) {
-        return clusters.of(call).on(call.parameter("node"));
+    private RicciClient agent(Exchange call) throws IOException {
+        return clusters.of(call).on(clusters.nodeOf(call));
     }
 
     /** Each daemon needs those before it. Not every init script checks that, and systemd would stop them all. */

@@ -8,9 +8,14 @@ public record Task(String id, Operation operation, String by, long atMs, String 
     /** A request for a task. Repeating an id returns the task that it started. */
     public record Order(String id, Operation operation, String by) {
         public Order {
-            ApiException.require(id, "[a-z0-9-]{1,64}", "a task id has 1 to 64 of a-z, 0-9 and -");
+            requireId(id);
             Objects.requireNonNull(operation);
         }
+    }
+
+    /** Returns the text if it can be a task's id. */
+    public static String requireId(String id) {
+        return ApiException.require(id, "[a-z0-9-]{1,64}", "a task id has 1 to 64 of a-z, 0-9 and -");
     }
 
     public boolean running() {

@@ -3,6 +3,7 @@ package org.quorate.conga.ricci;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.quorate.conga.http.WebServer;
 import org.quorate.conga.legacy.LegacyProtocol;
 import org.quorate.conga.node.ManagedNode;
 import org.quorate.conga.security.Clients;
+import org.quorate.conga.security.HostNames;
 import org.quorate.conga.security.Identity;
 import org.quorate.system.Paths;
 import org.slf4j.Logger;
@@ -73,11 +75,13 @@ public final class Ricci implements Closeable {
 
     /** The agent's key, which is created at first use. */
     public static Identity identity(Paths paths) throws IOException {
-        return Identity.open(folder(paths).resolve("identity.pem"), List.of());
+        var file = folder(paths).resolve("identity.pem");
+        return Identity.open(file, Files.exists(file) ? List.of() : HostNames.of(paths));
     }
 
     public static Clients clients(Paths paths) {
-        return new Clients(folder(paths), InstantSource.system(), secret -> Pam.accepts("ricci", "ricci", secret));
+        return new Clients(folder(paths), InstantSource.system(),
+                (address, secret) -> new Pam("ricci").logIn("ricci", address, secret) == Pam.Verdict.ACCEPTED);
     }
 
     public int port() {

@@ -9,7 +9,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import org.quorate.conga.http.Json;
 
 /** The certificates that a ricci trusts, one file each. They are read at every request, so revocation is immediate. */
@@ -19,14 +19,15 @@ public final class Clients {
     private final Path folder;
     private final InstantSource clock;
     private final Throttle throttle;
-    private final Predicate<String> isPassword;
+    private final BiPredicate<String, String> isPassword;
 
     /** A trusted console or command. */
     public record Client(String fingerprint, String name, boolean readOnly, String since) {}
 
     private record Code(String digest, boolean readOnly, long expiresMs) {}
 
-    public Clients(Path folder, InstantSource clock, Predicate<String> isPassword) {
+    /** {@code isPassword} gets the client's address and its secret. */
+    public Clients(Path folder, InstantSource clock, BiPredicate<String, String> isPassword) {
         this.isPassword = isPassword;
         this.folder = folder;
         this.clock = clock;
@@ -63,7 +64,7 @@ public final class Clients {
             throws IOException, InterruptedException {
         return throttle.attempt(List.of(address), () -> {
             var code = redeem(secret);
-            if (code.isEmpty() && !isPassword.test(secret)) {
+            if (code.isEmpty() && !isPassword.test(address, secret)) {
                 return false;
             }
             trust(fingerprint, name, code.map(Code::readOnly).orElse(false));

@@ -7,8 +7,14 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.Signature;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.quorate.wire.peer.Der;
 
@@ -21,6 +27,7 @@ public final class HostCertificate {
     private static final int OCTET_STRING = 0x04;
     private static final int UTF8_STRING = 0x0c;
     private static final int UTC_TIME = 0x17;
+    private static final int GENERALIZED_TIME = 0x18;
     private static final int DNS_NAME = 0x82;
     private static final int IP_ADDRESS = 0x87;
     private static final int VERSION = 0xa0;
@@ -28,6 +35,13 @@ public final class HostCertificate {
     private static final byte[] ECDSA_SHA256 = HexFormat.of().parseHex("06082a8648ce3d040302");
     private static final byte[] COMMON_NAME = HexFormat.of().parseHex("0603550403");
     private static final byte[] ALTERNATIVE_NAMES = HexFormat.of().parseHex("0603551d11");
+    private static final byte[] UNIT_NAME = HexFormat.of().parseHex("060355040b");
+    private static final byte[] EXTENDED_USAGE = HexFormat.of().parseHex("0603551d25");
+    private static final byte[] SERVER_USAGE = HexFormat.of().parseHex("06082b06010505070301");
+    /** In the subject of a certificate for browsers, to tell it from one that an administrator has made. */
+    private static final String RENEWABLE = "Quorate self-signed";
+    /** Apple's systems refuse a server's certificate that lasts over 825 days. */
+    private static final Duration BROWSER_VALIDITY = Duration.ofDays(820);
 
     private HostCertificate() {}
 
@@ -36,20 +50,58 @@ public final class HostCertificate {
         return Files.readAllLines(Path.of("/proc/sys/kernel/hostname")).getFirst();
     }
 
-    static byte[] selfSigned(KeyPair pair, List<String> moreNames) throws GeneralSecurityException, IOException {
+    /** Whether {@link #forBrowsers} has made this certificate. */
+    public static boolean isRenewable(X509Certificate certificate) {
+        return certificate.getIssuerX500Principal().getName().contains("OU=" + RENEWABLE);
+    }
+
+    /** For peers that pin it, and would lose their trust with a renewal. It serves servers and clients. */
+    static byte[] lasting(KeyPair pair, List<String> moreNames) throws GeneralSecurityException, IOException {
+        return selfSigned(pair, moreNames, new byte[0],
+                validity(Instant.parse("2020-01-01T00:00:00Z"), Instant.parse("2049-12-31T23:59:59Z")), new byte[0]);
+    }
+
+    /** For a server whose clients insist on a stated usage and a limited life. */
+    static byte[] forBrowsers(KeyPair pair, List<String> moreNames, Instant now)
+            throws GeneralSecurityException, IOException {
+        // A client's clock may be behind.
+        var start = now.minus(Duration.ofDays(1));
+        return selfSigned(pair, moreNames, namePart(UNIT_NAME, RENEWABLE),
+                validity(start, start.plus(BROWSER_VALIDITY)),
+                extension(EXTENDED_USAGE, Der.value(SEQUENCE, SERVER_USAGE)));
+    }
+
+    private static byte[] validity(Instant start, Instant end) {
+        return Der.value(SEQUENCE, time(start), time(end));
+    }
+
+    private static byte[] time(Instant moment) {
+        var utc = moment.atOffset(ZoneOffset.UTC);
+        String text = DateTimeFormatter.ofPattern("uuuuMMddHHmmss'Z'", Locale.ROOT).format(utc);
+        return utc.getYear() < 2050 ? Der.text(UTC_TIME, text.substring(2)) : Der.text(GENERALIZED_TIME, text);
+    }
+
+    private static byte[] namePart(byte[] type, String text) {
+        return Der.value(SET, Der.value(SEQUENCE, type, Der.text(UTF8_STRING, text)));
+    }
+
+    private static byte[] extension(byte[] type, byte[] value) {
+        return Der.value(SEQUENCE, type, Der.value(OCTET_STRING, value));
+    }
+
+    private static byte[] selfSigned(KeyPair pair, List<String> moreNames, byte[] unit, byte[] validity, byte[] usage)
+            throws GeneralSecurityException, IOException {
         var names = Stream.concat(Stream.of(hostName(), "localhost"), moreNames.stream()).distinct()
                 .map(name -> Der.text(DNS_NAME, name));
         var addresses = NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses)
                 .map(address -> Der.value(IP_ADDRESS, address.getAddress()));
         var alternatives = Der.value(SEQUENCE, Stream.concat(names, addresses).toArray(byte[][]::new));
         var algorithm = Der.value(SEQUENCE, ECDSA_SHA256);
-        var subject = Der.value(SEQUENCE,
-                Der.value(SET, Der.value(SEQUENCE, COMMON_NAME, Der.text(UTF8_STRING, hostName()))));
-        var validity = Der.value(SEQUENCE, Der.text(UTC_TIME, "200101000000Z"), Der.text(UTC_TIME, "491231235959Z"));
+        var subject = Der.value(SEQUENCE, unit, namePart(COMMON_NAME, hostName()));
         var content = Der.value(SEQUENCE, Der.value(VERSION, Der.value(INTEGER, new byte[] {2})),
                 Der.text(INTEGER, Tokens.random(16)), algorithm, subject, validity, subject,
                 pair.getPublic().getEncoded(), Der.value(EXTENSIONS, Der.value(SEQUENCE,
-                        Der.value(SEQUENCE, ALTERNATIVE_NAMES, Der.value(OCTET_STRING, alternatives)))));
+                        extension(ALTERNATIVE_NAMES, alternatives), usage)));
         var signer = Signature.getInstance("SHA256withECDSA");
         signer.initSign(pair.getPrivate());
         signer.update(content);

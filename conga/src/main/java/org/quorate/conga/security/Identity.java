@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyException;
 import java.security.KeyFactory;
+import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.NoSuchAlgorithmException;
@@ -24,6 +25,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -55,7 +57,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     public static Identity parse(String pem) throws GeneralSecurityException {
         var chain = certificates(pem);
         var key = blocks(pem, "PRIVATE KEY").stream().findFirst()
-                .orElseThrow(() -> new KeyException("no unencrypted PKCS #8 key"));
+                .orElseThrow(() -> new KeyException("no unencrypted PKCS #8 key ('openssl pkey' converts one)"));
         var publicKey = chain.getFirst().getPublicKey();
         try {
             var identity = new Identity(KeyFactory.getInstance(publicKey.getAlgorithm())
@@ -85,13 +87,31 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
         try (var lock = FileChannel.open(file.resolveSibling(".lock"), StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE); var _ = lock.lock()) {
             if (!Files.exists(file)) {
-                var generator = KeyPairGenerator.getInstance("EC");
-                generator.initialize(256);
-                var pair = generator.generateKeyPair();
-                AtomicFile.write(file, (pem("PRIVATE KEY", pair.getPrivate().getEncoded())
-                        + pem("CERTIFICATE", HostCertificate.selfSigned(pair, names))).getBytes(UTF_8), 0600);
+                var pair = newKeyPair();
+                store(file, pair, HostCertificate.lasting(pair, names));
             }
         }
+    }
+
+    /** Writes a new key with a self-signed certificate for browsers into the file, whose folder must exist. */
+    public static void issueForBrowsers(Path file, List<String> names, Instant now) throws IOException {
+        try {
+            var pair = newKeyPair();
+            store(file, pair, HostCertificate.forBrowsers(pair, names, now));
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    private static KeyPair newKeyPair() throws NoSuchAlgorithmException {
+        var generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        return generator.generateKeyPair();
+    }
+
+    private static void store(Path file, KeyPair pair, byte[] certificate) throws IOException {
+        AtomicFile.write(file, (pem("PRIVATE KEY", pair.getPrivate().getEncoded()) + pem("CERTIFICATE", certificate))
+                .getBytes(UTF_8), 0600);
     }
 
     /** The certificates in a PEM file; at least one. */

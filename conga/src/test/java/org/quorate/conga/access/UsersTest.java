@@ -19,8 +19,13 @@ import org.quorate.conga.security.Permission;
 class UsersTest {
     private static final SystemAccounts EVERYONE_IS_STAFF = new SystemAccounts() {
         @Override
-        public boolean accepts(String user, String password) {
-            return password.equals("of the system");
+        public Verdict logIn(String user, String address, String password) {
+            return password.equals("of the system") ? Verdict.ACCEPTED : Verdict.REFUSED;
+        }
+
+        @Override
+        public boolean admits(String user, String address) {
+            return true;
         }
 
         @Override
@@ -43,7 +48,8 @@ class UsersTest {
 
         var ann = users.find("ann").orElseThrow();
 
-        assertThat(users.accepts(ann, "of the system")).isNotEqualTo(local);
+        assertThat(users.logIn(ann, "127.0.0.1", "of the system") == SystemAccounts.Verdict.ACCEPTED)
+                .isNotEqualTo(local);
         assertThat(users.may(ann, Permission.ADMIN, "*")).isEqualTo(local);
         assertThat(users.find("ann", local ? LoginPolicy.Method.SYSTEM : LoginPolicy.Method.LOCAL))
                 .as("a session of the other account").isEmpty();

@@ -18,7 +18,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -38,8 +37,8 @@ import org.quorate.conga.access.Role;
 import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.Edit;
-import org.quorate.conga.host.SystemAccounts;
 import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.TrustedProxies;
 import org.quorate.conga.node.NodeConfiguration;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.conga.ricci.Ricci;
@@ -75,7 +74,7 @@ class LuciTest {
             CLUSTER_ADMIN: DELETE ~/nodes/{node}/agent, POST /agents/probe, POST /agents/enrol
             CLUSTER_ADMIN: POST /clusters, POST /import, POST ~/purge, POST ~/nodes/{node}/purge
             all: GET ~/versions/{version}/text, GET ~/versions/{version}/blame, GET ~/changes
-            all: GET ~/draft/changes, GET ~/fence-proofs
+            all: GET ~/draft/changes, GET ~/fence-proofs, GET ~/tasks/{id}
             PLANNER CONFIGURATOR CLUSTER_ADMIN: POST ~/draft/revert, POST ~/draft/merge
             OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/nodes/{node}/daemon-actions
             CLUSTER_ADMIN: POST ~/nodes/{node}/package-actions
@@ -86,7 +85,7 @@ class LuciTest {
     private static final String DRAFT = "/clusters/alpha/draft";
     private static final AtomicLong SECONDS = new AtomicLong(1_800_000_000);
     private static final ApiContract CONTRACT = new ApiContract();
-    private static final ListedAccounts SYSTEM = new ListedAccounts(new ConcurrentHashMap<>());
+    private static final ListedAccounts SYSTEM = new ListedAccounts();
 
     @TempDir
     static Path folder;
@@ -99,19 +98,6 @@ class LuciTest {
     private static ApiUser ann;
     private static ApiUser bob;
 
-    /** System accounts with their groups. */
-    private record ListedAccounts(Map<String, List<String>> groups) implements SystemAccounts {
-        @Override
-        public boolean accepts(String user, String password) {
-            return password.equals(ApiUser.PASSWORD);
-        }
-
-        @Override
-        public List<String> groupsOf(String user) {
-            return groups.getOrDefault(user, List.of());
-        }
-    }
-
     @BeforeAll
     static void start() throws Exception {
         node = new Paths(folder);
@@ -119,7 +105,8 @@ class LuciTest {
         var loopback = new InetSocketAddress("127.0.0.1", 0);
         ricci = new Ricci(node, loopback, false, false);
         var usual = LoginPolicy.DEFAULT;
-        luci = new Luci(Luci.folder(node), loopback, List.of(), () -> Instant.ofEpochSecond(SECONDS.get()),
+        luci = new Luci(Luci.folder(node), new Luci.Listener(loopback, List.of(), TrustedProxies.NONE),
+                () -> Instant.ofEpochSecond(SECONDS.get()),
                 new LoginPolicy(usual.methods(), usual.idle(), usual.total(), Duration.ZERO), SYSTEM);
         http = HttpClient.newBuilder().sslContext(Ricci.identity(node).context(_ -> true)).build();
         nobody = new ApiUser(http, luci.port(), CONTRACT);

@@ -16,7 +16,7 @@ class ClientsTest {
 
     @BeforeEach
     void open(@TempDir Path folder) {
-        clients = new Clients(folder, () -> now, "password"::equals);
+        clients = new Clients(folder, () -> now, (_, secret) -> secret.equals("password"));
     }
 
     private boolean enrol(String secret) throws Exception {

@@ -1,0 +1,48 @@
+package org.quorate.conga.luci;
+
+import java.io.IOException;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.node.NodeStatus;
+import org.quorate.conga.node.Operation;
+
+/**
+ * Refuses operations on services and nodes that a cluster does not have. This also keeps typed text out of the output
+ * of tasks and the daemons' logs, where the removal of passwords would confirm a guess.
+ *
+ * <p>The configuration is read only for a name that the status lacks, so that fencing does not depend on ccsd.
+ */
+record KnownNames(Cluster cluster) {
+    void require(Operation operation) throws IOException {
+        if (Operation.SERVICE_ACTIONS.containsKey(operation.action())) {
+            requireService(operation.subject());
+            requireNode(operation.target());
+        } else if (!operation.action().matches("lock|unlock")) {
+            requireNode(operation.subject());
+        }
+    }
+
+    /** An empty name is left to the operation, which knows whether it needs one. */
+    void requireNode(String given) throws IOException {
+        var seen = Stream.concat(cluster.state().agents().keySet().stream(),
+                cluster.state().status().nodes().stream().map(NodeStatus.Node::name));
+        // The commands also take a name without its domain.
+        Predicate<String> meant = name -> name.equalsIgnoreCase(given)
+                || name.regionMatches(true, 0, given + ".", 0, given.length() + 1);
+        if (!given.isEmpty() && seen.noneMatch(meant)
+                && cluster.target().current().nodeNames().stream().noneMatch(meant)) {
+            throw ApiException.notFound("node " + given + " in cluster " + cluster.name());
+        }
+    }
+
+    private void requireService(String given) throws IOException {
+        String name = ServiceName.parse(given).text();
+        if (!given.isEmpty() && cluster.state().status().services().stream().noneMatch(one -> one.name().equals(name))
+                && cluster.target().current().root().children("rm").flatMap(rm -> rm.children().stream())
+                        .noneMatch(one -> name.equals(one.name() + ":" + one.attribute("name", "")))) {
+            throw ApiException.notFound("service " + given + " in cluster " + cluster.name());
+        }
+    }
+}
