@@ -1,5 +1,6 @@
 package org.quorate.fencing;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -65,6 +66,15 @@ class AgentInputTest {
                 "n2", Optional.empty(), blade);
 
         assertThat(input.text()).isEqualTo("port=1 action=on\nnodename=n2\n");
+    }
+
+    @Test
+    void logsNoKeyButThatOfAReservation() {
+        var agent = AgentMetadata.parse("""
+                <resource-agent><parameters><parameter name="pin" shortdesc="The passphrase"/></parameters>
+                </resource-agent>""".getBytes(UTF_8)).orElseThrow();
+        assertThat(AgentInput.of(device("key=1", "hexadecimal_kg=S3 apikey=S3 pin=S3"), "n2", Optional.empty(), agent)
+                .oneLine()).contains("key=1").doesNotContain("S3");
     }
 
     @Test

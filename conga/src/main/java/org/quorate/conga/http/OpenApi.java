@@ -17,8 +17,11 @@ public final class OpenApi {
     private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
 
     private final Map<String, Object> schemas = new TreeMap<>();
+    private final FieldTexts texts;
 
-    private OpenApi() {}
+    private OpenApi(FieldTexts texts) {
+        this.texts = texts;
+    }
 
     /**
      * The document, as maps and lists.
@@ -26,8 +29,9 @@ public final class OpenApi {
      * @param open    the access rule of routes that need no credentials
      * @param schemes the security schemes, any of which opens the other routes
      */
-    public static <A> Map<String, Object> of(String title, Router<A> router, A open, Map<String, Object> schemes) {
-        var api = new OpenApi();
+    public static <A> Map<String, Object> of(String title, Router<A> router, A open, Map<String, Object> schemes,
+            FieldTexts texts) {
+        var api = new OpenApi(texts);
         var paths = new TreeMap<String, Map<String, Object>>();
         var security = schemes.keySet().stream().sorted().map(name -> Map.of(name, List.of())).toList();
         for (var route : router.routes()) {
@@ -61,7 +65,10 @@ public final class OpenApi {
     }
 
     private Object parameter(String name, String place) {
-        return Map.of("name", name, "in", place, "required", place.equals("path"), "schema", schema(String.class));
+        var parameter = new TreeMap<>(texts.of("parameters", name));
+        parameter.putAll(
+                Map.of("name", name, "in", place, "required", place.equals("path"), "schema", schema(String.class)));
+        return parameter;
     }
 
     private Map<String, Object> body(String description, List<String> mediaTypes, Type type) {
@@ -93,7 +100,9 @@ public final class OpenApi {
         // Registered before its fields, because a record may contain itself.
         if (schemas.putIfAbsent(name, Map.of("type", "object", "properties", properties)) == null) {
             for (var field : type.getRecordComponents()) {
-                properties.put(field.getName(), schema(field.getGenericType()));
+                var property = new TreeMap<String, Object>(schema(field.getGenericType()));
+                property.putAll(texts.of(name, field.getName()));
+                properties.put(field.getName(), property);
             }
         }
         return name;

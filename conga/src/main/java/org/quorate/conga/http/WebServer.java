@@ -19,7 +19,6 @@ import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
-import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
@@ -42,8 +41,6 @@ public final class WebServer implements Closeable {
     private static final Duration IDLE = Duration.ofSeconds(30);
     private static final int MOST_CONNECTIONS = 400;
     private static final int MOST_CONNECTIONS_PER_ADDRESS = 100;
-    /** Connections that may be accepted, but not counted yet. */
-    private static final int ACCEPT_BURST = 50;
     private static final int MOST_REQUESTS = 500;
     /** Browsers also send the cookies of other applications in the domain. */
     private static final int HEADER_BYTES = 32 << 10;
@@ -76,14 +73,15 @@ public final class WebServer implements Closeable {
         threads.setStopTimeout(500);
         threads.setVirtualThreadsExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server = new Server(threads);
-        connector = limitedConnector(server,
-                new ConnectionLimits(MOST_CONNECTIONS, MOST_CONNECTIONS_PER_ADDRESS, proxies, stalled::isServing));
+        connector = new LimitedConnector(server,
+                new ConnectionLimits(MOST_CONNECTIONS, MOST_CONNECTIONS_PER_ADDRESS, proxies, stalled::isServing),
+                new HttpConnectionFactory(settings()));
         connector.setHost(address.getHostString());
         connector.setPort(address.getPort());
         connector.setIdleTimeout(IDLE.toMillis());
+        connector.setAcceptQueueSize(MOST_CONNECTIONS);
         connector.setAcceptedSendBufferSize(128 << 10);
         server.addConnector(connector);
-        server.addBean(new NetworkConnectionLimit(MOST_CONNECTIONS + ACCEPT_BURST, server));
         server.setHandler(new Handler.Abstract() {
             @Override
             public boolean handle(Request request, Response response, Callback callback) {
@@ -91,22 +89,6 @@ public final class WebServer implements Closeable {
                 return true;
             }
         });
-    }
-
-    private static ServerConnector limitedConnector(Server server, ConnectionLimits limits) {
-        return new ServerConnector(server, 0, 1, new HttpConnectionFactory(settings())) {
-            @Override
-            protected void onEndPointOpened(EndPoint connection) {
-                super.onEndPointOpened(connection);
-                limits.opened(connection).ifPresent(EndPoint::close);
-            }
-
-            @Override
-            protected void onEndPointClosed(EndPoint connection) {
-                limits.closed(connection);
-                super.onEndPointClosed(connection);
-            }
-        };
     }
 
     private static HttpConfiguration settings() {

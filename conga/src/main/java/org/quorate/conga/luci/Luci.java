@@ -22,6 +22,7 @@ import org.quorate.conga.editor.Pages;
 import org.quorate.conga.host.SystemAccounts;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
+import org.quorate.conga.http.FieldTexts;
 import org.quorate.conga.http.OpenApi;
 import org.quorate.conga.http.Router;
 import org.quorate.conga.http.TrustedProxies;
@@ -82,8 +83,8 @@ public final class Luci implements Closeable {
         router.add("GET", "/api/v1/about", Permission.PUBLIC, call -> new About("console", accounts.isEmpty(),
                 certificate.fingerprint(), byCertificate && call.certificate().isPresent(), policy.methods()))
                 .summary("The ways to log in").returns(About.class);
-        router.add("GET", "/api/v1/openapi.json", Permission.SELF,
-                _ -> OpenApi.of("luci", router, Permission.PUBLIC, SECURITY_SCHEMES)).summary("This document");
+        router.add("GET", "/api/v1/openapi.json", Permission.SELF, _ -> OpenApi.of("luci", router, Permission.PUBLIC,
+                SECURITY_SCHEMES, new FieldTexts(Luci.class, "api-fields.txt"))).summary("This document");
         router.add("GET", "/api/v1/audit", Permission.AUDIT, _ -> audit.recent())
                 .summary("The latest audit entries").returns(AuditLog.Recent.class);
         router.action("GET", "/api/v1/audit/{format}", Permission.AUDIT, new AuditExport(audit))

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretMaskTest {
@@ -26,6 +27,40 @@ class SecretMaskTest {
     void leavesOtherValues() {
         var config = new ConfigText("<a token='3000' passwd_script='/x' keyfile='/y' passwd=''/>");
         assertThat(mask.hide(config)).isEqualTo(config);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        # draft                                          | keeps the secret
+        <netfs name='a' options=KEPT/>                   | true
+        <netfs name='b' options=KEPT/>                   | false
+        <netfs name='a' options="password=S3"/>          | false
+        <netfs name='a' é="x y=" options="password=S3"/> | false
+        """)
+    void comparesOnlySecretsThatStayedInTheirPlace(String draft, boolean keeps) {
+        var active = new ConfigText("<netfs name='a' options=\"password=S3\"/>");
+        String placeholder = '"' + mask.hide(active).root().attribute("options", "") + '"';
+        var sealed = mask.seal(new ConfigText(draft.replace("KEPT", placeholder))).text();
+        assertThat(mask.comparable(sealed, active).text().contains("S3")).isEqualTo(keeps);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        service:S3 is new                                | service:S3 is new
+        db:a restarts: passwd changes from S3 to x       | db:a restarts: passwd (hidden)
+        db:a restarts: pin (4711) was removed            | db:a restarts: pin (hidden)
+        fs:a restarts: options is new: ro,password=other | fs:a restarts: options is new: ro,(hidden)
+        service:passwd is new                            | service:passwd is new
+        """)
+    void endsAPredictionAtTheNameOfASecret(String line, String shown) {
+        var active = new ConfigText("<cluster><rm><db name='a' passwd='S3'/></rm></cluster>");
+        assertThat(mask.with(List.of("pin")).truncator(List.of(active)).apply(line)).isEqualTo(shown);
+    }
+
+    @Test
+    void leavesTheTokenTimeoutBesideADeviceWithAToken() {
+        assertThat(mask.with(List.of("token")).hide(new ConfigText("<totem token='3000'/><a token='S3'/>")).text())
+                .contains("3000").doesNotContain("S3");
     }
 
     @Test

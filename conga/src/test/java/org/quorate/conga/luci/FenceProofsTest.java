@@ -32,6 +32,12 @@ class FenceProofsTest {
     }
 
     @Test
+    void valueCannotPoseAsSeveralAttributes() throws IOException {
+        record(CONF.replace("passwd=\"old\"", "login='a' mode='b'"), "a on");
+        assertThat(proofs(CONF.replace("passwd=\"old\"", "login='a, mode=b'"))).isEmpty();
+    }
+
+    @Test
     void failureReplacesOnlyTheProofOfTheSameSettings() throws IOException {
         record(CONF, "a on");
         record(CONF.replace("old", "new"), "a unknown");

@@ -14,7 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,6 +33,7 @@ import org.quorate.conga.node.ManagedNode;
 import org.quorate.conga.node.NodeConfiguration;
 import org.quorate.conga.node.Operation;
 import org.quorate.conga.node.Task;
+import org.quorate.conga.security.HostCertificate;
 import org.quorate.conga.security.Identity;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
@@ -87,6 +90,37 @@ class RicciTest {
         assertThat(client.config("disk").text()).contains("hidden:").doesNotContain("s3>t");
         client.send("DELETE", "enrolment", List.of());
         assertThat(client.enrolled()).isFalse();
+    }
+
+    @Test
+    void certificateHasTheNamesOfItsMachine() throws Exception {
+        String host = HostCertificate.hostName().toLowerCase(Locale.ROOT);
+        var other = new Paths(folder.resolve("other"));
+        new NodeConfiguration(other).write(new ConfigText("""
+                <cluster><clusternodes>
+                  <clusternode name="alias.ring.example"/><clusternode name="peer.ring.example"/>
+                </clusternodes></cluster>"""));
+        Files.writeString(other.at("etc/hosts"), "127.0.1.1 full.example " + host + " alias # note\n0.0.0.0 ads\n");
+        Files.writeString(other.at("etc/resolv.conf"), "search example.org example.net\n");
+        assertThat(Ricci.identity(other).chain().getFirst().getSubjectAlternativeNames())
+                .map(name -> name.get(1).toString())
+                .contains("localhost", "full.example", "alias.ring.example", host.split("\\.")[0] + ".example.org")
+                .doesNotContain("peer.ring.example", "ads", "note");
+    }
+
+    @Test
+    void oneAddressGetsOnlyHalfOfTheDialoguesOfVersionOne() throws IOException {
+        var clients = new ArrayList<OldClient>();
+        try {
+            for (int count = 1; count <= 13; count++) {
+                clients.add(new OldClient());
+                assertThat(clients.getLast().in.readLine() != null).isEqualTo(count <= 12);
+            }
+        } finally {
+            for (var one : clients) {
+                one.close();
+            }
+        }
     }
 
     @ParameterizedTest

@@ -1,0 +1,42 @@
+package org.quorate.conga.editor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.conga.config.ConfigText;
+import org.quorate.conga.config.SecretMask;
+import org.quorate.conga.http.Json;
+
+class DraftTest {
+    private static final ConfigText BASE = new ConfigText("<cluster><a passwd=\"stored\"/></cluster>");
+
+    @TempDir
+    Path folder;
+
+    private Draft open() throws IOException {
+        return new Draft(Optional.of(folder.resolve("draft.json")), new SecretMask());
+    }
+
+    @Test
+    void keepsTypedAndStoredSecretsOverARestart() throws IOException {
+        var draft = open();
+        draft.reset(BASE, List.of());
+        draft.change(new ConfigText(draft.maskedText().text().replace("/>", " pin='typed'/>")), List.of("pin"));
+        assertThat(open().maskedText().text()).doesNotContain("typed", "stored");
+        assertThat(open().completeText().text()).isEqualTo(BASE.text().replace("/>", " pin='typed'/>"));
+    }
+
+    @Test
+    void readsTheFileOfAnEarlierRelease() throws IOException {
+        var text = new ConfigText("<cluster><a passwd=\"typed\"/></cluster>");
+        Json.store(folder.resolve("draft.json"), Map.of("base", BASE, "text", text, "revision", "r"));
+        assertThat(open().maskedText().text()).doesNotContain("typed");
+        assertThat(open().completeText()).isEqualTo(text);
+    }
+}
