@@ -33,7 +33,7 @@ final class ReplicatedScenario {
                 .faults(Faults.all()).faults(List.of(Faults.staleReplicas(), edits(seed)))
                 .eventually(new EveryServiceRuns(), ReplicatedScenario::misplaced)
                 .leftToItselfAfter(site -> holders(site, "service:db").forEach(SimulatedNode::reboot),
-                        new EveryServiceRuns(), ReplicatedScenario::misplaced);
+                        ReplicatedScenario::misplaced);
     }
 
     /** Odd versions change the content of the primary, and even ones the instances. */

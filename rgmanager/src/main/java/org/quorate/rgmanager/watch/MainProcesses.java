@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.rule.ActionRule;
+import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ServicesEvent.ProcessExited;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.slf4j.Logger;
@@ -90,7 +91,8 @@ public final class MainProcesses implements Closeable {
     public void after(ServiceName service, RunAgent call, int exitCode) {
         if (call.operation().equals("stop") || call.operation().equals("migrate")) {
             removeNote(call);
-        } else if (exitCode == 0 && call.pidFile().map(MainProcesses::isPath).orElseGet(() -> hasNote(call))) {
+        } else if ((exitCode == 0 || exitCode == AgentExit.PROMOTED)
+                && call.pidFile().map(MainProcesses::isPath).orElseGet(() -> hasNote(call))) {
             beginSearch(service, call);
         }
     }

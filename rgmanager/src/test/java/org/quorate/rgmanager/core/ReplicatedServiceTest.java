@@ -352,6 +352,29 @@ class ReplicatedServiceTest {
     }
 
     @Test
+    void oneOfTwoNodesStoresNothingUntilItHasFencedTheOther() {
+        cluster = new ServiceWorld(4, 2, false, DB.formatted(""));
+        world = cluster.world;
+        cluster.pass(30);
+        world.twoNode = true;
+        world.fencingFails = true;
+        world.crash(world.node(2));
+        cluster.pass(10);
+        var answers = new ArrayList<Boolean>();
+
+        world.databases.write(world.node(1), NodeAttribute.of(0, "sync", true, Optional.of("none")),
+                answer -> answers.add(answer.written()));
+        cluster.pass(30);
+
+        assertThat(cluster.status().ready()).isTrue();
+        assertThat(answers).isEmpty();
+        assertThat(world.node(1).attributes.view()).containsExactly(1, 2);
+        world.powerCycle(world.node(2));
+        cluster.pass(1);
+        assertThat(answers).containsExactly(true);
+    }
+
+    @Test
     void lastingAttributeIsOnMostDisksWhenItsWriteReturnsAndOutlastsARestartOfAll() {
         start();
         var stale = NodeAttribute.of(3, "status", true, Optional.of("stale"));

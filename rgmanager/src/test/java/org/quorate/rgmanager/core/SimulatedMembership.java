@@ -27,7 +27,7 @@ final class SimulatedMembership {
     }
 
     boolean quorate() {
-        return members().size() * 2 > world.nodes().size();
+        return world.twoNode || members().size() * 2 > world.nodes().size();
     }
 
     void join(Node node) {

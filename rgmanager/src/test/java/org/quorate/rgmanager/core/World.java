@@ -47,6 +47,8 @@ public final class World {
     double agentFailures;
     double stopFailures;
     boolean fencingFails;
+    /** Whether one node alone is quorate. */
+    boolean twoNode;
     /** Exit codes that agents are made to give, by "stop ip:10.0.0.1", or by "stop ip:10.0.0.1 on 2" for one node. */
     final Map<String, Integer> exitCodes = new TreeMap<>();
     /** Agent calls that take this long, by the same keys as {@link #exitCodes}. */

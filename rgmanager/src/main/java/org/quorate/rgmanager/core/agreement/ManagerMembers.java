@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.core.agreement;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
@@ -30,6 +31,8 @@ public final class ManagerMembers {
     private List<Integer> formerVictims = List.of();
     /** The current epoch as cmand installed it; NONE before the first. */
     private Epoch epoch = Epoch.NONE;
+    /** The managers of {@link #epoch}, with the number of their joining; immutable. */
+    private SortedMap<Integer, Long> managers = Collections.emptySortedMap();
 
     /** Before any epoch. */
     public ManagerMembers(int self) {
@@ -40,6 +43,10 @@ public final class ManagerMembers {
     public void install(Epoch installed) {
         formerVictims = victims();
         epoch = installed;
+        var joined = new TreeMap<Integer, Long>();
+        epoch.members().stream().filter(m -> m.isIn(GROUP))
+                .forEach(m -> joined.put(m.id().number(), m.groups().get(GROUP)));
+        managers = Collections.unmodifiableSortedMap(joined);
         settled.clear();
         exiting.removeIf(node -> !takesPart(node));
     }
@@ -127,9 +134,6 @@ public final class ManagerMembers {
 
     /** Node ids of all members whose managers take part, with the number of their joining. */
     public SortedMap<Integer, Long> managers() {
-        var managers = new TreeMap<Integer, Long>();
-        epoch.members().stream().filter(m -> m.isIn(GROUP))
-                .forEach(m -> managers.put(m.id().number(), m.groups().get(GROUP)));
         return managers;
     }
 
@@ -140,7 +144,6 @@ public final class ManagerMembers {
 
     /** The manager that runs plans; 0 for none. It is the one that joined first, so that a join ends no plan. */
     public int coordinator() {
-        var managers = managers();
         return online().stream().min(Comparator.comparing(managers::get)).orElse(0);
     }
 

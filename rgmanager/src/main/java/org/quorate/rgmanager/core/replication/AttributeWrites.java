@@ -162,7 +162,7 @@ public final class AttributeWrites {
         if (!undelivered.isEmpty() && isAlone()) {
             writeAgain();
         }
-        if (!context.agreed() || !table.isComplete()) {
+        if (!context.agreed() || !table.isComplete() || mayHaveARival()) {
             return;
         }
         if (!given.equals(table.stamp()) && isInUse()) {
@@ -172,6 +172,12 @@ public final class AttributeWrites {
         while (!unstored.isEmpty() && isOnMostDisks(unstored.getFirst().stamp())) {
             unstored.removeFirst().then().accept(true);
         }
+    }
+
+    /** Both of two nodes are quorate until one has fenced the other. What the loser stores meanwhile would be lost. */
+    private boolean mayHaveARival() {
+        return (context.members().anyVictim() || context.members().isTakingOver())
+                && 2 * context.members().managers().size() <= context.configuration().nodes().size();
     }
 
     private boolean isInUse() {

@@ -86,7 +86,7 @@ final class LocalInstance {
             }
             case CHECKED, PROMOTED -> awaited.put(key, call.phase());
         }
-        context.changes().touch(service);
+        context.changes().touchWorker(service);
     }
 
     /** A job of the primary or of this node's instance is over. Its failure is made known before it is answered. */

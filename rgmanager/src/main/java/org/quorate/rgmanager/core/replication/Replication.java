@@ -36,7 +36,8 @@ public final class Replication {
     private final Workers workers;
     private final PeerCalls peers;
     private final AttributeWrites attributes;
-    private final Watchlist changed;
+    private final Watchlist local;
+    private final Watchlist shared;
     /** One for each configured service with instances since the last agreement that followed a loss of quorum. */
     private final SortedMap<ServiceName, Coordinator> coordinators = new TreeMap<>();
     /** This node's part in each service that has had instances; never removed, since it may have to be stopped. */
@@ -51,7 +52,8 @@ public final class Replication {
         this.workers = workers;
         this.peers = peers;
         attributes = new AttributeWrites(context);
-        changed = context.changes().watch("replication", _ -> false);
+        local = context.changes().watch("instances", _ -> false);
+        shared = context.changes().watchSharedState("plans");
     }
 
     public AttributeWrites attributes() {
@@ -60,13 +62,14 @@ public final class Replication {
 
     /** Does what the changes of this event call for. */
     public void look() {
-        for (var services = takeChanged(); !services.isEmpty(); services = takeChanged()) {
-            services.forEach(this::look);
+        for (var services = take(local); !services.isEmpty(); services = take(local)) {
+            services.forEach(service -> local(service).look());
+            take(shared).forEach(this::coordinate);
         }
         attributes.look();
     }
 
-    private SortedSet<ServiceName> takeChanged() {
+    private SortedSet<ServiceName> take(Watchlist changed) {
         return changed.take(name -> find(name).isPresent()).stream().flatMap(name -> find(name).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -79,8 +82,7 @@ public final class Replication {
                 .map(ReplicatedServices.Unit::service).or(() -> Optional.ofNullable(serviceOf.get(name)));
     }
 
-    private void look(ServiceName service) {
-        local(service).look();
+    private void coordinate(ServiceName service) {
         if (!context.configuration().replicated().has(service)) {
             Optional.ofNullable(coordinators.remove(service))
                     .ifPresent(coordinator -> coordinator.resign(service + " has no instances any more"));
@@ -101,10 +103,10 @@ public final class Replication {
 
     private LocalInstance local(ServiceName service) {
         return locals.computeIfAbsent(service, _ -> {
-            var local = new LocalInstance(new Instances(context, service), workers, peers, attributes);
-            Stream.of(service, ReplicatedServices.instance(service, context.self()), local.notifications().caller())
+            var part = new LocalInstance(new Instances(context, service), workers, peers, attributes);
+            Stream.of(service, ReplicatedServices.instance(service, context.self()), part.notifications().caller())
                     .forEach(name -> serviceOf.put(name, service));
-            return local;
+            return part;
         });
     }
 

@@ -51,7 +51,8 @@ public final class Decisions {
     /** What goes with a change of a record that this manager proposes. */
     public List<Decision> of(ServiceRecord before, ServiceRecord after, ServiceRequest asked, String why) {
         return what(before, after, asked).filter(what -> !isSaid(after, what, why)).map(what -> {
-            String because = after.is(STARTING) ? why + "; " + new RefusalReasons(after.name(), context).scores() : why;
+            String because = after.is(STARTING) && !context.isUnit(after.name())
+                    ? why + "; " + new RefusalReasons(after.name(), context).scores() : why;
             return decision(after.name(), context.self(), what, because, context.wallSeconds());
         }).map(List::of).orElse(List.of());
     }

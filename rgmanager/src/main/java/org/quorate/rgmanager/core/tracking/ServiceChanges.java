@@ -17,6 +17,8 @@ public final class ServiceChanges {
     private final Set<ServiceName> known = new LinkedHashSet<>();
     /** Fixed once the core is built. */
     private final List<Watchlist> watchlists = new ArrayList<>();
+    /** The lists that are not told when only a worker goes on; fixed once the core is built. */
+    private final List<Watchlist> ofSharedState = new ArrayList<>();
 
     /**
      * A list that has all known services, and gets each one again when it is touched.
@@ -31,13 +33,27 @@ public final class ServiceChanges {
         return watchlist;
     }
 
+    /** A list for a reader that does not care what the workers here do, and so is spared each step of each check. */
+    public Watchlist watchSharedState(String name) {
+        ofSharedState.add(new Watchlist(name, _ -> true));
+        ofSharedState.getLast().addAll(known);
+        return ofSharedState.getLast();
+    }
+
     public void touch(ServiceName service) {
+        touchWorker(service);
+        ofSharedState.forEach(watchlist -> watchlist.add(service));
+    }
+
+    /** Only the state of the service's worker has changed. */
+    public void touchWorker(ServiceName service) {
         known.add(service);
         watchlists.forEach(watchlist -> watchlist.add(service));
     }
 
     public void touchAll() {
         watchlists.forEach(watchlist -> watchlist.addAll(known));
+        ofSharedState.forEach(watchlist -> watchlist.addAll(known));
     }
 
     /** Looks at all services for work that is on no list, a line each. Any line means that a touch is missing. */

@@ -87,7 +87,7 @@ final class StepRunner {
 
     void waitFor(WaitCondition next) {
         waiting = next;
-        context.changes().touch(service);
+        context.changes().touchWorker(service);
     }
 
     boolean isFree() {
