@@ -10,7 +10,7 @@ import org.quorate.wire.Cbor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The node attributes that last forever, on this node's disk. */
+/** The node attributes that last forever, on this node's disk. Format 1 is the record {@code Content} in CBOR. */
 record AttributeFile(Path path, String cluster) {
     private static final Logger LOG = LoggerFactory.getLogger(AttributeFile.class);
     private static final int FORMAT = 1;
