@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
+import org.quorate.api.rgmanager.Instance;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -185,6 +186,29 @@ class ClustatWhyTest {
             ((ObjectNode) node).put("additionalProperties", false);
         }
         node.forEach(ClustatWhyTest::close);
+    }
+
+    @Test
+    void instancesFollowTheirService() throws IOException {
+        cluster.rgmanager(request -> switch (request) {
+            case RgRequest.ManagersQuery() -> new RgReply.Managers(List.of(2), 0);
+            case RgRequest.InstancesQuery() -> new RgReply.Instances(List.of(
+                    new Instance(APP.name(), 1, "failed", "", "start returned 1:\nno such file"),
+                    new Instance(APP.name(), 2, "primary", "1001", "")));
+            default -> new RgReply.Services(true, List.of(APP, WEB));
+        });
+
+        assertThat(clustat("-s", "service:amapp")).isZero();
+        assertThat(printed()).endsWith("""
+                 service:amapp                  amcluster2                     started      \s
+                   amcluster1                   failed                         start returned 1: no such file
+                   amcluster2                   primary                        score 1001
+                """);
+        assertThat(clustat("--json")).isZero();
+        var said = JSON.readTree(printed());
+        assertThat(schema().validate(said)).isEmpty();
+        assertThat(said.at("/services/0/instances/1/score").asInt()).isEqualTo(1001);
+        assertThat(said.at("/services/1").has("instances")).isFalse();
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,6 +66,21 @@ class ClusvcadmTest {
         assertThat(clusvcadm("-e", "a")).isZero();
         assertThat(told.getCount()).isZero();
         assertThat(err.text()).isEqualTo("clusvcadm: still waiting: amcluster2 failed and is not fenced yet\n");
+    }
+
+    @Test
+    void forceGoesWithEnableOnly() throws IOException {
+        var asked = new CopyOnWriteArrayList<RgRequest>();
+        cluster.cman().rgmanager(request -> {
+            asked.add(request);
+            return new RgReply.Ended(ServiceResult.SUCCESS, 1, "");
+        });
+
+        assertThat(clusvcadm("-r", "a", "--force")).isEqualTo(1);
+        assertThat(err.text()).isEqualTo("clusvcadm: '--force' requires '-e'\n");
+        assertThat(clusvcadm("-e", "a", "-m", "amcluster1", "--force")).isZero();
+
+        assertThat(asked).containsExactly(new RgRequest.Act(ServiceRequest.FORCE, ServiceName.parse("a"), 1, false));
     }
 
     private String printed() {

@@ -29,7 +29,7 @@ import org.quorate.systemtest.kit.Sites;
 final class Trio implements AutoCloseable {
     static final Path CONFIGURATIONS = Build.HOME.resolve("system-tests/src/test/site/trio");
     private static final String WORKERS =
-            "web db app log mail cold alone again away off parts extra fresh a b placed";
+            "web db app log mail cold alone again away off parts extra fresh a b placed lead";
     private static final Duration SETTLING = Duration.ofSeconds(90);
     private static final Duration LOOK = Duration.ofMillis(100);
     private static final ObjectMapper JSON = new ObjectMapper();

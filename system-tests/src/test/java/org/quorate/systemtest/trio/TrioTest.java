@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("installed")
-class TrioTest implements RequestCases, PolicyCases, VmCases, SafetyCases, UpdateCases,
+class TrioTest implements RequestCases, PolicyCases, VmCases, SafetyCases, UpdateCases, ReplicaCases,
         CentralCases {
     @TempDir
     private static Path folder;
