@@ -258,8 +258,24 @@ class ReplicatedServiceTest {
     }
 
     @Test
+    void bareAddressOutlastsTheDemotion() {
+        start();
+        world.durations.put("demote db:pg", Duration.ofSeconds(10));
+
+        world.ask(world.node(2), new RgRequest.Act(RELOCATE, ServiceName.parse("db"), 2, false));
+        cluster.pass(8);
+
+        assertThat(callsOn(1)).endsWith("demote");
+        assertThat(world.node(1).running.get(ServiceName.parse("db"))).contains("service:db/db:pg/ip:10.0.0.1");
+        cluster.pass(8);
+        assertPrimary(2, 1, 2, 3);
+    }
+
+    @Test
     void withoutQuorumTheContentStopsFirstAndTheInstanceLast() {
         start();
+        cluster.update(DB.formatted("").replace("</primary>", "<script name='app'/></primary>"));
+        cluster.pass(10);
         world.fencingFails = true;
         world.durations.put("stop ip:10.0.0.1", Duration.ofSeconds(30));
 

@@ -12,6 +12,7 @@ import org.quorate.rgmanager.core.plan.Plan;
  * is how they hear of a fenced node, and of the rest of a plan whose coordinator died. Every manager keeps it.
  */
 final class Announced {
+    private final Instances instances;
     /** The nodes that the agents know to have an instance. */
     private final SortedSet<Integer> active = new TreeSet<>();
     /** The node that they know to be the primary; 0 for none. */
@@ -19,6 +20,7 @@ final class Announced {
 
     /** A manager that has heard no plan assumes that the agents know what runs. */
     Announced(Instances instances) {
+        this.instances = instances;
         active.addAll(instances.nodes(node -> instances.recordOn(node).is(STARTED)));
         primary = instances.head().is(STARTED) ? instances.head().owner() : 0;
     }
@@ -28,7 +30,9 @@ final class Announced {
         switch (step) {
             case DEMOTE -> primary = 0;
             case STOP -> plan.stop().forEach(active::remove);
-            case START -> active.addAll(plan.start());
+            // A node that only refused for the moment has nothing whose end would have to be told.
+            case START -> plan.start().stream()
+                    .filter(node -> instances.mayRun(node) || instances.fault(node).isPresent()).forEach(active::add);
             case PROMOTE -> primary = plan.promote().getFirst();
         }
     }

@@ -4,6 +4,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.quorate.rgmanager.core.rule.AgentApi;
 import org.quorate.rgmanager.core.rule.AgentExit;
+import org.quorate.rgmanager.core.rule.OcfRule;
 import org.quorate.rgmanager.core.tree.Footprint;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.ResourceState;
@@ -24,11 +25,22 @@ final class StopVisit {
      *
      * @param asked the operation that came to the node; a conditional one may do without it where the service can
      */
-    static VisitStep begin(TreeNode node, Operation asked) {
+    static VisitStep begin(TreeNode node, Operation asked, Moment now) {
+        if (node.role() == Role.PROMOTION && node.children().stream().allMatch(StopVisit::isBareAddress)) {
+            // Replicas may be connected to the primary's address, and the demotion sends them its last changes.
+            return demote(node, now, stopped -> new Children(node, Operation.STOP, true,
+                    (below, _) -> new Done(ended(node, asked, below, stopped))));
+        }
         return new Children(node, Operation.STOP, true, (below, later) -> {
             Function<Boolean, VisitStep> then = stopped -> new Done(ended(node, asked, below, stopped));
             return node.role() == Role.PROMOTION ? demote(node, later, then) : stop(node, later, then);
         });
+    }
+
+    private static boolean isBareAddress(TreeNode use) {
+        return use.children().isEmpty() && (use.resource().type().equals("ip")
+                || use.resource().rule().api() == AgentApi.OCF
+                        && use.value(OcfRule.VARIANT).filter(type -> type.matches("IPaddr2?|IPv6addr")).isPresent());
     }
 
     private static VisitStep stop(TreeNode node, Moment now, Function<Boolean, VisitStep> then) {

@@ -31,14 +31,14 @@ final class Visit {
         }
         return switch (operation) {
             case START -> start(node, now);
-            case STOP -> StopVisit.begin(node, Operation.STOP);
+            case STOP -> StopVisit.begin(node, Operation.STOP, now);
             case STATUS -> new StatusVisit(node, slots).begin(now);
             case INQUIRY -> inquire(node, now);
             case CONDITIONAL_START -> node.isMarked(Mark.NEEDSTART)
                     ? announced(node, "CONDSTART", later -> StartVisit.begin(node, operation, later))
                     : VisitStep.children(node, operation, true);
             case CONDITIONAL_STOP -> node.isMarked(Mark.NEEDSTOP)
-                    ? announced(node, "CONDSTOP", _ -> StopVisit.begin(node, operation))
+                    ? announced(node, "CONDSTOP", later -> StopVisit.begin(node, operation, later))
                     : VisitStep.children(node, operation, true);
             case CONVALESCE -> node.state() == ResourceState.DISABLED
                     ? announced(node, "Convalesce", _ -> convalesce(node))
