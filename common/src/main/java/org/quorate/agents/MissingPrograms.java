@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.validation.ResourceNaming;
 import org.quorate.config.xml.Element;
 import org.quorate.fencing.AgentCatalogue;
@@ -25,7 +26,8 @@ import org.quorate.system.Paths;
 public final class MissingPrograms {
     /** Types that bring no device and no folder of files to the node that starts them. */
     private static final Set<String> BRING_NOTHING = Set.of("service", "ip", "script", "fs", "action", "apache",
-            "mysql", "named", "openldap", "postgres-8", "samba", "tomcat-6", "nfsexport", "nfsclient", "nfsserver");
+            "mysql", "named", "openldap", "postgres-8", "samba", "tomcat-6", "nfsexport", "nfsclient", "nfsserver",
+            ServiceSettings.PRIMARY);
 
     /** A person reads them, and members tell them each other. */
     private static final int MOST = 50;
@@ -95,7 +97,7 @@ public final class MissingPrograms {
         if (element.name().equalsIgnoreCase(OcfName.ELEMENT)) {
             OcfName.of(element).filter(name -> !Files.isExecutable(ocf.agent(name)))
                     .ifPresent(name -> missing.putIfAbsent("resource agent " + name, called(element)));
-        } else if (ResourceNaming.isResource(element)
+        } else if (ResourceNaming.isResource(element) && !element.name().equals(ServiceSettings.PRIMARY)
                 && !known.computeIfAbsent(element.name(), resourceAgents::has)) {
             missing.putIfAbsent("resource agent " + element.name(), called(element));
         }

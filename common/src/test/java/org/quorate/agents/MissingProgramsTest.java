@@ -59,6 +59,7 @@ class MissingProgramsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
         # a service, or a fencedevice | what node a has not | because
           <service name='s'><ip address='192.0.2.1'/></service> | - | all is there
+          <service name='s' instances='all'><primary/></service> | - | a primary needs no agent
           <service name='s'><drbd name='r'><ip address='192.0.2.1'/></drbd></service> \
             | resource agent drbd for drbd "r" (line 1) | the schema knows the type, and nobody has installed it
           <service name='s'><SAPInstance InstanceName='x'/></service> | - | some files have no ending

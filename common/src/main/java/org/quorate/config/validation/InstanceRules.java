@@ -93,7 +93,10 @@ final class InstanceRules {
         }
         var ocf = use.attribute("ref").map(sharedOcf::get).orElse(use);
         String agent = ocf.attribute("type", "");
-        return ONE_NODE_AGENTS.contains(agent)
-                || agent.equals("Filesystem") && !SHARED_FILE_SYSTEMS.contains(ocf.attribute("fstype", ""));
+        // The real servers behind a load balancer all have its address, on their loopback interfaces.
+        boolean loopback = ocf.attribute("nic", "").equals("lo");
+        boolean shared = SHARED_FILE_SYSTEMS.contains(ocf.attribute("fstype", ""))
+                || ocf.attribute("device", "").matches("[^/]+:/.*|//.+");
+        return ONE_NODE_AGENTS.contains(agent) && !loopback || agent.equals("Filesystem") && !shared;
     }
 }

@@ -21,6 +21,8 @@ class PlacementValidationTest {
         ""                 | <S='a'/><S='b'/><S='c' apart='a b' apart_mode='soft' needs='memory=8G cpu=2'/>
         ""                 | <check name='up' program='true'/><S='a' require='up'/>
         ""                 | <S='a' instances='all'><ocf name='f' TYPE fstype='nfs'/></service>
+        ""                 | <S='a' instances='all'><ocf name='f' TYPE device='nas:/export'/></service>
+        ""                 | <S='a' instances='all'><ocf name='i' provider='p' type='IPaddr2' nic='lo'/></service>
         instance-exclusive | <S='a' instances='all'><ocf name='f' TYPE fstype='xfs'/></service>
         instance-exclusive | <S='a' instances='all'><script name='s' file='/s'><IP/></script></service>
         instance-exclusive | <resources><VIP/></resources><S='a' instances='all'><ocf ref='vip'/></service>

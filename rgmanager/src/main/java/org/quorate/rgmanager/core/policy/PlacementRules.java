@@ -4,10 +4,10 @@ import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -59,7 +59,7 @@ public final class PlacementRules {
     }
 
     private Optional<String> againstCompany(ServiceName service, int node) {
-        var company = awayFromLeader(service, node, Set.of()).or(() -> missingInstance(service, node));
+        var company = awayFromLeader(service, node, List.of()).or(() -> missingInstance(service, node));
         // Nothing that runs is evicted for room, and a soft dependency holds up only a start.
         if (records.apply(service).holder() == node) {
             return company.filter(_ -> !cluster.policy(service).dependsSoftly()
@@ -69,7 +69,7 @@ public final class PlacementRules {
     }
 
     /** While the leader does not run, its being a dependency keeps the follower from starting. */
-    private Optional<String> awayFromLeader(ServiceName service, int node, Set<ServiceName> movingToo) {
+    private Optional<String> awayFromLeader(ServiceName service, int node, Collection<ServiceName> movingToo) {
         return relations.of(service).leaders.stream().filter(leader -> !movingToo.contains(leader)).map(records)
                 .filter(leader -> leader.is(STARTED) && leader.owner() != node).findFirst()
                 .map(leader -> "with " + leader.name() + ", which runs on " + cluster.nameOf(leader.owner()));

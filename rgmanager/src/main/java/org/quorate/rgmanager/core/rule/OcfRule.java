@@ -31,7 +31,7 @@ public final class OcfRule {
     /** Of an agent that does not say; long enough for any. */
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final Duration INTERVAL = Duration.ofSeconds(10);
-    private static final Set<String> OPERATIONS = Set.of("start", "stop", "promote", "demote", "notify");
+    private static final List<String> OPERATIONS = List.of("start", "stop", "promote", "demote", "notify");
 
     private OcfRule() {}
 

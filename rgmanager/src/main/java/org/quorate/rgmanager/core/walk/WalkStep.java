@@ -67,7 +67,7 @@ public sealed interface WalkStep {
 
         /** The same call with one more variable in its environment. */
         public RunAgent with(String variable, String value) {
-            return with(Map.of(variable, value));
+            return with(Collections.singletonMap(variable, value));
         }
 
         /** The same call with more variables in its environment. */
