@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.agents.OcfFolder;
 import org.quorate.cli.GarbledArguments;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
@@ -19,6 +20,7 @@ import org.quorate.tools.ccs.edit.Edits;
 import org.quorate.tools.ccs.query.Queries;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.cli.Program;
+import org.quorate.tools.pacemaker.Import;
 import org.quorate.wire.peer.ClusterKey;
 import org.quorate.wire.peer.ClusterKeyException;
 
@@ -41,6 +43,8 @@ public final class CcsTool {
               genkey [file]        create the cluster key; default /etc/cluster/authkey
               rekey                replace the cluster key on all members while services run
               query [-n] <xpath>...  print values of the active configuration, or of the file without ccsd
+              import <cib.xml> [<corosync.conf>]
+                                   print a cluster.conf for a Pacemaker cluster, and list the differences
 
             Commands that list or edit a file, preserving its layout (-h shows their options):
               create               write a skeleton file
@@ -104,6 +108,7 @@ public final class CcsTool {
             case "genkey" -> generateKey(arguments.isEmpty() ? paths.authKey() : Path.of(arguments.getFirst()));
             case "rekey" -> new Rekey(paths, out, err).run(arguments);
             case "query" -> Queries.run(paths, arguments, out, err);
+            case "import" -> new Import(OcfFolder.of(paths), System.in, out, err).run(arguments);
             default -> edit(command, arguments);
         };
     }

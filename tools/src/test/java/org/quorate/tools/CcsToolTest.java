@@ -50,6 +50,15 @@ class CcsToolTest {
     }
 
     @Test
+    void importPrintsAClusterConfAndChangesNothing() throws Exception {
+        Path cib = Files.writeString(root.resolve("cib.xml"),
+                "<cib><configuration><nodes><node id='1' uname='a'/></nodes></configuration></cib>");
+        assertThat(run("import", cib.toString())).isZero();
+        assertThat(out.text()).contains("<clusternode name=\"a\" nodeid=\"1\"/>");
+        assertThat(paths.clusterConf()).doesNotExist();
+    }
+
+    @Test
     void aVersionThatIsNotGreaterIsRefusedWithBothNumbers() throws Exception {
         try (var ccsd = ccsd(7, new Refused("EINVAL", "never asked"))) {
             assertThat(ccsd).isNotNull();

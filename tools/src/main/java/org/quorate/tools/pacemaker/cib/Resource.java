@@ -1,0 +1,97 @@
+package org.quorate.tools.pacemaker.cib;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.tools.pacemaker.output.Origin;
+
+/** A primitive, group, clone or bundle. Two are equal only if they are the same, because ids can repeat. */
+public final class Resource {
+    /** The kinds of resources. A promotable resource is a clone, and an unknown element counts as a bundle. */
+    public enum Kind { PRIMITIVE, GROUP, CLONE, BUNDLE }
+
+    /**
+     * What the element and its template say.
+     *
+     * @param options    its own meta-attributes
+     * @param inherited  the same with those of its parents and the defaults
+     * @param parameters with those of its parents
+     */
+    public record Settings(Agent agent, Values options, Values inherited, Values parameters, Values utilization,
+            List<Operation> operations, Optional<String> description) {}
+
+    private final Origin origin;
+    private final Kind kind;
+    private final Optional<Resource> parent;
+    private final Settings settings;
+    private final List<Resource> children = new ArrayList<>(0);
+
+    private Resource(Origin origin, Kind kind, Optional<Resource> parent, Settings settings) {
+        this.origin = origin;
+        this.kind = kind;
+        this.parent = parent;
+        this.settings = settings;
+    }
+
+    /** Creates a resource as the last child of its parent. */
+    static Resource create(Origin origin, Kind kind, Optional<Resource> parent, Settings settings) {
+        var resource = new Resource(origin, kind, parent, settings);
+        parent.ifPresent(above -> above.children.add(resource));
+        return resource;
+    }
+
+    public Origin origin() {
+        return origin;
+    }
+
+    public String id() {
+        return origin.id();
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    public Settings settings() {
+        return settings;
+    }
+
+    public Agent agent() {
+        return settings.agent();
+    }
+
+    public Values parameters() {
+        return settings.parameters();
+    }
+
+    public List<Resource> children() {
+        return Collections.unmodifiableList(children);
+    }
+
+    /** This resource, its parent, and so on. */
+    public Stream<Resource> lineage() {
+        return Stream.concat(Stream.of(this), parent.stream().flatMap(Resource::lineage));
+    }
+
+    /** The outermost resource that contains this one, or itself. */
+    public Resource top() {
+        return parent.map(Resource::top).orElse(this);
+    }
+
+    /** This resource or the nearest one around it that is of a kind. */
+    public Optional<Resource> enclosing(Kind wanted) {
+        return kind == wanted ? Optional.of(this) : parent.flatMap(above -> above.enclosing(wanted));
+    }
+
+    /** Whether it is a promotable clone, or part of one. */
+    public boolean isPromotable() {
+        return enclosing(Kind.CLONE).filter(clone -> clone.settings.options().is("promotable", false)).isPresent();
+    }
+
+    /** Whether its {@code target-role} is Stopped. */
+    public boolean isStopped() {
+        return Role.of(settings.inherited().word("target-role", "")) == Role.STOPPED;
+    }
+}

@@ -1,0 +1,130 @@
+package org.quorate.tools.pacemaker.cluster;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.quorate.config.xml.Element;
+import org.quorate.tools.pacemaker.cib.Cib;
+import org.quorate.tools.pacemaker.cib.Constraint;
+import org.quorate.tools.pacemaker.cib.Corosync;
+import org.quorate.tools.pacemaker.cib.Resource;
+import org.quorate.tools.pacemaker.cib.Seconds;
+import org.quorate.tools.pacemaker.cib.Values;
+import org.quorate.tools.pacemaker.output.Names;
+import org.quorate.tools.pacemaker.output.Notes;
+import org.quorate.tools.pacemaker.output.Origin;
+import org.quorate.tools.pacemaker.output.Tag;
+
+/** All of cluster.conf except {@code rm}. */
+public final class ClusterSections {
+    private static final int LONGEST_NAME = 15;
+    private static final Set<String> SECTIONS = Set.of("crm_config", "nodes", "resources", "constraints",
+            "rsc_defaults", "op_defaults", "fencing-topology", "tags");
+    /** The options that are converted somewhere, and those that Pacemaker writes for itself. */
+    private static final Set<String> HANDLED = Set.of("cluster-name", "no-quorum-policy", "fencing-enabled",
+            "fencing-action", "fencing-watchdog-timeout", "symmetric-cluster", "placement-strategy", "maintenance-mode",
+            "stop-all-resources", "default-resource-stickiness", "default-action-timeout", "is-managed-default",
+            "have-watchdog", "dc-version", "cluster-infrastructure", "last-lrm-refresh", "expected-quorum-votes");
+
+    private final Cib cib;
+    private final Values options;
+    private final Corosync corosync;
+    private final Nodes nodes;
+    private final Notes notes;
+
+    /** Prepares the conversion. */
+    public ClusterSections(Cib cib, Corosync corosync, Nodes nodes, Notes notes) {
+        this.cib = cib;
+        this.options = cib.properties();
+        this.corosync = corosync;
+        this.nodes = nodes;
+        this.notes = notes;
+    }
+
+    /**
+     * The {@code cluster} element.
+     *
+     * @param refused the resources that the validator does not accept, with its reasons
+     */
+    public Tag tag(List<Resource> resources, List<Constraint> constraints, Map<Origin, String> refused) {
+        var devices = new FenceDevices(cib, resources, refused, notes);
+        var fencing = new Fencing(cib, nodes.all(), devices, constraints, notes);
+        boolean sbd = devices.hadSbd() || options.is("have-watchdog", false) || hasWatchdogTimeout();
+        List<String> unfenced = fencing.unfenced();
+        var quorum = new Quorum(cib, corosync, nodes.all(), notes);
+        // Two nodes that have devices do better with two_node, which rules out the watchdog.
+        boolean majority = nodes.all().size() > 2 || quorum.hasArbiter();
+        boolean watchdog = nodes.all().size() > 1 && (!unfenced.isEmpty() || sbd && majority);
+
+        var cluster = new Tag("cluster").set("name", name()).set("config_version", 1);
+        quorum.addTo(cluster, watchdog);
+        if (watchdog) {
+            cluster.add(watchdog(unfenced, sbd));
+        } else if (sbd) {
+            notes.about(Fencing.SUBJECT).ignored(cib.property("have-watchdog"), "no watchdog is set, because it needs"
+                    + " three votes; only the fence devices are used");
+        }
+        if (!options.is("fencing-enabled", true)) {
+            notes.about(Fencing.SUBJECT).approximated(cib.property("stonith-enabled"), "fencing cannot be switched"
+                    + " off: a node that fails, or cannot stop a service, is fenced before its services move");
+        }
+        cluster.add(nodes.tag(fencing, quorum.hasArbiter()));
+        cluster.addUnlessEmpty(notes.about(Fencing.SUBJECT).explain(devices.tag()));
+        otherOptions();
+        cib.sections().stream().filter(section -> !SECTIONS.contains(section.name())).forEach(this::otherSection);
+        return cluster;
+    }
+
+    /** A negative one asks Pacemaker to work it out. */
+    private boolean hasWatchdogTimeout() {
+        return Seconds.parse(options.word("fencing-watchdog-timeout", "0")).orElse(1) != 0;
+    }
+
+    private String name() {
+        String wanted = options.get("cluster-name").or(() -> corosync.settings().get("totem.cluster_name"))
+                .orElse("imported");
+        String name = new Names(LONGEST_NAME).claim(wanted);
+        if (!name.equals(wanted)) {
+            notes.approximated(cib.property("cluster-name"), "changed to " + name + ", because it has special"
+                    + " characters or more than " + LONGEST_NAME);
+        }
+        return name;
+    }
+
+    private Tag watchdog(List<String> unfenced, boolean sbd) {
+        Notes own = notes.about("watchdog");
+        String cause = sbd ? "sbd was in use" : "no fence device is left for " + String.join(", ", unfenced);
+        own.approximated(cib.property("watchdog"), cause + ", so a node that is cut off resets itself. That is unsafe"
+                + " for a virtual machine that may be paused; give those a fence device instead");
+        if (hasWatchdogTimeout()) {
+            own.ignored(cib.property("stonith-watchdog-timeout"), "the wait follows from watchdog_timeout, which is"
+                    + " also the time in which a node must stop its services");
+        }
+        return own.explain(new Tag("fence_daemon").set("watchdog", "/dev/watchdog"));
+    }
+
+    private void otherOptions() {
+        if (options.is("maintenance-mode", false)) {
+            notes.ignored(cib.property("maintenance-mode"), "services are managed from the start, and rgmanager first"
+                    + " stops what it finds running");
+        }
+        if (Set.of("balanced", "minimal").contains(options.word("placement-strategy", ""))) {
+            notes.approximated(cib.property("placement-strategy"), "needs must fit into capacity, but do not decide"
+                    + " among the nodes with room");
+        }
+        List<String> others = options.namesBesides(HANDLED);
+        if (!others.isEmpty()) {
+            notes.ignored(cib.origin("crm_config"), "these options are not converted: " + String.join(", ", others));
+        }
+        options.conditional().forEach(set -> notes.ignored(set, "cluster options with a rule"));
+    }
+
+    private void otherSection(Element section) {
+        String why = switch (section.name()) {
+            case "alerts" -> "alert agents expect Pacemaker's variables; use <notify> with a program or mail";
+            case "acls" -> "there are no ACLs; root manages the cluster, and the web console has its own users";
+            default -> "the section " + section.name() + " is unknown";
+        };
+        section.children().forEach(element -> notes.ignored(Origin.of(element), why));
+    }
+}

@@ -1,0 +1,138 @@
+package org.quorate.tools.pacemaker.cluster;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.config.edit.NewElement;
+import org.quorate.tools.pacemaker.cib.Resource;
+import org.quorate.tools.pacemaker.cib.Values;
+import org.quorate.tools.pacemaker.output.Notes;
+import org.quorate.tools.pacemaker.output.Tag;
+
+/** A {@code stonith} resource as a {@code fencedevice}, and as the {@code device} of a node. */
+final class FenceDevice {
+    /** The agents of management boards, whose address decides which machine they switch off. */
+    private static final Pattern BOARD = Pattern.compile(
+            "fence_(ipmilan|ipmilanplus|ilo[0-9]?(_ssh|_mp)?|idrac|imm|drac|redfish|amt|amt_ws|rsa|rsb|irmc|alom)");
+    private static final Set<String> CUT_STORAGE = Set.of("fence_scsi", "fence_mpath");
+    /** They find the node by the parameter nodename, which fenced always passes. */
+    private static final Set<String> WITHOUT_PLUG = Set.of("fence_scsi", "fence_kdump", "fence_heuristics_ping");
+    private static final Set<String> CONVERTED = Set.of("pcmk_host_list", "pcmk_host_map", "pcmk_host_check",
+            "pcmk_host_argument", "pcmk_reboot_action", "action", "provides");
+
+    private final Resource resource;
+    private final String name;
+    private final String agent;
+    private final Values parameters;
+    private final String action;
+    /** The nodes that the resource lists, each with its plug if it has one. */
+    private final Map<String, Optional<String>> listed = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+    /** The action is what the cluster does to a node unless the device says otherwise: reboot or off. */
+    FenceDevice(Resource resource, String name, String agent, Values parameters, String usualAction) {
+        this.resource = resource;
+        this.name = name;
+        this.agent = agent;
+        this.parameters = parameters;
+        boolean onlyOff = CUT_STORAGE.contains(agent) || agent.equals("fence_kdump");
+        this.action = parameters.word("pcmk_reboot_action", parameters.word("action", onlyOff ? "off" : usualAction));
+        Optional<String> list = parameters.get("pcmk_host_list");
+        words(list.orElse(""), "[\\s,;]+").forEach(node -> listed.put(node, Optional.empty()));
+        words(parameters.get("pcmk_host_map").orElse(""), "[\\s;]+").map(pair -> pair.split("[:=]", 2))
+                .filter(pair -> pair.length == 2).forEach(pair -> listed.put(pair[0], Optional.of(pair[1])));
+    }
+
+    private static Stream<String> words(String text, String separator) {
+        return Stream.of(text.split(separator, -1)).filter(word -> !word.isEmpty());
+    }
+
+    Resource resource() {
+        return resource;
+    }
+
+    String name() {
+        return name;
+    }
+
+    String action() {
+        return action;
+    }
+
+    /** Whether it only waits for a crash dump, so that it belongs before the devices that cut the power. */
+    boolean waitsForDump() {
+        return agent.equals("fence_kdump");
+    }
+
+    /** Whether it says which nodes it can fence. */
+    boolean listsNodes() {
+        return !listed.isEmpty();
+    }
+
+    boolean lists(Node node) {
+        return listed.containsKey(node.name());
+    }
+
+    /** Whether it hits the same machine whatever node it is asked to fence. */
+    boolean hasOneTarget() {
+        return fixedPlug().isPresent() || BOARD.matcher(agent).matches()
+                && parameters.get("ip").or(() -> parameters.get("ipaddr")).isPresent();
+    }
+
+    Optional<String> fixedPlug() {
+        return Stream.of(parameters.get("pcmk_host_argument").orElse("plug"), "plug", "port")
+                .flatMap(argument -> parameters.get(argument).stream())
+                .filter(plug -> !plug.equalsIgnoreCase("dynamic")).findFirst();
+    }
+
+    /** Whether a node must be let back in before it can use its storage. */
+    boolean unfences() {
+        return CUT_STORAGE.contains(agent) || parameters.word("provides", "").equals("unfencing")
+                || resource.settings().inherited().word("provides", "").equals("unfencing");
+    }
+
+    /** Its use in a node's method, or with the action {@code on} in its {@code unfence}. */
+    Tag use(Node node, String wantedAction) {
+        var tag = new Tag("device").set("name", name).from(resource.origin());
+        String argument = parameters.get("pcmk_host_argument").orElse("port");
+        Optional<String> plug = listed.getOrDefault(node.name(), Optional.empty());
+        if (!hasOneTarget() && isArgument(argument) && !argument.equalsIgnoreCase("none")
+                && (plug.isPresent() || !WITHOUT_PLUG.contains(agent))) {
+            tag.set(argument, plug.orElse(node.name()));
+        }
+        return wantedAction.equals("reboot") ? tag : tag.set("action", wantedAction);
+    }
+
+    private static boolean isArgument(String parameter) {
+        return NewElement.isName(parameter) && !Set.of("name", "agent", "xmlns").contains(parameter);
+    }
+
+    Tag definition(Notes notes) {
+        var passed = new LinkedHashMap<String, String>();
+        List<String> lost = new ArrayList<>();
+        for (String parameter : parameters.namesBesides(CONVERTED)) {
+            String value = parameters.all().get(parameter);
+            if (parameter.startsWith("pcmk_") || parameter.equals("stonith-timeout") || !isArgument(parameter)) {
+                lost.add(parameter);
+            } else if (!value.equalsIgnoreCase("dynamic")) {
+                passed.put(parameter, value);
+            }
+        }
+        if (!lost.isEmpty()) {
+            notes.approximated(resource.origin(), "no counterpart for " + String.join(", ", lost)
+                    + "; fenced(8) describes its own retries, time limits and delays");
+        }
+        if (agent.equals("fence_scsi") && !passed.containsKey("key")) {
+            notes.approximated(resource.origin(), "the nodes get other reservation keys; clear the old registrations"
+                    + " with sg_persist once Pacemaker is stopped");
+        }
+        var tag = new Tag("fencedevice").set("name", name).set("agent", agent).from(resource.origin());
+        passed.forEach(tag::set);
+        return tag;
+    }
+}

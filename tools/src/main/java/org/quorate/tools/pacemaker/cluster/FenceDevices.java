@@ -1,0 +1,105 @@
+package org.quorate.tools.pacemaker.cluster;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.tools.pacemaker.cib.Cib;
+import org.quorate.tools.pacemaker.cib.Resource;
+import org.quorate.tools.pacemaker.cib.Values;
+import org.quorate.tools.pacemaker.output.Names;
+import org.quorate.tools.pacemaker.output.Notes;
+import org.quorate.tools.pacemaker.output.Origin;
+import org.quorate.tools.pacemaker.output.Tag;
+
+/** The {@code stonith} resources that become fence devices. */
+final class FenceDevices {
+    private static final int LONGEST_NAME = 200;
+
+    private final Cib cib;
+    private final Notes notes;
+    private final Names names = new Names(LONGEST_NAME);
+    private final List<FenceDevice> all = new ArrayList<>();
+    private final Map<String, FenceDevice> enabled = new HashMap<>();
+    private boolean sbd;
+
+    FenceDevices(Cib cib, List<Resource> resources, Map<Origin, String> refused, Notes notes) {
+        this.cib = cib;
+        this.notes = notes;
+        for (Resource resource : resources) {
+            if (resource.kind() != Resource.Kind.PRIMITIVE || !resource.agent().fences()) {
+                continue;
+            }
+            resource.lineage().skip(1).forEach(above -> notes.about(Fencing.SUBJECT).approximated(above.origin(),
+                    "its fence devices stand alone, because they do not run on a node"));
+            if (refused.containsKey(resource.origin())) {
+                notes.about(Fencing.SUBJECT).leftOut(resource.origin(), refused.get(resource.origin()));
+            } else {
+                read(resource, notes.about(Fencing.SUBJECT));
+            }
+        }
+    }
+
+    private void read(Resource resource, Notes general) {
+        String type = resource.agent().type();
+        Optional<FencePlugins.Replacement> replacement = FencePlugins.replacement(type);
+        if (FencePlugins.isSbd(type)) {
+            sbd = true;
+            general.approximated(resource.origin(), "the watchdog replaces sbd, and uses no disk; disable sbd, which"
+                    + " holds the device");
+        } else if (FencePlugins.needsNoDevice(type)) {
+            general.approximated(resource.origin(), "the plugin " + type + " operates no device; the watchdog or"
+                    + " fence_ack_manual takes its place");
+        } else if (resource.parameters().isIncomplete()) {
+            general.leftOut(resource.origin(), "its parameters depend on a rule, or are kept by cibsecret");
+        } else if (FencePlugins.isFenceAgent(type)) {
+            add(resource, type, resource.parameters());
+        } else if (replacement.isPresent()) {
+            notes.about(resource).approximated(resource.origin(), replacement.get().agent() + " replaces the plugin "
+                    + type + "; test it with fence_check");
+            add(resource, replacement.get().agent(), replacement.get().translate(resource.parameters()));
+        } else {
+            general.leftOut(resource.origin(), type + " is a STONITH plugin, which fenced cannot run; add a fencedevice"
+                    + " with an agent of the package fence-agents");
+        }
+    }
+
+    private void add(Resource resource, String agent, Values parameters) {
+        Notes own = notes.about(resource);
+        String usual = cib.properties().word("fencing-action", "").endsWith("off") ? "off" : "reboot";
+        var device = new FenceDevice(resource, names.claim(resource.origin(), own), agent, parameters, usual);
+        all.add(device);
+        if (resource.isStopped()) {
+            own.approximated(resource.origin(), "it is disabled, so no node's method uses it");
+        } else if (!Set.of("reboot", "off", "on").contains(device.action())) {
+            own.leftOut(resource.origin(), "its action is neither reboot nor off, so no node's method uses it");
+        } else {
+            enabled.putIfAbsent(resource.id(), device);
+        }
+    }
+
+    /** Whether sbd was one of them. */
+    boolean hadSbd() {
+        return sbd;
+    }
+
+    /** Those that can be used, in the order of the CIB. */
+    List<FenceDevice> enabled() {
+        return all.stream().filter(device -> device.equals(enabled.get(device.resource().id()))).toList();
+    }
+
+    Optional<FenceDevice> enabled(String id) {
+        return Optional.ofNullable(enabled.get(id));
+    }
+
+    Tag tag() {
+        var tag = new Tag("fencedevices");
+        for (FenceDevice device : all) {
+            Notes own = notes.about(device.resource());
+            tag.add(own.explain(device.definition(own)));
+        }
+        return tag;
+    }
+}

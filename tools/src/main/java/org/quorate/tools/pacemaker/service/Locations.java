@@ -1,0 +1,127 @@
+package org.quorate.tools.pacemaker.service;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.quorate.tools.pacemaker.cib.Cib;
+import org.quorate.tools.pacemaker.cib.Constraint;
+import org.quorate.tools.pacemaker.cib.Resource;
+import org.quorate.tools.pacemaker.cib.Role;
+import org.quorate.tools.pacemaker.cib.Rule;
+import org.quorate.tools.pacemaker.cib.Score;
+import org.quorate.tools.pacemaker.cluster.Node;
+import org.quorate.tools.pacemaker.cluster.Nodes;
+
+/** Adds up the location constraints to a score for each service and node. */
+final class Locations {
+    private final Cib cib;
+    private final Nodes nodes;
+    private final List<Node> all;
+    private final Members members;
+    private final Partition partition;
+    private final Requirements requirements;
+    /** The node attributes that are in the configuration, and so do not change by themselves. */
+    private final Set<String> fixed = new HashSet<>(Node.BUILT_IN);
+    private final Map<Service, int[]> scores = new HashMap<>();
+    /** The scores for the promoted role, which add to the agent's, and so may be negative without being a ban. */
+    private final Map<Service, int[]> promotionScores = new HashMap<>();
+    /** The nodes that a constraint opens to a top-level resource where {@code symmetric-cluster} is off. */
+    private final Map<Resource, BitSet> opened = new HashMap<>();
+
+    Locations(Cib cib, Nodes nodes, Members members, Partition partition, Checks checks) {
+        this.cib = cib;
+        this.nodes = nodes;
+        this.all = nodes.all();
+        this.members = members;
+        this.partition = partition;
+        all.forEach(node -> fixed.addAll(node.attributes().all().keySet()));
+        fixed.removeIf(attribute -> checks.setting(attribute).isPresent());
+        this.requirements = new Requirements(cib, all, checks);
+    }
+
+    void add(Constraint.Location location) {
+        List<Member> heads = members.heads(location.resource(), "collocated");
+        cib.budget().steps((long) heads.size() * all.size());
+        if (heads.isEmpty()) {
+            members.dropConstraint(location.origin(), Score.isAbsolute(location.rule().score()), location.resource());
+        }
+        heads.forEach(member -> add(location, member));
+    }
+
+    private void add(Constraint.Location location, Member member) {
+        Rule rule = location.rule();
+        String id = location.origin().id();
+        List<String> changing = rule.attributes().stream().filter(name -> !fixed.contains(name)).toList();
+        if (id.matches("cli-(ban|prefer|standby)-.*")) {
+            member.notes.ignored(location.origin(), "it is left over from a manual move");
+        } else if (id.startsWith("drbd-fence-by-handler")) {
+            member.drop(location.origin(), true, "DRBD has marked a peer's data as stale; let it resynchronize, and"
+                    + " import again");
+        } else if (rule.node().filter(name -> !nodes.has(name)).isPresent()) {
+            member.notes.ignored(location.origin(), rule.node().get() + " is no cluster node");
+        } else if (!rule.isEvaluable()) {
+            drop(location, member, "only rules on node attributes are converted, not those on dates or parameters");
+        } else if (member.resource.isPromotable() && location.role() == Role.UNPROMOTED && rule.score() >= 0) {
+            member.notes.ignored(location.origin(), "replicas run on all allowed nodes");
+        } else if (changing.isEmpty()) {
+            addScores(location, member);
+        } else if (changing.size() > 1
+                || !requirements.add(location, member, partition.serviceOf(member), changing.getFirst())) {
+            drop(location, member, "'require' cannot express this rule on " + String.join(" and ", changing));
+        }
+    }
+
+    /** Without a preference, even an infinite one, a service still runs only where it may. */
+    private static void drop(Constraint.Location location, Member member, String why) {
+        int score = location.rule().score();
+        member.notes.dropped(location.origin(), Score.isAbsolute(score), why);
+        member.held |= score == -Score.INFINITY;
+    }
+
+    private void addScores(Constraint.Location location, Member member) {
+        Service service = partition.serviceOf(member);
+        boolean promotion = member.resource.isPromotable() && location.role() == Role.PROMOTED;
+        int[] sums = (promotion ? promotionScores : scores).computeIfAbsent(service, _ -> new int[all.size()]);
+        for (int i = 0; i < all.size(); i++) {
+            Node node = all.get(i);
+            OptionalInt score = location.rule().score(name -> node.attribute(name, cib.properties()));
+            if (score.isEmpty()) {
+                continue;
+            }
+            sums[i] = Score.add(sums[i], score.getAsInt());
+            if (!promotion) {
+                opened.computeIfAbsent(member.resource.top(), _ -> new BitSet()).set(i);
+            }
+            if (promotion ? sums[i] == -Score.INFINITY : sums[i] < 0 && service.hasInstances && !member.replicated) {
+                member.notes.approximated(location.origin(), "a node that must not be the primary gets NO REPLICA"
+                        + " either, because both share one failover domain");
+            }
+        }
+        member.constraints.add(location.origin().id());
+        if (!Node.BUILT_IN.containsAll(location.rule().attributes())) {
+            member.notes.approximated(location.origin(), "it is evaluated once, with the node attributes in the CIB");
+        }
+    }
+
+    /** The score of each node for a service; minus infinity where it must not run. */
+    int[] scores(Service service) {
+        int[] sums = scores.getOrDefault(service, new int[all.size()]).clone();
+        int[] promotion = promotionScores.getOrDefault(service, new int[all.size()]);
+        // Pacemaker starts nothing on a node with a negative score.
+        Arrays.setAll(sums, i -> sums[i] < 0 ? -Score.INFINITY : Score.add(sums[i], promotion[i]));
+        if (!cib.properties().is("symmetric-cluster", true)) {
+            for (Resource source : service.sources()) {
+                BitSet open = opened.getOrDefault(source, new BitSet());
+                for (int i = open.nextClearBit(0); i < sums.length; i = open.nextClearBit(i + 1)) {
+                    sums[i] = -Score.INFINITY;
+                }
+            }
+        }
+        return sums;
+    }
+}

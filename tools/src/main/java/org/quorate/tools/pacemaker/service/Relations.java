@@ -1,0 +1,213 @@
+package org.quorate.tools.pacemaker.service;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import org.quorate.tools.pacemaker.graph.DisjointSets;
+import org.quorate.tools.pacemaker.graph.Graph;
+import org.quorate.tools.pacemaker.service.Link.Kind;
+
+/** Converts each link: to an order within a service, to {@code with}, {@code depend} or {@code apart}, or to a note. */
+final class Relations {
+    private final Partition partition;
+    private final List<Link> inside = new ArrayList<>();
+    private final List<Link> between = new ArrayList<>();
+    /** The services that must run on one node. */
+    private final DisjointSets tied;
+
+    private record Pair(Service follower, Service leader) {}
+
+    private Relations(Partition partition) {
+        this.partition = partition;
+        this.tied = new DisjointSets(partition.services().size());
+    }
+
+    /** Fills in the services, whose allowed nodes must be known. */
+    static void convert(Partition partition, List<Link> links, int memberCount) {
+        var relations = new Relations(partition);
+        links.stream().filter(link -> link.kind() != Kind.APART && link.kind() != Kind.ALTERNATES)
+                .forEach(relations::sort);
+        for (Link link : acyclic(relations.inside, memberCount, Link::followerIndex, Link::leaderIndex)) {
+            partition.follower(link).orders.add(link);
+            link.keep();
+        }
+        relations.depend(acyclic(relations.between, partition.services().size(),
+                link -> partition.follower(link).index, link -> partition.leader(link).index));
+        for (boolean mandatory : List.of(true, false)) {
+            links.stream().filter(link -> link.kind() == Kind.APART && link.mandatory() == mandatory)
+                    .forEach(relations::apart);
+        }
+        links.stream().filter(link -> link.kind() == Kind.ALTERNATES).forEach(relations::alternate);
+    }
+
+    private void sort(Link link) {
+        Service follower = partition.follower(link);
+        Service leader = partition.leader(link);
+        if (follower.equals(leader)) {
+            sortInside(link);
+        } else if (!link.mandatory() && (link.isOrder() || follower.hasInstances || !leader.hasInstances)) {
+            link.drop(link.isOrder() ? "there is no optional order between services"
+                    : "there is no preference for the node of another service; 'with' would make it a must");
+        } else if (follower.hasInstances && leader.hasInstances && !link.leader().isInstances()) {
+            link.drop("a service with instances cannot refer to the primary of another");
+        } else if (!link.isOrder() && link.follower().isInstances() && !leader.hasInstances) {
+            link.drop("instances cannot follow a service that runs on one node");
+        } else if (!link.isOrder() && !follower.allowed.intersects(leader.allowed) && !follower.allowed.isEmpty()
+                && !leader.allowed.isEmpty()) {
+            link.drop("the two have no allowed node in common");
+        } else {
+            between.add(link);
+        }
+    }
+
+    private void sortInside(Link link) {
+        Link.End follower = link.follower();
+        Link.End leader = link.leader();
+        if (follower.isInstances() && !leader.isInstances() && link.kind() != Kind.GROUPED) {
+            link.drop("the instances of a service cannot depend on its primary");
+        } else if (!link.isOrder()) {
+            link.keep();
+            if (!link.mandatory()) {
+                link.approximate("the preference becomes a must, because both are in one service");
+            } else if (follower.promoted() && !leader.isInstances() && !follower.member().equals(leader.member())) {
+                link.approximate(leader.promoted() ? "both clones become one service, and start and fail together"
+                        : "the roles are reversed: " + leader.member().resource.top().id() + " follows the primary");
+            }
+        } else if (follower.promoted() && !leader.member().replicated) {
+            if (link.kind() == Kind.STOPS_BEFORE) {
+                link.approximate("the content of a primary stops before the demotion, not after it");
+            } else {
+                link.drop("the content of a primary cannot start before the promotion");
+            }
+        } else if (follower.member().equals(leader.member()) || follower.isInstances() != leader.isInstances()
+                || follower.promoted() != leader.promoted()) {
+            link.keep();
+        } else {
+            inside.add(link);
+        }
+    }
+
+    /** The links without those that close a cycle, which are reported. The weaker ones go first. */
+    private static List<Link> acyclic(List<Link> links, int size, ToIntFunction<Link> from, ToIntFunction<Link> to) {
+        int[] cycles = Graph.of(size, links, from, to).components();
+        List<Link> strong = without(links, link -> !link.needsLeader()
+                && cycles[from.applyAsInt(link)] == cycles[to.applyAsInt(link)]);
+        int[] ranks = Graph.of(size, strong, from, to).ranks();
+        return without(strong, link -> ranks[to.applyAsInt(link)] > ranks[from.applyAsInt(link)]);
+    }
+
+    private static List<Link> without(List<Link> links, Predicate<Link> closesCycle) {
+        links.stream().filter(closesCycle)
+                .forEach(link -> link.drop("it would close a cycle of start and stop orders"));
+        return links.stream().filter(closesCycle.negate()).toList();
+    }
+
+    private void depend(List<Link> links) {
+        Set<Pair> ordered = new HashSet<>();
+        var hard = new BitSet();
+        for (Link link : links) {
+            if (link.isOrder()) {
+                ordered.add(pair(link));
+            }
+            if (link.kind() != Kind.STARTS_AFTER) {
+                hard.set(partition.follower(link).index);
+            }
+        }
+        links.stream().filter(link -> !link.isOrder()).forEach(link -> with(link, ordered.contains(pair(link))));
+        links.stream().filter(Link::isOrder).forEach(link -> after(link, hard.get(partition.follower(link).index)));
+    }
+
+    private Pair pair(Link link) {
+        return new Pair(partition.follower(link), partition.leader(link));
+    }
+
+    private void with(Link link, boolean ordered) {
+        Service follower = partition.follower(link);
+        Service leader = partition.leader(link);
+        follower.with.add(leader);
+        link.keep();
+        boolean bothReplicated = follower.hasInstances && leader.hasInstances;
+        if (!bothReplicated && (leader.hasPrimary || !leader.hasInstances)) {
+            tied.join(follower.index, leader.index);
+            if (follower.prefersNodes || follower.hasPrimary) {
+                link.approximate("the node is chosen for " + leader.name + ", whichever " + follower.name + " prefers");
+            }
+        }
+        if (!link.mandatory()) {
+            link.approximate("the preference becomes a must, so it stops when " + leader.name + " does");
+        } else if (!ordered && link.kind() == Kind.WITH) {
+            link.approximate("it also starts after " + leader.name);
+        }
+        levels(link);
+    }
+
+    private void after(Link link, boolean hard) {
+        Service follower = partition.follower(link);
+        Service leader = partition.leader(link);
+        if (!follower.with.contains(leader) && follower.hasInstances && leader.hasInstances) {
+            if (follower.allowed.stream().anyMatch(node -> !leader.allowed.get(node))) {
+                link.drop("an instance can wait only for the one on its own node, and " + leader.name
+                        + " does not run on all of them");
+                return;
+            }
+            if (!link.follower().member().resource.settings().inherited().is("interleave", false)) {
+                link.approximate("each instance waits only for the one on its own node, as with interleave");
+            }
+        }
+        if (!follower.with.contains(leader)) {
+            follower.depend.add(leader);
+        }
+        follower.dependsSoftly = !hard;
+        link.keep();
+        if (link.kind() != Kind.AFTER && hard) {
+            link.approximate("it becomes symmetrical: " + follower.name + " runs only while " + leader.name + " does");
+        }
+        levels(link);
+    }
+
+    /** A rule names whole services, not their instances or their primaries. */
+    private void levels(Link link) {
+        Service follower = partition.follower(link);
+        Service leader = partition.leader(link);
+        if (follower.hasInstances && !link.follower().isInstances()) {
+            link.approximate("it applies to all of " + follower.name + ", not only to its primary");
+        } else if (!follower.hasInstances && leader.hasPrimary && link.leader().isInstances()) {
+            link.approximate("it refers to the primary of " + leader.name + ", not to any instance");
+        }
+    }
+
+    /** The rule holds both ways, but a service with instances cannot name it. */
+    private void apart(Link link) {
+        Pair pair = pair(link);
+        Service naming = pair.follower().hasInstances ? pair.leader() : pair.follower();
+        Service named = pair.follower().hasInstances ? pair.follower() : pair.leader();
+        if (link.follower().isInstances() || link.leader().isInstances() || naming.hasInstances) {
+            link.drop("instances, or two primaries, cannot be kept apart; separate them by failover domains");
+        } else if (tied.find(naming.index) == tied.find(named.index)) {
+            link.drop("other constraints put the two on one node");
+        } else if (!link.mandatory() && !naming.apart.isEmpty() && !naming.apartSoftly) {
+            link.drop(naming.name + " has a hard 'apart' already, and cannot have a soft one too");
+        } else {
+            naming.apart.add(named);
+            naming.apartSoftly = !link.mandatory();
+            link.keep();
+            link.approximate(link.mandatory() ? "whichever runs first keeps the node, and is not evicted for the other"
+                    : "they share a node only if there is no other, whatever the score");
+        }
+    }
+
+    /** Such an order usually says who gives way when two that are apart meet on a node. */
+    private void alternate(Link link) {
+        Service follower = partition.follower(link);
+        Service leader = partition.leader(link);
+        if (follower.apart.contains(leader) || leader.apart.contains(follower)) {
+            link.approximate("a start and a stop cannot be ordered; only 'apart' decides when one gives way");
+        } else {
+            link.drop("the start of one resource cannot be ordered with the stop of another");
+        }
+    }
+}

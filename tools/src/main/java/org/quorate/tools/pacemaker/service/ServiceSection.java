@@ -1,0 +1,80 @@
+package org.quorate.tools.pacemaker.service;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import org.quorate.tools.pacemaker.cib.Cib;
+import org.quorate.tools.pacemaker.cib.Constraint;
+import org.quorate.tools.pacemaker.cib.Resource;
+import org.quorate.tools.pacemaker.cluster.Nodes;
+import org.quorate.tools.pacemaker.output.Names;
+import org.quorate.tools.pacemaker.output.Notes;
+import org.quorate.tools.pacemaker.output.Origin;
+import org.quorate.tools.pacemaker.output.Tag;
+import org.quorate.tools.pacemaker.resource.Options;
+
+/** The {@code rm} element of cluster.conf. */
+public final class ServiceSection {
+    /** Leaves room in 63 bytes for {@code service:}, and for the {@code @} and node id of an instance. */
+    private static final int LONGEST_NAME = 44;
+    /** The default of {@code status_poll_interval}; no check runs more often than that. */
+    private static final int USUAL_POLL_SECONDS = 10;
+
+    private final Cib cib;
+    private final Nodes nodes;
+    private final Notes notes;
+
+    /** Prepares the conversion. */
+    public ServiceSection(Cib cib, Nodes nodes, Notes notes) {
+        this.cib = cib;
+        this.nodes = nodes;
+        this.notes = notes.about(ServiceSection.class);
+    }
+
+    /**
+     * Converts all resources but the fence devices.
+     *
+     * @param refused the resources that the validator does not accept, with its reasons
+     */
+    public Tag tag(List<Resource> resources, List<Constraint> constraints, Map<Origin, String> refused) {
+        Options.reportDefaults(cib, notes);
+        var members = new Members(cib, resources, refused, notes);
+        List<Link> links = Links.of(members, constraints, cib.budget(), notes);
+        var partition = Partition.of(members.all(), links);
+        name(partition.services());
+
+        var checks = new Checks(members.checks(), notes);
+        var locations = new Locations(cib, nodes, members, partition, checks);
+        constraints.stream().filter(Constraint.Location.class::isInstance).map(Constraint.Location.class::cast)
+                .forEach(locations::add);
+        var domains = new Domains(nodes.all(), cib.budget());
+        partition.services().forEach(service -> domains.assign(service, locations.scores(service)));
+        Relations.convert(partition, links, members.all().size());
+
+        var rm = new Tag("rm").set("stop_failure", "fence");
+        members.all().stream().flatMapToLong(member -> member.actions.shortestInterval().stream())
+                .filter(seconds -> seconds < USUAL_POLL_SECONDS).min()
+                .ifPresent(seconds -> rm.set("status_poll_interval", seconds));
+        rm.addUnlessEmpty(domains.tag());
+        checks.addTo(rm);
+        members.notifications().forEach(rm::add);
+        var tags = new ServiceTags(partition.services(), members.all().size(), new Policies(cib, nodes.all()), notes);
+        partition.services().forEach(service -> rm.add(tags.tag(service)));
+        return notes.explain(rm);
+    }
+
+    /** The later parts of a group that is divided are named after their first resources. */
+    private static void name(List<Service> services) {
+        var names = new Names(LONGEST_NAME);
+        var named = new HashSet<Resource>();
+        for (Service service : services) {
+            Member first = service.members.getFirst();
+            if (service.isVm()) {
+                service.name = first.name;
+            } else {
+                service.name = names.claim(named.add(service.namesake) ? service.origin() : first.resource.origin(),
+                        service.notes);
+            }
+        }
+    }
+}

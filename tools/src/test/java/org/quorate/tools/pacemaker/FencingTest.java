@@ -1,0 +1,158 @@
+package org.quorate.tools.pacemaker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.tools.pacemaker.CibText.cloned;
+import static org.quorate.tools.pacemaker.CibText.location;
+import static org.quorate.tools.pacemaker.CibText.meta;
+import static org.quorate.tools.pacemaker.CibText.parameters;
+import static org.quorate.tools.pacemaker.CibText.primitive;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How fencing and quorum are converted, and that nothing gets less safe without a note. */
+class FencingTest {
+    private static final String PDU = primitive("pdu", "stonith:fence_apc",
+            parameters("ip=pdu|password=hunter2|pcmk_host_map=n1:1;n2:2,3 n3=4|pcmk_delay_max=5"));
+
+    @TempDir
+    Path folder;
+
+    private static String board(String id, String more) {
+        return primitive(id, "stonith:fence_ipmilan", parameters("ip=" + id + "|" + more));
+    }
+
+    private static List<String> nodes(Imported result) {
+        return result.elements("clusternode").stream()
+                .map(line -> line.replaceAll("(clusternode|method|device) name=| nodeid=[0-9]+", "")).toList();
+    }
+
+    private String corosync(String quorum, String firstNode) throws IOException {
+        return Files.writeString(folder.resolve("corosync.conf"), """
+                totem {
+                  cluster_name: shop
+                  token: 3000
+                }
+                quorum {
+                %s
+                }
+                nodelist {
+                  node {
+                    name: n1
+                    nodeid: 70
+                %s
+                  }
+                }
+                """.formatted(quorum, firstNode)).toString();
+    }
+
+    @Test
+    void aHostMapGivesEachNodeItsPortAndNoNoteShowsThePassword() {
+        var result = CibText.of(PDU).imported();
+        assertThat(nodes(result)).containsExactly("n1 [fence [pdu [pdu port=1]]]", "n2 [fence [pdu [pdu port=2,3]]]",
+                "n3 [fence [pdu [pdu port=4]]]");
+        assertThat(result.elements("fencedevice", "fence_daemon"))
+                .containsExactly("fencedevice name=pdu agent=fence_apc ip=pdu password=hunter2");
+        assertThat(result.err()).contains("pcmk_delay_max").doesNotContain("hunter2");
+    }
+
+    @Test
+    void levelsBecomeMethodsInTheOrderOfTheirIndex() {
+        var result = CibText.of(PDU, board("b1", "")).section("""
+                <fencing-topology>
+                  <fencing-level id='second' target='n1' index='2' devices='pdu,b1'/>
+                  <fencing-level id='first' target-pattern='1$' index='1' devices='b1'/>
+                  <fencing-level id='half' target='n1' index='3' devices='pdu,missing'/>
+                </fencing-topology>""").imported();
+        assertThat(nodes(result)).startsWith("n1 [fence [first [b1]] [second [pdu port=1] [b1]]]",
+                "n2 [fence [pdu [pdu port=2,3]]]");
+    }
+
+    @Test
+    void aBoardFencesOnlyTheNodeThatItIsKeptAwayFrom() {
+        var result = CibText.of(board("b2", "")).constraints(location("b2", "n2", "-INFINITY")).imported();
+        assertThat(nodes(result)).containsExactly("n1", "n2 [fence [b2 [b2]]]", "n3");
+        assertThat(result.kinds("b2")).containsExactly("approximated");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "pcmk_host_list=n1 n2", "pcmk_host_list=n1|pcmk_reboot_action=status"})
+    void aBoardThatMightReportSuccessWhileTheNodeRunsIsNotUsed(String parameters) {
+        var result = CibText.of(board("b", parameters)).imported();
+        assertThat(nodes(result)).containsExactly("n1", "n2", "n3");
+        assertThat(result.kinds("b")).containsExactly("left out");
+    }
+
+    @Test
+    void aDisabledDeviceIsNotUsed() {
+        assertThat(nodes(CibText.of(cloned("c", meta("target-role=Stopped"), PDU)).imported())).contains("n1");
+    }
+
+    @Test
+    void storageFencingGetsAnUnfence() {
+        assertThat(nodes(CibText.of(primitive("s", "stonith:fence_scsi", parameters("devices=/dev/sdb"))).imported()))
+                .contains("n1 [fence [s [s action=off]]] [unfence [s action=on]]");
+    }
+
+    @Test
+    void translatesTheIpmiPlugin() {
+        var result = CibText.of(primitive("i", "stonith:external/ipmi",
+                parameters("hostname=n2|ipaddr=b2|userid=u|passwd=p|interface=lanplus")))
+                .options("stonith-action=poweroff").imported();
+        assertThat(result.elements("fencedevice"))
+                .containsExactly("fencedevice name=i agent=fence_ipmilan ip=b2 username=u password=p lanplus=1");
+        assertThat(nodes(result)).containsExactly("n1", "n2 [fence [i [i action=off]]]", "n3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"external/sbd, 0", "null, 0", "fence_kdump, 0", "external/vcenter, 1"})
+    void theWatchdogTakesOverWhereNoDeviceIsLeft(String type, int status) {
+        var result = CibText.of(primitive("f", "stonith:" + type)).imported();
+        assertThat(result.elements("fence_daemon")).containsExactly("fence_daemon watchdog=/dev/watchdog");
+        assertThat(result.err()).contains("unsafe for a virtual machine");
+        assertThat(result.status()).isEqualTo(status);
+    }
+
+    @Test
+    void twoNodesWithAWatchdogAreToldToAddAThirdVote() {
+        var result = new CibText(2).options("stonith-enabled=false|no-quorum-policy=ignore").imported();
+        assertThat(result.elements("cman")).containsExactly("cman transport=udpu");
+        assertThat(result.err()).contains("NO FAILOVER YET", "fencing cannot be switched off", "no-quorum-policy");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            two_node: 1                  | cman transport=udpu two_node=1 expected_votes=1 wait_for_all=1
+            two_node: 1,wait_for_all: 0  | cman transport=udpu two_node=1 expected_votes=1
+            provider: corosync_votequorum | cman transport=udpu
+            """)
+    void twoNodeKeepsItsImpliedWaitForAll(String quorum, String cman) throws IOException {
+        assertThat(new CibText(2).resources(PDU).imported(corosync(quorum.replace(',', '\n'), ""))
+                .elements("cman", "totem")).containsExactly(cman, "totem token=3000");
+    }
+
+    @Test
+    void aQuorumDeviceBecomesAnArbiterWhichLimitsIdsAndToken() throws IOException {
+        var result = new CibText(2).imported(corosync("device {\nmodel: net\nnet {\nhost: judge\n}\n}", ""));
+        assertThat(result.elements("quorumd", "totem", "clusternode")).containsExactly("quorumd arbiter=judge",
+                "clusternode name=n1 nodeid=1", "clusternode name=n2 nodeid=2");
+        assertThat(result.err()).contains("corosync.conf:3: ignored: totem.token").doesNotContain("NO FAILOVER");
+    }
+
+    @Test
+    void takesIdsVotesAndTheSecondLinkFromCorosync() throws IOException {
+        var result = new CibText(3).node("n2", parameters("standby=on"))
+                .imported(corosync("", "ring0_addr: 192.0.2.1\nring1_addr: n1-b\nring2_addr: n1-c\nquorum_votes: 2"));
+        assertThat(result.elements("clusternode")).startsWith(
+                "clusternode name=n1 nodeid=70 votes=2 [altname name=n1-b]",
+                "clusternode name=n2 nodeid=2 maintenance=1");
+        assertThat(result.err()).contains("resolve to 192.0.2.1", "ring2_addr");
+    }
+}
