@@ -7,8 +7,9 @@ final class ApplicationResources {
     private ApplicationResources() {}
 
     static List<ResourceType> all() {
-        return List.of(smb(), samba(), apache(), named(), mysql(), postgres8(), openLdap(), tomcat5(), tomcat6(),
-                sapInstance(), sapDatabase(), sybase(), db2(), oracleDb(), oraInstance(), oraListener(), oraDg());
+        return List.of(smb(), samba(), apache(), named(), mysql(), postgres(), postgres8(), openLdap(), tomcat5(),
+                tomcat6(), sapInstance(), sapDatabase(), sybase(), db2(), oracleDb(), oraInstance(), oraListener(),
+                oraDg());
     }
 
     private static ResourceType smb() {
@@ -64,6 +65,19 @@ final class ApplicationResources {
                 startup_wait | int | 30 | - | seconds to wait until the server is ready
                 shutdown_wait | int | - | - | seconds to wait for a clean shutdown
                 service_name | text | - | from:service/@name | name of the enclosing service
+                """);
+    }
+
+    private static ResourceType postgres() {
+        return ResourceType.of("postgres", """
+                name | text | - | primary unique newer | resource name
+                data | text | - | required unique newer | data directory; at first empty on all nodes but one
+                config_file | text | - | newer | main configuration file; default: in the data directory, or Debian's
+                synchronous | word on strict off | on | newer | wait for a replica: if one is left, always, never
+                user | text | postgres | newer | user to run as, and name of the superuser
+                bindir | text | - | newer | directory of the programs; default: by the version of the data
+                secret_file | text | /etc/cluster/authkey | newer | shared secret behind the replication password
+                shutdown_wait | int | 30 | newer | seconds to wait for a clean shutdown
                 """);
     }
 

@@ -39,8 +39,9 @@ class AgentFilesTest {
         assertThat(shellFilesThat(Files::isExecutable)).filteredOn(name -> !name.endsWith(".sh"))
                 .containsExactly("ccsd", "cman", "fenced", "luci", "qdiskd", "rgmanager", "ricci");
         assertThat(shellFilesThat(file -> !Files.isExecutable(file))).containsExactly("event-shellfuncs",
-                "follow-service", "mount-shellfuncs", "nfs-shellfuncs", "ocf-shellfuncs",
-                "server-shellfuncs", "quorate-functions");
+                "follow-service", "mount-shellfuncs", "nfs-shellfuncs", "ocf-shellfuncs", "postgres-copy-shellfuncs",
+                "postgres-primary-shellfuncs", "postgres-replica-shellfuncs", "postgres-server-shellfuncs",
+                "postgres-shellfuncs", "server-shellfuncs", "quorate-functions");
     }
 
     private static List<String> shellFilesThat(Predicate<Path> rule) {
@@ -51,7 +52,7 @@ class AgentFilesTest {
     @ParameterizedTest
     @MethodSource("agents")
     void anUnknownActionIsNotImplemented(Path agent) {
-        assertThat(Program.run(List.of(agent.toString(), "promote"), Map.of()).status()).isEqualTo(3);
+        assertThat(Program.run(List.of(agent.toString(), "dance"), Map.of()).status()).isEqualTo(3);
         assertThat(Program.run(List.of(agent.toString()), Map.of()).status()).isEqualTo(2);
     }
 

@@ -45,6 +45,8 @@ class MetaDataTest {
                      shutdown_wait, service_name <service%name
         mysql      | name P, config_file =/etc/my.cnf, listen_address, mysqld_options, startup_wait =30, \
                      shutdown_wait, service_name <service%name
+        postgres   | name PU, data UR, config_file, synchronous =on, user =postgres, bindir, \
+                     secret_file =/etc/cluster/authkey, shutdown_wait =30
         postgres-8 | name P, config_file =/var/lib/pgsql/data/postgresql.conf, postmaster_user =postgres, \
                      postmaster_options =-D /var/lib/pgsql/data, startup_wait =10, service_name <service%name, \
                      shutdown_wait
