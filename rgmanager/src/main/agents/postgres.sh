@@ -92,6 +92,7 @@ start() {
     fi
     # A server that somebody else started lacks our settings.
     [ -e "$run/serving" ] || stop_server || return
+    find_server && is_primary && return "$OCF_SUCCESS"
     find_server || rm -f "$run/serving"
     install -d -m 755 "${run%/*}" "$run" && : > "$run/started" && read_record && tend_replica
 }

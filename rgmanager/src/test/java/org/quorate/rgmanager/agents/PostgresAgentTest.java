@@ -87,6 +87,21 @@ class PostgresAgentTest {
     }
 
     @Test
+    void lostReplicaCountsUntilAnotherHasItsCommits() throws IOException {
+        create(3, "on").form();
+        b.hangReceiver();
+        a.sql("insert into t values (1)");
+        c.cutPower();
+        cluster.check();
+        assertThat(a.sql("show synchronous_standby_names")).contains(b.name).doesNotContain(c.name);
+        b.cutPower();
+        a.cutPower();
+
+        b.succeeds("start");
+        assertCannotBePromoted(b);
+    }
+
+    @Test
     void primaryGoesOnAloneOnlyOnceThatIsStored() throws IOException {
         create(2, "on").form();
         b.cutPower();

@@ -221,6 +221,11 @@ final class PostgresNodes implements AutoCloseable {
             await().until(() -> sql("select count(*) from pg_stat_wal_receiver").equals("0"));
         }
 
+        /** Like {@link #stopReceiving}, but the connection stays. */
+        void hangReceiver() {
+            sh("kill -s STOP " + sql("select pid from pg_stat_wal_receiver"));
+        }
+
         String note() {
             return attributes.getOrDefault(new Key(name, "note-db", false), "");
         }
