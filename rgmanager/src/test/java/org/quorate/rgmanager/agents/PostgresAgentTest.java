@@ -233,6 +233,8 @@ class PostgresAgentTest {
         b.cutPower();
         cluster.promote(a);
         a.sql("insert into t values (1)");
+        a.succeeds("demote");
+        cluster.promote(a);
 
         b.succeeds("start");
         cluster.awaitSynchronous(b);
