@@ -1,0 +1,62 @@
+package org.quorate.systemtest.replicated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import org.quorate.demo.site.Site;
+
+/** The commits that a {@link CommitLoop} on the site's client has had acknowledged. */
+final class Commits implements AutoCloseable {
+    private final Nodes nodes;
+    private final Process loop;
+    private final Queue<Commit> acknowledged = new ConcurrentLinkedQueue<>();
+
+    private record Commit(String number, long nanos) {}
+
+    Commits(Nodes nodes) throws IOException {
+        this.nodes = nodes;
+        loop = nodes.site().client().start(Site.java(CommitLoop.class, Nodes.ADDRESS).toArray(String[]::new));
+        Thread.ofPlatform().daemon().name("commits").start(() -> loop.inputReader().lines()
+                .map(line -> line.split(" "))
+                .forEach(words -> acknowledged.add(new Commit(words[0], Long.parseLong(words[1])))));
+    }
+
+    /** The longest time without a commit, from before the event until commits flow again after it. */
+    Duration pauseDuring(Runnable event) {
+        awaitMore();
+        int before = acknowledged.size() - 1;
+        event.run();
+        awaitMore();
+        var commits = List.copyOf(acknowledged);
+        long longest = 0;
+        for (int i = before + 1; i < commits.size(); i++) {
+            longest = Math.max(longest, commits.get(i).nanos() - commits.get(i - 1).nanos());
+        }
+        return Duration.ofNanos(longest);
+    }
+
+    /** Asks the primary, at the service's address. */
+    void assertNoneLost() {
+        var numbers = acknowledged.stream().map(Commit::number).toList();
+        var rows = nodes.site().client().run(Duration.ofSeconds(30), "psql", "-XAt", "-h", Nodes.ADDRESS, "-U",
+                "postgres", "-c", "table t").text().lines().collect(Collectors.toSet());
+        assertThat(numbers).isNotEmpty().filteredOn(number -> !rows.contains(number)).as("lost commits").isEmpty();
+        System.out.println("none of " + numbers.size() + " acknowledged commits is lost");
+    }
+
+    private void awaitMore() {
+        int wanted = acknowledged.size() + 20;
+        nodes.await("commits", () -> acknowledged.size() >= wanted);
+    }
+
+    @Override
+    public void close() {
+        loop.descendants().forEach(ProcessHandle::destroy);
+        loop.toHandle().destroy();
+    }
+}

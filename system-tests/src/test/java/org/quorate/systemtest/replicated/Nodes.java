@@ -1,0 +1,104 @@
+package org.quorate.systemtest.replicated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+import org.quorate.demo.site.Blade;
+import org.quorate.demo.site.Output;
+import org.quorate.demo.site.Site;
+import org.quorate.systemtest.kit.Build;
+import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.Sites;
+
+/** A cluster of node1, node2 and node3 with default settings, to which a test adds the service {@code db}. */
+final class Nodes implements AutoCloseable {
+    static final List<Integer> ALL = List.of(1, 2, 3);
+    static final String ADDRESS = "192.168.100.30";
+
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    private final Site site;
+    private final Path reports;
+
+    /** Powers the nodes on. Their logs go to {@code target/replicated/NAME} at the end. */
+    Nodes(Path folder, String name) throws IOException {
+        Needs.root();
+        site = Sites.installed(folder, Build.HOME.resolve("system-tests/src/test/site/replicated"), ALL.size());
+        reports = Build.HOME.resolve("system-tests/target/replicated").resolve(name);
+        site.blades().forEach(Blade::powerOn);
+    }
+
+    /** Waits for the daemons. Tests change the servers' files, so these must not be the machine's own. */
+    void awaitBoot() {
+        assumeTrue(sh(1, "stat -f -c %T /etc /var | sort -u").equals("overlayfs"), "needs overlays on /etc and /var");
+        await("three members", () -> run(1, "clustat").out().lines().filter(line -> line.contains("rgmanager"))
+                .count() == ALL.size());
+    }
+
+    Site site() {
+        return site;
+    }
+
+    Blade blade(int node) {
+        return site.blade("am" + node);
+    }
+
+    Output run(int node, String script) {
+        return blade(node).run(LIMIT, "sh", "-ec", script);
+    }
+
+    /** Runs a script that must succeed, and returns its output. */
+    String sh(int node, String script) {
+        return run(node, script).text().strip();
+    }
+
+    void addService(String xml) {
+        String conf = sh(1, "cat /etc/cluster/cluster.conf").replace("config_version=\"1\"", "config_version=\"2\"");
+        sh(1, "cat > /tmp/next.conf <<'END'\n" + conf.replace("<rm>", "<rm>\n" + xml) + "\nEND\n"
+                + "ccs_tool update /tmp/next.conf");
+    }
+
+    String clustat() {
+        return ALL.stream().filter(node -> blade(node).isOn()).map(node -> run(node, "clustat").out())
+                .filter(text -> text.contains("service:db")).findFirst().orElse("");
+    }
+
+    /** Whether the row of that node's instance matches, from the role on. */
+    static boolean shows(String clustat, int node, String regex) {
+        return clustat.lines().anyMatch(line -> line.matches("\\s+node" + node + "\\s+" + regex + ".*"));
+    }
+
+    /** Waits until the service is started with all other nodes as replicas, and returns the primary. */
+    int awaitReplicas(String regex) {
+        await("a primary and two replicas", () -> {
+            String now = clustat();
+            return now.lines().anyMatch(line -> line.matches(" *service:db +node. +started.*"))
+                    && ALL.stream().filter(node -> shows(now, node, "replica" + regex)).count() == 2;
+        });
+        var holders = ALL.stream().filter(node -> sh(node, "ip -o address").contains(ADDRESS + "/")).toList();
+        assertThat(holders).hasSize(1);
+        return holders.getFirst();
+    }
+
+    void await(String what, Callable<Boolean> condition) {
+        try {
+            Awaitility.await(what).atMost(LIMIT).pollInterval(Duration.ofMillis(500)).until(condition);
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError("waited in vain for " + what + "\n" + clustat(), e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (site) {
+            Sites.report(site, reports);
+        }
+    }
+}

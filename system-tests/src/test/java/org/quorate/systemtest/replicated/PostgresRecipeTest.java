@@ -1,0 +1,75 @@
+package org.quorate.systemtest.replicated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.systemtest.kit.Build;
+import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.Page;
+
+/** Follows docs/postgresql.md, and then cuts the primary's power; {@code -Dquorate.rounds=20} does so 20 times. */
+@Tag("installed")
+@Tag("nightly")
+class PostgresRecipeTest {
+    private static final String PAGE = "postgresql.md";
+    private static final String SYNCHRONOUS = " .*\\bsynchronous, lag";
+
+    @Test
+    void switchesOverAndFailsOverWithoutLosingACommit(@TempDir Path folder) throws IOException {
+        Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
+        try (var nodes = new Nodes(folder, "postgres")) {
+            setUp(nodes);
+            var running = Page.of(PAGE).section("Running it");
+            nodes.await("the page's clustat", () -> running.getFirst().isShownIn(nodes.clustat()));
+            try (var commits = new Commits(nodes)) {
+                var pause = commits.pauseDuring(() -> nodes.sh(1, running.getLast().line()));
+                System.out.println("switchover: " + pause.toMillis() + " ms without commits");
+                assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(2);
+                commits.assertNoneLost();
+
+                for (int round = 0; round < Integer.getInteger("quorate.rounds", 2); round++) {
+                    cutPower(nodes, commits);
+                }
+                assertThat(pause).isLessThanOrEqualTo(Duration.ofSeconds(2));
+            }
+        }
+    }
+
+    private static void setUp(Nodes nodes) throws IOException {
+        nodes.awaitBoot();
+        for (var command : Page.of(PAGE).section("Setting it up")) {
+            var where = command.where().equals("all") ? Nodes.ALL
+                    : List.of(Integer.valueOf(command.where().substring("node".length())));
+            where.forEach(node -> nodes.sh(node, command.line()));
+        }
+        Nodes.ALL.forEach(node -> nodes.sh(node,
+                "echo 'host all postgres 192.168.100.0/24 trust' >> /etc/postgresql/15/main/pg_hba.conf"));
+        String page = Files.readString(Build.HOME.resolve("docs").resolve(PAGE));
+        nodes.addService(page.split("```xml\n")[1].split("```")[0]);
+        assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(1);
+        nodes.sh(1, "psql -h " + Nodes.ADDRESS + " -U postgres -c 'create table t (i int)'");
+    }
+
+    /** The fence device switches the node on again. */
+    private static void cutPower(Nodes nodes, Commits commits) {
+        int old = nodes.awaitReplicas(SYNCHRONOUS);
+        long cut = System.nanoTime();
+        var pause = commits.pauseDuring(nodes.blade(old)::powerOff);
+        commits.assertNoneLost();
+        nodes.await("the old primary's boot", nodes.blade(old)::isOn);
+        assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isNotEqualTo(old);
+
+        long boot = nodes.site().switchedSince(cut).getLast().nanos();
+        var back = Duration.ofNanos(System.nanoTime() - boot);
+        System.out.println("power cut of node" + old + ": " + pause.toMillis() + " ms without commits; a replica "
+                + back.toMillis() + " ms after its boot");
+        assertThat(back).isLessThanOrEqualTo(Duration.ofSeconds(30));
+    }
+}
