@@ -134,28 +134,32 @@ promote() {
 
 # PostgreSQL cannot demote a running server. A clean shutdown sends all WAL to the replicas first.
 demote() {
+    restart=''
     if find_server && is_primary; then
+        [ ! -e "$run/serving" ] || restart=yes
         end_job && stop_server || return "$OCF_ERR_GENERIC"
     fi
-    is_quorate && [ -e "$run/started" ] || return "$OCF_SUCCESS"
-    read_record && tend_replica
+    [ -e "$run/started" ] && is_quorate || return "$OCF_SUCCESS"
+    { [ -z "$restart" ] || start_server again; } && read_record && tend_replica
 }
 
 # Notifications only save time: the next check would do the same.
 notify() {
-    [ -e "$run/started" ] && read_record || return "$OCF_SUCCESS"
+    [ -e "$run/started" ] || return "$OCF_SUCCESS"
     if find_server && is_primary; then
-        [ "${OCF_RESKEY_CRM_meta_notify_type:-}" != post ] || tend_primary
-    else
-        case ${OCF_RESKEY_CRM_meta_notify_type:-}-${OCF_RESKEY_CRM_meta_notify_operation:-} in
-            pre-promote | post-promote | post-start) tend_replica ;;
-        esac
+        [ "$event" = post-stop ] && read_record && tend_primary
+    elif [ "$event" = pre-promote ]; then
+        read_record && offer_position
+    elif [ "$event" != post-stop ]; then
+        read_record && tend_replica
     fi
     return "$OCF_SUCCESS"
 }
 
+event=${OCF_RESKEY_CRM_meta_notify_type:-}-${OCF_RESKEY_CRM_meta_notify_operation:-}
 case ${1:-} in
-    promote | demote | notify) prepared "$1" ;;
+    promote | demote) prepared "$1" ;;
+    notify) case $event in post-stop | post-start | pre-promote | post-promote) prepared notify ;; esac ;;
     *) dispatch "$@" ;;
 esac
 result=$?

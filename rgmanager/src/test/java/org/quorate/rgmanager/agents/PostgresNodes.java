@@ -168,7 +168,7 @@ final class PostgresNodes implements AutoCloseable {
 
         Outcome call(String action, Map<String, String> more) {
             var environment = new HashMap<>(CrmServer.environment(root, folder.resolve("bin"), "/usr/bin"));
-            environment.putAll(Map.of("QUORATE_ROOT", root.toString(), "OCF_RESOURCE_INSTANCE", "db",
+            environment.putAll(Map.of("QUORATE_ROOT", root.toString(), "OCF_RESOURCE_INSTANCE", "postgres:db",
                     "OCF_RESKEY_name", "db", "OCF_RESKEY_data", data.toString(),
                     "OCF_RESKEY_config_file", root + "/postgresql.conf", "OCF_RESKEY_synchronous", synchronous,
                     "OCF_RESKEY_secret_file", folder + "/secret", "OCF_RESKEY_CRM_meta_master_max", "1",

@@ -82,7 +82,6 @@ class ForeignAgentsTest {
             add(second, 2, Nodes.ALL);
 
             awaitCandidate();
-            nodes.sh(second, "touch /etc/cluster/noboot");
             nodes.blade(second).powerOff();
             var survivors = Nodes.ALL.stream().filter(node -> node != second).toList();
             nodes.await("a new primary", () -> survivors.stream()

@@ -37,6 +37,7 @@ class PostgresRecipeTest {
                 for (int round = 0; round < Integer.getInteger("quorate.rounds", 2); round++) {
                     cutPower(nodes, commits);
                 }
+                killServer(nodes, commits);
                 assertThat(pause).isLessThanOrEqualTo(Duration.ofSeconds(2));
             }
         }
@@ -57,16 +58,23 @@ class PostgresRecipeTest {
         nodes.sh(1, "psql -h " + Nodes.ADDRESS + " -U postgres -c 'create table t (i int)'");
     }
 
-    /** The fence device switches the node on again. */
+    private static void killServer(Nodes nodes, Commits commits) {
+        int primary = nodes.awaitReplicas(SYNCHRONOUS);
+        var pause = commits.pauseDuring(() -> nodes.sh(primary,
+                "kill -s KILL $(head -n 1 /var/lib/postgresql/15/main/postmaster.pid)"));
+        System.out.println("server killed: " + pause.toMillis() + " ms without commits");
+        nodes.awaitReplicas(SYNCHRONOUS);
+        commits.assertNoneLost();
+    }
+
     private static void cutPower(Nodes nodes, Commits commits) {
         int old = nodes.awaitReplicas(SYNCHRONOUS);
-        long cut = System.nanoTime();
         var pause = commits.pauseDuring(nodes.blade(old)::powerOff);
         commits.assertNoneLost();
-        nodes.await("the old primary's boot", nodes.blade(old)::isOn);
+        long boot = System.nanoTime();
+        nodes.blade(old).powerOn();
         assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isNotEqualTo(old);
 
-        long boot = nodes.site().switchedSince(cut).getLast().nanos();
         var back = Duration.ofNanos(System.nanoTime() - boot);
         System.out.println("power cut of node" + old + ": " + pause.toMillis() + " ms without commits; a replica "
                 + back.toMillis() + " ms after its boot");
