@@ -30,6 +30,7 @@ public final class Relations {
     private final List<ServiceName> needing = new ArrayList<>();
     /** The services, or their instances, that require something; fixed after construction. */
     private final List<ServiceName> requiring = new ArrayList<>();
+    /** The checks that run on every node; immutable. */
     private final List<CheckConfig> checks;
 
     /** The rules of one service. All its collections are fixed after construction. */
