@@ -2,6 +2,7 @@ package org.quorate.systemtest.trio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** A service with instances and a primary, whose agent uses the crm commands. */
