@@ -47,6 +47,7 @@ public final class Node {
     int rememberedVersion;
     /** What its disk holds; it outlasts a reboot. */
     StoredAttributes attributes = StoredAttributes.NONE;
+    Duration diskDelay = Duration.ofMillis(5);
     SortedMap<ServiceName, Integer> rememberedKept = new TreeMap<>();
     /** By service, the resources that run here. */
     final SortedMap<ServiceName, SortedSet<String>> running = new TreeMap<>();

@@ -391,6 +391,25 @@ class ReplicatedServiceTest {
     }
 
     @Test
+    void threeOfFiveNodesAllStoreAnAttributeBecauseAnyOfThemMayReturnWithTheOtherTwo() {
+        cluster = new ServiceWorld(4, 5, false, DB.formatted(""));
+        world = cluster.world;
+        cluster.pass(30);
+        List.of(4, 5).forEach(node -> world.node(node).tell(new ServicesEvent.EndAsked()));
+        cluster.pass(10);
+        world.node(3).diskDelay = Duration.ofSeconds(5);
+        var answers = new ArrayList<Boolean>();
+
+        world.databases.write(world.node(1), NodeAttribute.of(0, "sync", true, Optional.of("n2")),
+                answer -> answers.add(answer.written()));
+
+        cluster.pass(4);
+        assertThat(answers).isEmpty();
+        cluster.pass(2);
+        assertThat(answers).containsExactly(true);
+    }
+
+    @Test
     void lastingAttributeIsOnMostDisksWhenItsWriteReturnsAndOutlastsARestartOfAll() {
         start();
         var stale = NodeAttribute.of(3, "status", true, Optional.of("stale"));

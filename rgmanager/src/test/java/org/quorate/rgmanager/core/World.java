@@ -199,7 +199,7 @@ public final class World {
                 node.rememberedVersion = version;
             }
             case ServicesEffect.Answer(long client, var reply) -> answers.put(client, reply);
-            case ServicesEffect.StoreAttributes(var copy) -> node.at(Duration.ofMillis(5), () -> {
+            case ServicesEffect.StoreAttributes(var copy) -> node.at(node.diskDelay, () -> {
                 node.attributes = copy;
                 node.tell(new ServicesEvent.AttributesWritten(copy.stamp()));
             });

@@ -26,7 +26,7 @@ public final class AttributeWrites {
     private final AttributeTable table;
     /** The writes that the group has not delivered, by id; all are sent again after each agreement. */
     private final SortedMap<Long, Write> undelivered = new TreeMap<>();
-    /** The answers that wait until most managers have the table as it is now on their disks. */
+    /** The answers that wait until enough managers have the table as it is now on their disks. */
     private final List<Unstored> unstored = new ArrayList<>();
     /** The age of what each manager has said, in this epoch, is on its disk. */
     private final SortedMap<Integer, Stamp> onDisk = new TreeMap<>();
@@ -152,9 +152,10 @@ public final class AttributeWrites {
         onDisk.put(node, stamp);
     }
 
-    private boolean isOnMostDisks(Stamp stamp) {
-        return 2 * onDisk.values().stream().filter(there -> there.compareTo(stamp) >= 0).count()
-                > context.members().managers().size();
+    /** On a majority of all nodes, or on all managers: either way on one of those that a cold start waits for. */
+    private boolean isSafe(Stamp stamp) {
+        return onDisk.values().stream().filter(there -> there.compareTo(stamp) >= 0).count()
+                >= Math.min(context.members().managers().size(), context.configuration().nodes().size() / 2 + 1);
     }
 
     /** Stores what has changed, and gives the answers that waited for that. A cluster that uses none stores nothing. */
@@ -169,7 +170,7 @@ public final class AttributeWrites {
             given = table.stamp();
             context.put(new ServicesEffect.StoreAttributes(table.toStore()));
         }
-        while (!unstored.isEmpty() && isOnMostDisks(unstored.getFirst().stamp())) {
+        while (!unstored.isEmpty() && isSafe(unstored.getFirst().stamp())) {
             unstored.removeFirst().then().accept(true);
         }
     }
