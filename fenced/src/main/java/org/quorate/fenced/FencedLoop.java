@@ -9,6 +9,7 @@ import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.fence.FenceReply;
 import org.quorate.config.ClusterConfig;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.GroupClient;
@@ -55,6 +56,7 @@ final class FencedLoop implements Closeable {
     private final CoreLoop<FenceEvent, FenceEffect> loop;
     private final LocalRequests localRequests;
     private final LastDecisions decisions = new LastDecisions();
+    private final Attempts attempts = new Attempts();
     private final KnownNodes nodes = new KnownNodes();
     private final MethodRuns agents;
     private final DeviceChecks checks;
@@ -77,10 +79,11 @@ final class FencedLoop implements Closeable {
         this.config = new AtomicReference<>(first);
         this.domain = new FenceDomain(self, options.policy(first));
         this.loop = new CoreLoop<>("fenced", this::decide, this::carryOut, Clock.MONOTONIC);
-        this.localRequests = new LocalRequests(loop::tell, decisions);
         this.agents = new MethodRuns(catalogue, nodes);
         this.checks = new DeviceChecks(catalogue, config::get, self.number(), loop::tell,
                 decisions::add);
+        this.localRequests = new LocalRequests(loop::tell, decisions,
+                () -> new FenceReply.Failures(checks.failed(), attempts.all()));
         nodes.learn(first);
     }
 
@@ -153,12 +156,16 @@ final class FencedLoop implements Closeable {
             epoch = installed.number();
             checks.install(installed);
             agents.install(installed);
+            attempts.install(installed);
+        } else if (event instanceof FenceEvent.Settled settled) {
+            attempts.forget(settled.name());
         }
         return domain.on(event, now);
     }
 
     private void carryOut(FenceEffect effect) {
         log(effect);
+        attempts.follow(effect);
         switch (effect) {
             case RunMethod run -> {
                 checks.giveWay();

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.api.fence.FenceRequest;
@@ -18,6 +19,7 @@ import org.quorate.wire.server.Session;
 final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceReply, Void> {
     private final Consumer<FenceEvent> eventQueue;
     private final LastDecisions decisions;
+    private final Supplier<FenceReply.Failures> failures;
     private final AtomicLong lastAsk = new AtomicLong();
     private final Map<Long, Asker> askers = new ConcurrentHashMap<>();
     /** The operation that each client has begun or waits for. */
@@ -28,9 +30,10 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
     /** Who waits for an answer, and about which node he vouched, if he did. */
     private record Asker(Session<FenceReply, Void> session, long id, Optional<NodeName> vouched) {}
 
-    LocalRequests(Consumer<FenceEvent> eventQueue, LastDecisions decisions) {
+    LocalRequests(Consumer<FenceEvent> eventQueue, LastDecisions decisions, Supplier<FenceReply.Failures> failures) {
         this.eventQueue = eventQueue;
         this.decisions = decisions;
+        this.failures = failures;
     }
 
     @Override
@@ -52,6 +55,7 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
                 session.reply(id, new FenceReply.Done());
             }
             case FenceRequest.Dump() -> session.reply(id, new FenceReply.Decisions(decisions.all()));
+            case FenceRequest.FailuresQuery() -> session.reply(id, failures.get());
             case FenceRequest.ServicesRunning(var count) ->
                     eventQueue.accept(new FenceEvent.ServicesCounted(Math.max(0, count)));
         }

@@ -22,6 +22,9 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceClient;
+import org.quorate.api.fence.FenceProtocol;
+import org.quorate.api.fence.FenceReply;
+import org.quorate.api.fence.FenceRequest;
 import org.quorate.config.ClusterConfig;
 import org.quorate.daemon.Context;
 import org.quorate.fenced.agent.DeviceChecks;
@@ -30,6 +33,8 @@ import org.quorate.fenced.core.state.FenceEvent.DevicesChecked;
 import org.quorate.fenced.core.state.FenceEvent.MethodChecked;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
+import org.quorate.wire.FrameClient;
+import org.quorate.wire.Hello;
 
 /** Whether fencing would work is found out when the node enters the fence domain, and nobody is cut off by that. */
 class DeviceChecksTest {
@@ -76,6 +81,13 @@ class DeviceChecksTest {
 
             checks.install(epoch(1, 2));
             assertThat(events.poll(60, TimeUnit.SECONDS)).as("again when it joins").isInstanceOf(MethodChecked.class);
+        }
+    }
+
+    private static FenceReply.Failures failures(Paths paths) throws Exception {
+        try (var fenced = FrameClient.local(paths.socket("fenced"), FenceProtocol.LOCAL, Hello.of("test"),
+                FrameClient.Listener.none())) {
+            return (FenceReply.Failures) fenced.call(new FenceRequest.FailuresQuery(), Duration.ofSeconds(30));
         }
     }
 
@@ -127,6 +139,8 @@ class DeviceChecksTest {
                     .doesNotContain("action=off");
             assertThat(folder.resolve("fence_blunt.cut")).doesNotExist();
             assertThat(cmand.asked()).isEmpty();
+            await().untilAsserted(() -> assertThat(failures(paths).checks()).map(FenceReply.FailedCheck::device)
+                    .containsExactly("broken", "absent"));
         }
     }
 }

@@ -15,13 +15,15 @@ public final class FenceProtocol {
                     .with(5, FenceRequest.BeginOperation.class)
                     .with(6, FenceRequest.EndOperation.class)
                     .with(7, FenceRequest.ServicesRunning.class)
-                    .with(8, FenceRequest.Dump.class),
+                    .with(8, FenceRequest.Dump.class)
+                    .with(9, FenceRequest.FailuresQuery.class),
             new Messages<FenceReply>()
                     .with(1, FenceReply.Done.class)
                     .with(2, FenceReply.Granted.class)
                     .with(3, FenceReply.AlreadyFenced.class)
                     .with(4, FenceReply.Domain.class)
-                    .with(5, FenceReply.Decisions.class),
+                    .with(5, FenceReply.Decisions.class)
+                    .with(6, FenceReply.Failures.class),
             new Messages<>());
 
     private FenceProtocol() {}

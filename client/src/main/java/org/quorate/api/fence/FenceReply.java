@@ -43,6 +43,39 @@ public sealed interface FenceReply {
     }
 
     /**
+     * What does not work from this node.
+     *
+     * @param checks   the devices that failed their latest routine check
+     * @param attempts the victims that this node is to fence and has not fenced yet
+     */
+    record Failures(List<FailedCheck> checks, List<Attempt> attempts) implements FenceReply {
+        /** Nothing has failed. */
+        public static final Failures NONE = new Failures(List.of(), List.of());
+
+        public Failures {
+            checks = checks == null ? List.of() : List.copyOf(checks);
+            attempts = attempts == null ? List.of() : List.copyOf(attempts);
+        }
+    }
+
+    /**
+     * A device that could not fence a node.
+     *
+     * @param calledOff   whether it answered, but called a running member off that no other device calls on
+     * @param why         the agent's error, without passwords
+     * @param sinceMillis wall-clock time of the first check in a row that failed
+     */
+    record FailedCheck(String node, String device, boolean calledOff, String why, long sinceMillis) {}
+
+    /**
+     * How far the fencing of a victim has come.
+     *
+     * @param step    what fenced does or waits for now
+     * @param failure the last method that failed, with the agent's error; empty if none has
+     */
+    record Attempt(String node, String step, String failure) {}
+
+    /**
      * A node as the fence domain sees it.
      *
      * @param id         its number

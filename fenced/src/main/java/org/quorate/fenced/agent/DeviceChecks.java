@@ -8,12 +8,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.fence.FenceReply;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
@@ -33,11 +35,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Routine tests of whether this node could fence the others: when it enters the fence domain, after each change of
- * cluster.conf, when a node joins, and every hour. Devices are asked one after the other, as many allow one login only.
+ * cluster.conf, when a node joins, and every hour; sooner after a failure. Devices are asked one after the other, as
+ * many allow one login only.
  */
 public final class DeviceChecks implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(DeviceChecks.class);
     private static final Duration EVERY = Duration.ofHours(1);
+    /** After a failure, so that a repair is seen soon. It doubles: devices lock accounts after many wrong logins. */
+    private static final Duration FIRST_RETRY = Duration.ofMinutes(1);
     /** Nodes that start together ask one after the other. */
     private static final Duration APART = Duration.ofSeconds(2);
     /** A device that another node is logged in to is not broken. */
@@ -53,6 +58,8 @@ public final class DeviceChecks implements Closeable {
     private final Map<String, String> said = new ConcurrentHashMap<>();
     /** How long fencing each node would take, for those whose first method answered at its last check. */
     private final Map<NodeName, Duration> cutsWithin = new ConcurrentHashMap<>();
+    /** For each node, the devices that failed its latest check. */
+    private final Map<String, List<FenceReply.FailedCheck>> failed = new ConcurrentSkipListMap<>();
     /** The nodes that the next round checks; each stays until its check is complete. */
     private final Set<String> owed = ConcurrentHashMap.newKeySet();
     /** The members of the current epoch. */
@@ -122,12 +129,17 @@ public final class DeviceChecks implements Closeable {
 
     private void rounds(Duration later) {
         try {
-            for (var pause = later; true; pause = EVERY) {
+            var pause = later;
+            var retry = FIRST_RETRY;
+            for (boolean all = later.equals(EVERY); true; all = true) {
                 Thread.sleep(pause);
-                if (pause.equals(EVERY)) {
+                if (all) {
                     oweAll();
                 }
                 round();
+                boolean well = failed().isEmpty();
+                pause = well || retry.compareTo(EVERY) > 0 ? EVERY : retry;
+                retry = well ? FIRST_RETRY : pause.multipliedBy(2);
             }
         } catch (InterruptedException replaced) {
             Thread.currentThread().interrupt();
@@ -139,6 +151,7 @@ public final class DeviceChecks implements Closeable {
         var others = ReservationKey.complete(cluster).stream().filter(node -> node.id() != self).toList();
         var names = others.stream().map(NodeConfig::name).toList();
         owed.retainAll(names);
+        failed.keySet().retainAll(names);
         cutsWithin.keySet().removeIf(node -> !names.contains(node.name()));
         for (var node : others) {
             if (owed.contains(node.name())) {
@@ -177,6 +190,23 @@ public final class DeviceChecks implements Closeable {
         if (members.contains(name)) {
             sayCalledOff(name, all);
         }
+        keepFailures(node.name(), all, members.contains(name) && StatusCheck.deniesRunning(all));
+    }
+
+    private void keepFailures(String node, List<Answer> answers, boolean denied) {
+        var before = failed.getOrDefault(node, List.of());
+        long now = System.currentTimeMillis();
+        failed.put(node, answers.stream()
+                .filter(answer -> answer.state() == State.UNKNOWN || denied && answer.state() == State.OFF)
+                .map(answer -> new FenceReply.FailedCheck(node, answer.device().name(), answer.isKnown(), answer.why(),
+                        before.stream().filter(old -> old.device().equals(answer.device().name()))
+                                .mapToLong(FenceReply.FailedCheck::sinceMillis).min().orElse(now)))
+                .distinct().toList());
+    }
+
+    /** The devices that failed their latest check, by node. */
+    public List<FenceReply.FailedCheck> failed() {
+        return failed.values().stream().flatMap(List::stream).toList();
     }
 
     /** Asks again after a bad answer: the device may have been busy, or the member may have just lost its power. */
@@ -250,6 +280,7 @@ public final class DeviceChecks implements Closeable {
     /** Ends all of it; {@link #begin} begins anew. */
     @Override
     public void close() {
+        failed.clear();
         var last = running.getAndSet(null);
         if (last != null) {
             last.interrupt();

@@ -1,0 +1,51 @@
+package org.quorate.fenced;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.NodeName;
+import org.quorate.api.fence.FenceReply;
+import org.quorate.fenced.core.state.FenceEffect;
+
+/** The progress of this node's attempts to fence, for display only. Any thread may use it. */
+final class Attempts {
+    /** By victim; only for those that this node sees to. */
+    private final Map<String, FenceReply.Attempt> byVictim = new TreeMap<>();
+
+    synchronized void follow(FenceEffect effect) {
+        switch (effect) {
+            case FenceEffect.Waiting waiting -> step(waiting.victim(), effect.line());
+            case FenceEffect.Helpless(var victim) -> step(victim, "cluster.conf has no fence method for it");
+            case FenceEffect.RunMethod run ->
+                    step(run.victim(), "attempt " + run.round() + " runs method " + run.level());
+            case FenceEffect.AllFailed all -> step(all.victim(),
+                    "attempt " + all.round() + " failed; the next follows after " + all.next().toSeconds() + " s");
+            case FenceEffect.MethodFailed failed -> byVictim.put(failed.victim().name(),
+                    new FenceReply.Attempt(failed.victim().name(), "attempt " + failed.round(), effect.line()));
+            // The other node's word is the one to show, unless this one has an error to add.
+            case FenceEffect.Deferred deferred -> byVictim.computeIfPresent(deferred.victim().name(), (name, own) ->
+                    own.failure().isEmpty() ? null : new FenceReply.Attempt(name, effect.line(), own.failure()));
+            case FenceEffect.ReportFenced done -> byVictim.remove(done.victim().name());
+            default -> { /* says nothing about an attempt of this node */ }
+        }
+    }
+
+    private void step(NodeName victim, String step) {
+        byVictim.compute(victim.name(),
+                (name, before) -> new FenceReply.Attempt(name, step, before == null ? "" : before.failure()));
+    }
+
+    /** The node's failure is settled, by whichever node. */
+    synchronized void forget(NodeName node) {
+        byVictim.remove(node.name());
+    }
+
+    synchronized void install(Epoch epoch) {
+        byVictim.keySet().retainAll(epoch.victims().stream().map(victim -> victim.name().name()).toList());
+    }
+
+    synchronized List<FenceReply.Attempt> all() {
+        return List.copyOf(byVictim.values());
+    }
+}
