@@ -72,7 +72,8 @@ public final class FrameClient<Q, R, E> implements Closeable {
         return local(socket, protocol, self, listener, GREETING_LIMIT);
     }
 
-    static <Q, R, E> FrameClient<Q, R, E> local(Path socket, Protocol<Q, R, E> protocol, Hello self,
+    /** The same, with a limit for the greeting. */
+    public static <Q, R, E> FrameClient<Q, R, E> local(Path socket, Protocol<Q, R, E> protocol, Hello self,
             Listener<E> listener, Duration limit) throws IOException {
         var channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         var connection = Connection.over(channel);

@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.Quorate;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.fence.Polling;
@@ -56,6 +57,7 @@ public final class TrainingCommands {
         each(line -> new GroupTool(paths, out, err).run(line), "ls");
         each(line -> new DlmTool(paths, out, err).run(line), "ls", "lockdump rgmanager", "lockdebug rgmanager");
         each(line -> new CcsTool(paths, out, err).run(line), "status", "history");
+        each(line -> Quorate.commandLine().execute(line.toArray(String[]::new)), "check -v", "check --json");
     }
 
     private static void readConfiguration(Paths paths, PrintStream out, PrintStream err) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import org.quorate.cli.GarbledArguments;
 import org.quorate.system.Version;
+import org.quorate.tools.admin.check.CheckCommand;
 import org.quorate.tools.admin.report.ReportCommand;
 import org.quorate.tools.admin.setup.FenceProbe;
 import org.quorate.tools.admin.setup.PortProbe;
@@ -16,8 +17,8 @@ import picocli.CommandLine.ScopeType;
 
 /** {@code quorate}: tasks that span all nodes. quorate(8). */
 @Command(name = "quorate", versionProvider = Quorate.VersionLine.class, mixinStandardHelpOptions = true,
-        scope = ScopeType.INHERIT, description = "Sets up a cluster, reports on it, or shows a failover.",
-        subcommands = {SetupCommand.class, ReportCommand.class, DemoCommand.class,
+        scope = ScopeType.INHERIT, description = "Sets up a cluster, checks it, reports on it, or shows a failover.",
+        subcommands = {SetupCommand.class, CheckCommand.class, ReportCommand.class, DemoCommand.class,
             AutoComplete.GenerateCompletion.class, PortProbe.class, FenceProbe.class})
 public final class Quorate {
     private Quorate() {}
@@ -38,20 +39,21 @@ public final class Quorate {
         System.exit(commandLine().execute(args));
     }
 
-    static CommandLine commandLine() {
+    /** The command with its sub-commands, ready to be executed. */
+    public static CommandLine commandLine() {
         return new CommandLine(new Quorate()).setExpandAtFiles(false).setPosixClusteredShortOptionsAllowed(false)
                 .setParameterExceptionHandler((wrong, _) -> {
                     var command = wrong.getCommandLine();
                     String name = command.getCommandSpec().qualifiedName();
                     command.getErr().println(name + ": " + wrong.getMessage() + "; see '" + name + " --help'");
-                    return CommandLine.ExitCode.USAGE;
+                    return command.getCommandSpec().exitCodeOnInvalidInput();
                 })
                 .setExecutionExceptionHandler((failure, command, _) -> {
                     if (!(failure instanceof IOException cause)) {
                         throw failure;
                     }
                     command.getErr().println(command.getCommandSpec().qualifiedName() + ": " + Errno.inWords(cause));
-                    return CommandLine.ExitCode.SOFTWARE;
+                    return command.getCommandSpec().exitCodeOnExecutionException();
                 });
     }
 }

@@ -1,0 +1,59 @@
+package org.quorate.health;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The judgement of a cluster.
+ *
+ * @param problems worst first
+ */
+public record Health(List<HealthProblem> problems) {
+    /** Judges a cluster. */
+    public static Health of(Survey survey) {
+        var problems = new LinkedHashMap<List<Object>, HealthProblem>();
+        found(survey).sorted(Comparator.comparing(HealthProblem::weight)
+                        .thenComparingInt(problem -> ProblemKind.rank(problem.kind())))
+                .forEachOrdered(problem -> problems.putIfAbsent(problem.identity(), problem));
+        return new Health(List.copyOf(problems.values()));
+    }
+
+    /** The judgement of an observer that could not read its own node's status. */
+    public static Health unread(String why) {
+        return new Health(List.of(ProblemKind.NO_MEMBER.ofCluster("the other nodes").because(why)));
+    }
+
+    private static Stream<HealthProblem> found(Survey survey) {
+        var membership = new MembershipProblems(survey);
+        if (!survey.best().member()) {
+            return Stream.of(membership.withoutMember());
+        }
+        if (!survey.best().quorum().quorate()) {
+            // All else that a partition without quorum believes may be out of date.
+            return membership.withoutQuorum();
+        }
+        return Stream.of(membership.withQuorum(), new ServiceProblems(survey).all(),
+                survey.partition().flatMap(view -> view.evidence().findings().stream())).flatMap(some -> some);
+    }
+
+    /** The severity of the worst problem; {@link Severity#NOTICE} if all is well. */
+    public Severity worst() {
+        return problems.isEmpty() ? Severity.NOTICE : problems.getFirst().weight();
+    }
+
+    /** {@code well}, {@code busy}, {@code warning}, {@code unknown} or {@code critical}. */
+    public String verdict() {
+        return worst().verdict();
+    }
+
+    /** Dates the problems whose beginning no daemon knows: as in the earlier judgement, or else now. */
+    public Health datedAfter(List<HealthProblem> earlier, long nowMs) {
+        var since = new HashMap<List<Object>, Long>();
+        earlier.forEach(problem -> since.put(problem.identity(), problem.sinceMs()));
+        return new Health(problems.stream().map(problem -> problem.sinceMs() > 0 ? problem
+                : problem.since(since.getOrDefault(problem.identity(), nowMs))).toList());
+    }
+}

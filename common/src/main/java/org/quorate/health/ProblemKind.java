@@ -1,0 +1,123 @@
+package org.quorate.health;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The kinds of problems, each with its title and remedy. Among problems of one severity, this is their order. */
+public enum ProblemKind {
+    STOPPED(Severity.CRITICAL, "The cluster is stopped",
+            "Start it under Nodes, or start cman and rgmanager on each node."),
+    STARTING(Severity.BUSY, "The cluster is starting", "The nodes are joining."),
+    NO_MEMBER(Severity.UNKNOWN, "No member answers",
+            "Nothing is known of {0}, where services may be running. Run clustat there."),
+    MINORITY(Severity.UNKNOWN, "{0} sees no quorum",
+            "Nothing is known of {1}, where services may be running. Switch nothing off. Run clustat there, and"
+                    + " check the network of {0}."),
+    NO_QUORUM(Severity.CRITICAL, "The cluster has no quorum",
+            "No service runs without it. Start more nodes, or repair the network between them. If nodes are"
+                    + " gone for good, see cman_tool expected."),
+    NODE_LOST(Severity.CRITICAL, "{0} is silent and not fenced yet",
+            "Its services start elsewhere once it is known to be off. Do not start them by hand: they could run"
+                    + " twice. If fencing keeps failing, cut its power and confirm that it is off."),
+    NODE_CUT_OFF(Severity.CRITICAL, "{0} runs, but is cut off from {1}",
+            "Repair the network between them, or the fence device. Do not confirm that it is off while it runs."),
+    WRONG_PLUG(Severity.CRITICAL, "Fence device {1} calls {0} off, but it runs",
+            "Fencing could report success and leave it running. Correct the plug or machine name."),
+    SERVICE_FAILED(Severity.CRITICAL, "{0} has failed",
+            "It could not be stopped, and may still be running on {1}. Remove the cause, disable it, then"
+                    + " enable it."),
+    SERVICE_UNKNOWN(Severity.CRITICAL, "{0} is out of reach", "It starts elsewhere once {1} is fenced."),
+    SERVICE_DOWN(Severity.CRITICAL, "{0} is down",
+            "Remove the cause, then enable it. If it is to stay down, disable it."),
+    SERVICE_GIVEN_UP(Severity.CRITICAL, "{0} failed, and the cluster disabled it",
+            "Remove the cause, then enable it."),
+    NO_PRIMARY(Severity.CRITICAL, "{0} has no primary", "Its page and clustat --why say why no replica is promoted."),
+    LOCKED(Severity.WARNING, "Starts are locked", "No service fails over until you unlock them."),
+    SERVICES_UNKNOWN(Severity.WARNING, "The state of the services is unknown",
+            "rgmanager is stopped or still starting."),
+    NODE_ABSENT(Severity.WARNING, "{0} is not in the cluster", "If it is off, switch it on. Then let it join."),
+    MAINTENANCE(Severity.WARNING, "{0} is in maintenance", "It takes no services until you end that."),
+    NO_RGMANAGER(Severity.WARNING, "{0} cannot run services", "rgmanager is stopped or still starting."),
+    UNREACHED(Severity.WARNING, "The console does not reach {0}",
+            "What only that node sees is unknown. Start ricci there, or connect it on its page."),
+    DISK_WITHOUT_VOTES(Severity.WARNING, "The quorum disk gives no votes",
+            "Fewer nodes may fail than planned. For a new disk, press Start all under Nodes; otherwise read the"
+                    + " log of qdiskd."),
+    DAEMON_MISSING(Severity.WARNING, "{1} does not take part on {0}", "Start it there, or read its log."),
+    DAEMON_HANGS(Severity.WARNING, "{1} does not answer on {0}", "Read its log."),
+    LINK_DOWN(Severity.WARNING, "Link {1} of {0} is down", "Repair it before the other link fails too."),
+    NO_FENCING(Severity.WARNING, "{0} cannot be fenced",
+            "If it fails, its services wait for a person. Add a fence method."),
+    FENCE_DEVICE_FAILS(Severity.WARNING, "Fence device {1} could not fence {0}",
+            "Repair the device or its settings, and test it with fence_check. This ends with the next check by"
+                    + " fenced."),
+    INSTANCE_FAILED(Severity.WARNING, "The instance of {0} on {1} has failed",
+            "Remove the cause. clusvcadm -c {0} -m {1} starts it at once."),
+    SERVICE_RECOVERED(Severity.WARNING, "{0} failed a short while ago",
+            "It runs again. Find the cause. This warning ends 10 minutes after the failure."),
+    SERVICE_FROZEN(Severity.WARNING, "{0} is frozen", "It is not checked or recovered until you unfreeze it."),
+    SERVICE_PARTIAL(Severity.WARNING, "A part of {0} has failed", "Remove the cause, then repair it (clusvcadm -c)."),
+    VERSION_DIFFERS(Severity.WARNING, "{0} runs version {1} of cluster.conf, not {2}",
+            "If this lasts, ccs_tool status says why."),
+    NO_SPARE_VOTE(Severity.WARNING, "Quorum depends on {0}",
+            "One more failure there stops all services. Bring back what is missing, or add a node, a quorum"
+                    + " disk or an arbiter."),
+    NO_SECOND_NODE(Severity.WARNING, "{0} has no second node",
+            "It stays down if {1} fails. Bring back a node of its failover domain {2}, or add one."),
+    SERVICE_BUSY(Severity.BUSY, "{0}: {1}", "If this lasts, its page and clustat --why say what it waits for."),
+    SINGLE_NODE(Severity.NOTICE, "The cluster has only one node", "Add a node, so that services can fail over."),
+    SINGLE_FENCE_DEVICE(Severity.NOTICE, "Fencing of {1} depends on device {0}",
+            "If both fail together, services wait for a person. Add a second fence method, or a watchdog."),
+    SINGLE_LINK(Severity.NOTICE, "The nodes have one link between them",
+            "Unless it is bonded, give each node an altname on a second network.");
+
+    private static final Pattern PLACE = Pattern.compile("\\{(\\d)}");
+
+    private final Severity severity;
+    private final String title;
+    private final String remedy;
+
+    ProblemKind(Severity severity, String title, String remedy) {
+        this.severity = severity;
+        this.title = title;
+        this.remedy = remedy;
+    }
+
+    /** As in the API and the metrics, such as {@code node-lost}. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** The place of a kind in this list; one of a newer release comes last. */
+    static int rank(String text) {
+        return Stream.of(values()).takeWhile(kind -> !kind.text().equals(text)).toList().size();
+    }
+
+    HealthProblem ofCluster(String... names) {
+        return of("", Stream.of(names));
+    }
+
+    /** The node is the first name. */
+    HealthProblem ofNode(String node, String... more) {
+        return of(node, Stream.concat(Stream.of(node), Stream.of(more)));
+    }
+
+    /** The service is the first name, as people type it. */
+    HealthProblem ofService(String service, String... more) {
+        return of(service, Stream.concat(Stream.of(service.replaceFirst("^service:", "")), Stream.of(more)));
+    }
+
+    private HealthProblem of(String subject, Stream<String> given) {
+        var names = given.toList();
+        return new HealthProblem(text(), severity.text(), subject, names, filled(title, names), "",
+                filled(remedy, names), 0, "");
+    }
+
+    private static String filled(String text, List<String> names) {
+        return PLACE.matcher(text)
+                .replaceAll(place -> Matcher.quoteReplacement(names.get(Integer.parseInt(place.group(1)))));
+    }
+}

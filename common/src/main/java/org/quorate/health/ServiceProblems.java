@@ -1,0 +1,52 @@
+package org.quorate.health;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The problems that the states of services and instances show, in a partition with quorum. */
+record ServiceProblems(Survey survey) {
+    Stream<HealthProblem> all() {
+        var view = survey.best();
+        if (!view.servicesKnown()) {
+            return Stream.of(ProblemKind.SERVICES_UNKNOWN.ofCluster().seenBy(view.node()));
+        }
+        var locked = Stream.of(ProblemKind.LOCKED.ofCluster()).filter(_ -> view.locked());
+        var instances = view.instances().stream().filter(one -> one.state().equals("failed"))
+                .map(one -> ProblemKind.INSTANCE_FAILED.ofService(one.service(), one.node()).because(one.note()));
+        return Stream.concat(Stream.concat(locked, instances).map(problem -> problem.seenBy(view.node())),
+                view.services().stream().flatMap(service -> of(service).stream()).map(survey::explained));
+    }
+
+    private Optional<HealthProblem> of(ClusterStatus.Service service) {
+        String name = service.name();
+        String state = survey.best().stateOf(service);
+        if (state.equals("unknown")) {
+            return Optional.of(ProblemKind.SERVICE_UNKNOWN.ofService(name, service.owner()));
+        }
+        HealthProblem problem;
+        if (state.equals("failed")) {
+            problem = ProblemKind.SERVICE_FAILED.ofService(name, service.lastOwner());
+        } else if (state.equals("stopped") && !isMoving(name)) {
+            problem = (hasReplica(name) ? ProblemKind.NO_PRIMARY : ProblemKind.SERVICE_DOWN).ofService(name);
+        } else if (service.frozen()) {
+            problem = ProblemKind.SERVICE_FROZEN.ofService(name);
+        } else if (service.partial()) {
+            problem = ProblemKind.SERVICE_PARTIAL.ofService(name);
+        } else if (state.equals("started") || state.equals("disabled")) {
+            return Optional.empty();
+        } else {
+            problem = ProblemKind.SERVICE_BUSY.ofService(name, state);
+        }
+        return Optional.of(problem.since(service.sinceMs()));
+    }
+
+    /** A planned move passes through "stopped", which is no alarm. */
+    private boolean isMoving(String service) {
+        return survey.moving().stream().anyMatch(one -> service.equals(one) || service.equals("service:" + one));
+    }
+
+    private boolean hasReplica(String service) {
+        return survey.best().instances().stream()
+                .anyMatch(one -> one.service().equals(service) && one.state().equals("replica"));
+    }
+}

@@ -1,0 +1,116 @@
+package org.quorate.health.read;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import org.quorate.wire.FrameClient;
+import org.quorate.wire.Hello;
+import org.quorate.wire.Protocol;
+import org.quorate.wire.RefusedException;
+
+/** A connection to a local daemon that is opened when it is needed, and again after a failure. */
+final class DaemonLink<Q, R, E> implements Closeable {
+    /** A daemon that hangs is left alone for this long, so that it does not delay every status. */
+    private static final Duration REST = Duration.ofSeconds(10);
+
+    private final Path socket;
+    private final Protocol<Q, R, E> protocol;
+    private final StatusReader.Options options;
+    private final Optional<Q> subscription;
+    private FrameClient<Q, R, E> client;
+    /** The {@link System#nanoTime} at which the latest request timed out; empty if it did not. */
+    private Optional<Long> hungAt = Optional.empty();
+    /** Whether the daemon ended the connection instead of answering. */
+    private boolean ended;
+    /** When the socket was made whose daemon did so to {@link #askUnlessOlder}. */
+    private Optional<FileTime> olderSocket = Optional.empty();
+
+    DaemonLink(Path socket, Protocol<Q, R, E> protocol, StatusReader.Options options, Optional<Q> subscription) {
+        this.socket = socket;
+        this.protocol = protocol;
+        this.options = options;
+        this.subscription = subscription.filter(_ -> options.changed().isPresent());
+    }
+
+    /** The reply; empty if the daemon is absent, hangs, or is too old for the question. */
+    <T> Optional<T> ask(Q request, Class<T> type) throws IOException {
+        if (hungAt.filter(at -> System.nanoTime() - at < REST.toNanos()).isPresent()) {
+            return Optional.empty();
+        }
+        hungAt = Optional.empty();
+        boolean greeted = false;
+        try {
+            var daemon = connected();
+            greeted = true;
+            return Optional.of(daemon.call(request, options.limit())).filter(type::isInstance).map(type::cast);
+        } catch (RefusedException refused) {
+            return Optional.empty();
+        } catch (IOException failed) {
+            if (failed instanceof SocketTimeoutException || failed.getCause() instanceof TimeoutException) {
+                hungAt = Optional.of(System.nanoTime());
+            }
+            ended = greeted && !hangs();
+            close();
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Asks what release 0.2.0 does not know. Such a daemon logs a warning and ends the connection, so it is not asked
+     * again until it has made a new socket.
+     */
+    <T> Optional<T> askUnlessOlder(Q request, Class<T> type) throws IOException {
+        var made = StatusReader.modified(socket);
+        if (made.equals(olderSocket)) {
+            return Optional.empty();
+        }
+        ended = false;
+        var reply = ask(request, type);
+        olderSocket = ended ? made : Optional.empty();
+        return reply;
+    }
+
+    private FrameClient<Q, R, E> connected() throws IOException {
+        if (client == null || !client.isOpen()) {
+            client = FrameClient.local(socket, protocol, Hello.of(options.program()), new FrameClient.Listener<>() {
+                @Override
+                public void told(E event) {
+                    options.changed().ifPresent(Runnable::run);
+                }
+
+                @Override
+                public void ended(String why) {
+                    options.changed().ifPresent(Runnable::run);
+                }
+            }, options.limit());
+            if (subscription.isPresent()) {
+                subscribe(subscription.get());
+            }
+        }
+        return client;
+    }
+
+    private void subscribe(Q request) throws IOException {
+        try {
+            client.call(request, options.limit());
+        } catch (RefusedException refused) {
+            throw new IOException(refused.getMessage(), refused);
+        }
+    }
+
+    boolean hangs() {
+        return hungAt.isPresent();
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (var _ = client) {
+            client = null;
+        }
+    }
+}

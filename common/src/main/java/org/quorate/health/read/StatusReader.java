@@ -1,0 +1,164 @@
+package org.quorate.health.read;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.quorate.api.cman.CmanEvent;
+import org.quorate.api.cman.CmanProtocol;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.fence.FenceProtocol;
+import org.quorate.api.fence.FenceReply;
+import org.quorate.api.fence.FenceRequest;
+import org.quorate.api.rgmanager.Explanation;
+import org.quorate.api.rgmanager.RgEvent;
+import org.quorate.api.rgmanager.RgProtocol;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.health.ClusterStatus;
+import org.quorate.health.DaemonAnswers;
+import org.quorate.system.Paths;
+
+/** Reads the status from cmand, rgmanager, fenced and cluster.conf. It is not for several threads at a time. */
+public final class StatusReader implements Closeable {
+    /** So many stopped services are asked for their cause each time. */
+    private static final int MOST_STOPPED = 20;
+
+    private final Paths paths;
+    private final DaemonLink<CmanRequest, CmanReply, CmanEvent> cman;
+    private final DaemonLink<RgRequest, RgReply, RgEvent> rgmanager;
+    private final DaemonLink<FenceRequest, FenceReply, Void> fenced;
+    /** By the record that they explain. Not for stopped services: what they wait for changes by itself. */
+    private final Map<ServiceRecord, Explanation> explained = new HashMap<>();
+    /** The file as it was at {@link #modified}. */
+    private Optional<ClusterConfig> onDisk = Optional.empty();
+    private Optional<FileTime> modified = Optional.empty();
+    /** The last file that had the version in force; somebody may be editing the one on disk. */
+    private Optional<ClusterConfig> active = Optional.empty();
+
+    /**
+     * How to ask.
+     *
+     * @param program who asks
+     * @param limit   how long a daemon may take to answer
+     * @param changed is run, by any thread, at each event of cmand and rgmanager
+     */
+    public record Options(String program, Duration limit, Optional<Runnable> changed) {}
+
+    /** Connects to nothing until it is asked. */
+    public StatusReader(Paths paths, Options options) {
+        this.paths = paths;
+        cman = new DaemonLink<>(paths.socket("cmand"), CmanProtocol.LOCAL, options,
+                Optional.of(new CmanRequest.Subscribe(false)));
+        rgmanager = new DaemonLink<>(paths.socket("rgmanager"), RgProtocol.LOCAL, options,
+                Optional.of(new RgRequest.Subscribe()));
+        fenced = new DaemonLink<>(paths.socket("fenced"), FenceProtocol.LOCAL, options, Optional.empty());
+    }
+
+    /**
+     * The status now.
+     *
+     * @param scrub removes secrets from what agents have said
+     * @throws IOException if cmand hangs
+     */
+    public ClusterStatus read(long nowMs, UnaryOperator<String> scrub) throws IOException {
+        var status = cman.ask(new CmanRequest.StatusQuery(), CmanReply.Status.class)
+                .filter(one -> !one.present().members().isEmpty());
+        var nodes = status.isPresent() ? nodes() : List.<CmanReply.Node>of();
+        if (cman.hangs()) {
+            throw new IOException("cmand runs but does not answer; see its log");
+        }
+        readFile();
+        if (nodes.isEmpty()) {
+            return ClusterStatus.stopped(onDisk.map(file -> List.copyOf(file.nodeNames())).orElse(List.of()));
+        }
+        active = onDisk.filter(file -> file.version() == status.get().configVersion()).or(() -> active);
+        var resources = resources();
+        var explanations = explanations(resources.services(), nowMs);
+        var fencing = fenced.askUnlessOlder(new FenceRequest.FailuresQuery(), FenceReply.Failures.class);
+        var hung = Stream.of(fenced.hangs() ? "fenced" : "", rgmanager.hangs() ? "rgmanager" : "")
+                .filter(name -> !name.isEmpty()).toList();
+        return new DaemonAnswers(status.get(), nodes, resources, explanations,
+                fencing.orElse(FenceReply.Failures.NONE), hung, active.or(() -> onDisk)).status(nowMs, scrub);
+    }
+
+    /** The nodes with their links; none without cmand. */
+    public List<CmanReply.Node> nodes() throws IOException {
+        return cman.ask(new CmanRequest.NodesQuery(), CmanReply.Nodes.class).map(CmanReply.Nodes::nodes)
+                .orElse(List.of());
+    }
+
+    static Optional<FileTime> modified(Path file) {
+        try {
+            return Optional.of(Files.getLastModifiedTime(file));
+        } catch (IOException absent) {
+            return Optional.empty();
+        }
+    }
+
+    private void readFile() {
+        var time = modified(paths.clusterConf());
+        if (!time.equals(modified)) {
+            modified = time;
+            onDisk = ClusterFile.read(paths.clusterConf()).root().map(ClusterConfig::despiteErrors);
+        }
+    }
+
+    private DaemonAnswers.Resources resources() throws IOException {
+        var services = rgmanager.ask(new RgRequest.ServicesQuery(), RgReply.Services.class);
+        if (services.isEmpty()) {
+            return DaemonAnswers.Resources.NONE;
+        }
+        var managers = rgmanager.ask(new RgRequest.ManagersQuery(), RgReply.Managers.class);
+        var locked = rgmanager.ask(new RgRequest.LockQuery(), RgReply.Locked.class);
+        if (managers.isEmpty() || locked.isEmpty()) {
+            return DaemonAnswers.Resources.NONE;
+        }
+        return new DaemonAnswers.Resources(services.get(), managers.get(), locked.get().locked(),
+                rgmanager.askUnlessOlder(new RgRequest.InstancesQuery(), RgReply.Instances.class)
+                        .orElse(DaemonAnswers.Resources.NONE.instances()));
+    }
+
+    private List<Explanation> explanations(RgReply.Services services, long nowMs) throws IOException {
+        var wanted = services.services().stream()
+                .filter(service -> services.ready() && DaemonAnswers.needsExplanation(service, nowMs)).toList();
+        explained.keySet().retainAll(Set.copyOf(wanted));
+        var all = new ArrayList<Explanation>();
+        int stopped = 0;
+        for (var service : wanted) {
+            boolean changing = service.is(ServiceState.STOPPED);
+            if (explained.containsKey(service)) {
+                all.add(explained.get(service));
+            } else if (!changing || ++stopped <= MOST_STOPPED) {
+                var answer = rgmanager.ask(new RgRequest.ExplainQuery(service.name()), RgReply.Explained.class)
+                        .map(RgReply.Explained::explanation);
+                answer.ifPresent(all::add);
+                answer.filter(one -> !changing && one.record().equals(service))
+                        .ifPresent(one -> explained.put(service, one));
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (cman; rgmanager; fenced) {
+            explained.clear();
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package org.quorate.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HealthTest {
+    @ParameterizedTest(name = "{1}")
+    @CsvSource(delimiter = '|', textBlock = """
+            well     | nothing                                              |
+            well     | web disabled, disable: disable asked for by clusvcadm on n1 |
+            well     | web disabled, disabled: autostart is off             |
+            well     | web disabled, stop on n1 to recover: x, disable: by clusvcadm |
+            well     | web disabled, stop on n1 to recover: x, start on n2: y |
+            well     | stop on n1 to recover: x, long ago                   |
+            well     | instances primary replica replica                    |
+            well     | disk votes                                           |
+            well     | restricted to n1 n2                                  |
+            well     | one link, n2 fenced by pdu                           | single-fence-device single-link
+            busy     | web stopped, moving                                  | service-busy
+            busy     | web starting                                         | service-busy
+            busy     | n1 offline, n2 offline, n3 offline, joining          | starting
+            critical | web stopped                                          | service-down
+            critical | web failed                                           | service-failed
+            critical | web disabled, disable: recovery policy disable       | service-given-up
+            critical | web disabled, stop on n1 to recover: x, disable: a script | service-given-up
+            critical | web stopped, instances replica replica failed        | no-primary instance-failed
+            critical | web stopped, instances stopped stopped stopped       | service-down
+            critical | called off                                           | wrong-plug
+            critical | n3 lost, on n3                                       | node-lost service-unknown no-spare-vote
+            critical | n3 apart                                             | node-cut-off no-spare-vote
+            critical | n2 offline, n3 offline                               | no-quorum node-absent node-absent
+            critical | n2 offline, n3 lost, n3 silent                       | no-quorum node-absent node-absent
+            critical | n1 offline, n2 offline, n3 offline                   | stopped
+            unknown  | n2 lost, n3 lost, n2 silent, n3 silent               | minority
+            unknown  | n2 lost, n3 lost, alone                              | minority
+            unknown  | disk dead, n3 lost, n3 silent                        | minority
+            unknown  | n1 offline, n2 silent, n3 silent                     | no-member
+            unknown  | n1 silent, n2 silent, n3 silent                      | no-member
+            unknown  | n1 offline, alone                                    | no-member
+            warning  | check fails                                          | fence-device-fails
+            warning  | check fails, n3 offline                              | node-absent no-spare-vote
+            warning  | stop on n1 to recover: x, start on n1: y             | service-recovered
+            warning  | instances primary replica failed                     | instance-failed
+            warning  | frozen                                               | service-frozen
+            warning  | partial                                              | service-partial
+            warning  | locked                                               | locked
+            warning  | n2 silent                                            | unreached
+            warning  | n2 without ccs, n3 without fence                     | daemon-missing daemon-missing
+            warning  | disk votes, n2 without qdisk, alone                  | daemon-missing
+            warning  | n2 without rgmanager                                 | no-rgmanager
+            warning  | hung rgmanager                                       | services-unknown daemon-hangs
+            warning  | n2 maintained                                        | maintenance
+            warning  | n2 link                                              | link-down
+            warning  | disk dead                                            | disk-without-votes no-spare-vote
+            warning  | n2 behind                                            | version-differs
+            warning  | n2 fenced by nothing, n3 fenced by person            | no-fencing no-fencing
+            warning  | restricted to n1                                     | no-second-node
+            warning  | restricted to n1 n2, n2 maintained                   | maintenance no-second-node
+            """)
+    void judges(String verdict, String facts, String kinds) {
+        var health = new Scene(facts).judged();
+        assertThat(health.problems()).map(HealthProblem::kind)
+                .containsExactly(kinds == null ? new String[0] : kinds.split(" "));
+        assertThat(health.verdict()).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            n3 lost                          | n2 | 0         | refused ...; attempt 4
+            check fails                      | n2 | 9         | not ...
+            n2 link                          | n1 | 7         | no heartbeats
+            instances primary replica failed | n1 | 0         | login ...
+            web failed, failed: not hunter2  | n1 | 999995000 | failed: not ...
+            n2 silent                        | '' | 0         | no route
+            """)
+    void namesTheCauseWithoutSecretsAndWhoSawIt(String facts, String node, long sinceMs, String cause) {
+        assertThat(new Scene(facts).judged().problems().getFirst())
+                .extracting(HealthProblem::seenBy, HealthProblem::sinceMs, HealthProblem::cause)
+                .containsExactly(node, sinceMs, cause);
+    }
+
+    @Test
+    void keepsTheAgeOfAProblemWhileItLasts() {
+        var first = new Scene("locked").judged().datedAfter(List.of(), 100);
+        var second = new Scene("locked, n2 maintained, n2 link").judged().datedAfter(first.problems(), 200);
+        assertThat(second.problems()).map(HealthProblem::sinceMs).containsExactly(100L, 200L, 7L);
+    }
+
+    @Test
+    void leavesNamesAsTheyAre() {
+        assertThat(ProblemKind.SERVICE_BUSY.ofService("service:$1 {1}", "starting").title())
+                .isEqualTo("$1 {1}: starting");
+    }
+
+    @Test
+    void manualPageListsEveryKind() throws IOException {
+        assertThat(Files.readString(Path.of("../docs/man/quorate.md")))
+                .contains(Stream.of(ProblemKind.values()).map(kind -> "`" + kind.text() + "`").toList());
+    }
+}

@@ -1,0 +1,161 @@
+package org.quorate.health;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Link;
+import org.quorate.api.cman.Member;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
+import org.quorate.api.fence.FenceReply;
+import org.quorate.api.rgmanager.Decision;
+import org.quorate.api.rgmanager.Explanation;
+import org.quorate.api.rgmanager.Instance;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.xml.ClusterFile;
+
+/** A healthy cluster of n1, n2 and n3 with the service web on n1, changed by facts in words. n1 is the observer. */
+final class Scene {
+    static final long NOW_MS = 1_000_000_000;
+    private static final ServiceName WEB = ServiceName.parse("web");
+    private static final List<String> NAMES = List.of("n1", "n2", "n3");
+
+    private final List<String> facts;
+
+    Scene(String facts) {
+        this.facts = List.of(facts.split(", "));
+    }
+
+    private boolean has(String fact) {
+        return facts.contains(fact);
+    }
+
+    private Stream<String> after(String start) {
+        return facts.stream().filter(fact -> fact.startsWith(start)).map(fact -> fact.substring(start.length()));
+    }
+
+    /** As the console, unless a fact says "alone". */
+    Health judged() {
+        if (has("alone")) {
+            return Health.of(Survey.local(viewOf("n1")));
+        }
+        var answers = new TreeMap<String, ClusterStatus>();
+        NAMES.stream().filter(node -> !has(node + " silent")).forEach(node -> answers.put(node, viewOf(node)));
+        var silent = NAMES.stream().filter(node -> has(node + " silent"))
+                .collect(Collectors.toMap(node -> node, _ -> "no route"));
+        return Health.of(new Survey(answers.getOrDefault("n1", ClusterStatus.stopped(List.of())), answers, silent, true,
+                has("moving") ? Set.of("web") : Set.of(), has("joining")));
+    }
+
+    private ClusterStatus viewOf(String self) {
+        if (has(self + " offline")) {
+            return ClusterStatus.stopped(NAMES);
+        }
+        var present = has(self + " apart") ? List.of(self)
+                : NAMES.stream().filter(node -> node.equals(self) || !isAway(node)).toList();
+        var members = present.stream().map(this::member).toList();
+        int disk = has("disk votes") ? 2 : 0;
+        int expected = disk > 0 || has("disk dead") ? 5 : 3;
+        int votes = members.size() + disk;
+        var epoch = new Epoch(1, members, votes > expected / 2, expected / 2 + 1, votes, null, null, null);
+        var cman = new CmanReply.Status("Cluster-Member", 2, "shop", 1, 1, expected, disk, 1, List.of(), 0, List.of(),
+                self, id(self), List.of(), List.of(), epoch);
+        var nodes = NAMES.stream().map(node -> new CmanReply.Node(id(node), node, "", 1, 1, 3, 0, List.of(), 0, "",
+                !present.contains(node) && !has(node + " offline"),
+                List.of(new Link(2, "", "", has(node + " link") ? Link.DOWN : Link.UP, 7, "no heartbeats")))).toList();
+        return new DaemonAnswers(cman, nodes, resources(present), explanations(), fencing(self),
+                after("hung ").filter(_ -> self.equals("n1")).toList(),
+                Optional.of(config())).status(NOW_MS, text -> text.replace("hunter2", "..."));
+    }
+
+    private boolean isAway(String node) {
+        return has(node + " offline") || has(node + " lost") || has(node + " apart");
+    }
+
+    private static int id(String node) {
+        return NAMES.indexOf(node) + 1;
+    }
+
+    private Member member(String node) {
+        var groups = new TreeMap<String, Long>();
+        Stream.of("ccs", "fence", "dlm", "qdisk").filter(group -> !has(node + " without " + group))
+                .forEach(group -> groups.put(group, 1L));
+        return new Member(new NodeId(id(node)), new NodeName(node), 1, 1, has(node + " behind") ? 1 : 2, groups,
+                List.of(), 0);
+    }
+
+    private ServiceRecord web() {
+        var state = after("web ").map(word -> ServiceState.valueOf(word.toUpperCase(Locale.ROOT))).findFirst()
+                .orElse(ServiceState.STARTED);
+        int owner = state == ServiceState.STARTED ? after("on ").mapToInt(Scene::id).findFirst().orElse(1) : 0;
+        return new ServiceRecord(WEB, owner, 2, state, 0, seconds(), has("frozen"), has("partial"));
+    }
+
+    private long seconds() {
+        return NOW_MS / 1000 - (has("long ago") ? 601 : 5);
+    }
+
+    private DaemonAnswers.Resources resources(List<String> present) {
+        var instances = after("instances ").flatMap(states -> IntStream.rangeClosed(1, 3)
+                .mapToObj(node -> new Instance(WEB, node, states.split(" ")[node - 1], "", "login hunter2"))).toList();
+        var managers = new RgReply.Managers(
+                present.stream().filter(node -> !has(node + " without rgmanager")).map(Scene::id).toList(), 0,
+                present.stream().filter(node -> has(node + " maintained")).map(Scene::id).toList());
+        return has("hung rgmanager") ? DaemonAnswers.Resources.NONE : new DaemonAnswers.Resources(
+                new RgReply.Services(true, List.of(web())), managers, has("locked"), new RgReply.Instances(instances));
+    }
+
+    /** A fact with a colon is a decision. */
+    private List<Explanation> explanations() {
+        var decisions = facts.stream().filter(fact -> fact.contains(": ")).map(fact -> fact.split(": ", 2))
+                .map(parts -> new Decision(1, seconds(), 1, parts[0], parts[1], 0)).toList();
+        return DaemonAnswers.needsExplanation(web(), NOW_MS)
+                ? List.of(new Explanation(web(), true, false, null, List.of(), decisions)) : List.of();
+    }
+
+    /** Only n2's fenced knows of failures. */
+    private FenceReply.Failures fencing(String self) {
+        var checks = Stream.of("check fails", "called off").filter(this::has)
+                .map(fact -> new FenceReply.FailedCheck("n3", "pdu", fact.equals("called off"), "not hunter2", 9));
+        return self.equals("n2") ? new FenceReply.Failures(checks.toList(), has("n3 lost")
+                ? List.of(new FenceReply.Attempt("n3", "attempt 4", "refused hunter2")) : List.of())
+                : FenceReply.Failures.NONE;
+    }
+
+    private ClusterConfig config() {
+        String nodes = NAMES.stream().map(node -> "<clusternode name='" + node + "' nodeid='" + id(node) + "'>"
+                + (has("one link") ? "" : "<altname name='" + node + "b'/>") + "<fence>" + methods(node)
+                + "</fence></clusternode>").collect(Collectors.joining());
+        String domain = after("restricted to ").flatMap(names -> Stream.of(names.split(" ")))
+                .map(node -> "<failoverdomainnode name='" + node + "'/>").collect(Collectors.joining());
+        String text = """
+                <cluster name='shop' config_version='2'><clusternodes>%s</clusternodes>%s
+                  <fencedevices><fencedevice name='pdu' agent='fence_apc'/><fencedevice name='bmc' agent='fence_ilo'/>
+                    <fencedevice name='person' agent='fence_manual'/></fencedevices>
+                  <rm><failoverdomains><failoverdomain name='d' restricted='%d'>%s</failoverdomain></failoverdomains>
+                    <service name='web' domain='d'/></rm>
+                </cluster>""".formatted(nodes, after("disk ").findAny().isPresent() ? "<quorumd label='q'/>" : "",
+                domain.isEmpty() ? 0 : 1, domain);
+        return ClusterConfig.despiteErrors(ClusterFile.parse(text.getBytes(UTF_8)).root().orElseThrow());
+    }
+
+    private String methods(String node) {
+        return Stream.of(after(node + " fenced by ").findFirst().orElse("pdu bmc").split(" "))
+                .filter(device -> !device.equals("nothing"))
+                .map(device -> "<method name='" + device + "'><device name='" + device + "'/></method>")
+                .collect(Collectors.joining());
+    }
+}

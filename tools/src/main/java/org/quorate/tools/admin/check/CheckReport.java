@@ -1,0 +1,115 @@
+package org.quorate.tools.admin.check;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.quorate.health.ClusterStatus;
+import org.quorate.health.Health;
+import org.quorate.health.HealthProblem;
+import org.quorate.health.Severity;
+import org.quorate.health.Survey;
+import org.quorate.health.read.StatusReader;
+import org.quorate.system.Paths;
+
+/** The judgement of this node's view, as text and as JSON. */
+record CheckReport(ClusterStatus status, Health health, long nowMs) {
+    static final int UNKNOWN = 3;
+
+    static CheckReport of(Paths paths, Duration limit, long nowMs) {
+        var socket = paths.socket("cmand");
+        if (!Files.notExists(socket) && !Files.isWritable(socket)) {
+            return unread("permission denied; run it as root", nowMs);
+        }
+        try (var reader = new StatusReader(paths, new StatusReader.Options("quorate", limit, Optional.empty()))) {
+            // root may read cluster.conf, so there is nothing to hide.
+            var status = reader.read(nowMs, text -> text);
+            return new CheckReport(status, Health.of(Survey.local(status)), nowMs);
+        } catch (IOException failed) {
+            return unread(failed.getMessage(), nowMs);
+        }
+    }
+
+    private static CheckReport unread(String why, long nowMs) {
+        return new CheckReport(ClusterStatus.stopped(List.of()), Health.unread(why), nowMs);
+    }
+
+    int exitStatus() {
+        return switch (health.worst()) {
+            case NOTICE, BUSY -> 0;
+            case WARNING -> 1;
+            case CRITICAL -> 2;
+            case UNKNOWN -> UNKNOWN;
+        };
+    }
+
+    /** The first line stands alone, since monitoring often shows no other. */
+    String text(boolean withNotices) {
+        var serious = health.problems().stream().filter(one -> one.weight() != Severity.NOTICE).toList();
+        var lines = new ArrayList<String>();
+        lines.add(List.of("OK", "WARNING", "CRITICAL", "UNKNOWN").get(exitStatus()) + ": " + (serious.isEmpty()
+                ? summary()
+                : serious.getFirst().title() + (serious.size() > 1 ? ", and " + (serious.size() - 1) + " more" : "")));
+        for (var problem : withNotices ? health.problems() : serious) {
+            lines.add(problem.severity() + ": " + problem.title() + origin(problem));
+            if (!problem.cause().isEmpty()) {
+                lines.add("    Cause: " + problem.cause());
+            }
+            lines.add("    " + problem.remedy());
+        }
+        // To Nagios, a bar begins the performance data.
+        return lines.stream().map(line -> line.replaceAll("[\\p{Cntrl}|]", " ")).collect(Collectors.joining("\n"));
+    }
+
+    private String summary() {
+        long running = status.services().stream().filter(one -> status.stateOf(one).equals("started")).count();
+        return status.cluster() + " is well; nodes: " + status.nodes().size() + ", services running: " + running
+                + " of " + status.services().size() + ", notices: " + health.problems().size();
+    }
+
+    private String origin(HealthProblem problem) {
+        long seconds = Math.max(0, nowMs - problem.sinceMs()) / 1000;
+        String age = seconds < 120 ? seconds + " s" : seconds < 7200 ? seconds / 60 + " min" : seconds / 3600 + " h";
+        return problem.seenBy().isEmpty() ? ""
+                : " (" + (problem.sinceMs() > 0 ? "for " + age + ", " : "") + "seen by " + problem.seenBy() + ")";
+    }
+
+    /** Streamed, because binding would double the time that the command takes. */
+    String json() throws IOException {
+        var text = new StringWriter();
+        try (var out = new JsonFactory().createGenerator(text)) {
+            out.writeStartObject();
+            out.writeStringField("name", status.cluster());
+            out.writeStringField("verdict", health.verdict());
+            out.writeNumberField("atMs", nowMs);
+            out.writeArrayFieldStart("problems");
+            for (var problem : health.problems()) {
+                write(out, problem);
+            }
+            out.writeEndArray();
+            out.writeEndObject();
+        }
+        return text.toString();
+    }
+
+    private static void write(JsonGenerator out, HealthProblem problem) throws IOException {
+        out.writeStartObject();
+        out.writeStringField("kind", problem.kind());
+        out.writeStringField("severity", problem.severity());
+        out.writeStringField("subject", problem.subject());
+        out.writeFieldName("names");
+        out.writeArray(problem.names().toArray(String[]::new), 0, problem.names().size());
+        out.writeStringField("title", problem.title());
+        out.writeStringField("cause", problem.cause());
+        out.writeStringField("remedy", problem.remedy());
+        out.writeNumberField("sinceMs", problem.sinceMs());
+        out.writeStringField("seenBy", problem.seenBy());
+        out.writeEndObject();
+    }
+}

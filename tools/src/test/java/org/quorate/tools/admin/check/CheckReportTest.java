@@ -1,0 +1,78 @@
+package org.quorate.tools.admin.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.health.ClusterStatus;
+import org.quorate.health.Health;
+import org.quorate.health.HealthProblem;
+import org.quorate.system.Paths;
+import org.quorate.tools.admin.Quorate;
+
+class CheckReportTest {
+    @TempDir
+    Path root;
+
+    private static CheckReport report(String severity) {
+        return new CheckReport(ClusterStatus.stopped(List.of()), new Health(List.of(new HealthProblem("some-kind",
+                severity, "n2", List.of("n2"), "n2 is odd", "a|b\n\"中", "Mend it.", 1000, "n1"))), 181_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"notice, 0, OK, 1", "busy, 0, OK, 4", "warning, 1, WARNING, 4", "critical, 2, CRITICAL, 4",
+        "unknown, 3, UNKNOWN, 4"})
+    void exitsAsANagiosPlugin(String severity, int status, String word, int lines) {
+        assertThat(report(severity).exitStatus()).isEqualTo(status);
+        assertThat(report(severity).text(false)).startsWith(word + ": ").hasLineCount(lines);
+        assertThat(report(severity).text(true)).endsWith(
+                severity + ": n2 is odd (for 3 min, seen by n1)\n    Cause: a b \"中\n    Mend it.");
+    }
+
+    @Test
+    void printsProblemsAsTheApiDoes() throws IOException {
+        var mapper = new ObjectMapper();
+        var json = mapper.readTree(report("warning").json());
+        assertThat(json.get("verdict").asText()).isEqualTo("warning");
+        assertThat(mapper.treeToValue(json.get("problems"), HealthProblem[].class))
+                .containsExactlyElementsOf(report("warning").health().problems());
+    }
+
+    @Test
+    void knowsNothingWithoutCmand() {
+        assertThat(CheckReport.of(new Paths(root), Duration.ofSeconds(1), 0).text(false))
+                .startsWith("UNKNOWN: ").contains("this node is not a member");
+    }
+
+    @Test
+    void givesUpOnACmandThatHangs() throws IOException {
+        var paths = new Paths(root);
+        Files.createDirectories(paths.runFolder());
+        try (var silent = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            silent.bind(UnixDomainSocketAddress.of(paths.socket("cmand")));
+            assertThat(CheckReport.of(paths, Duration.ofMillis(100), 0).text(false))
+                    .startsWith("UNKNOWN: ").contains("cmand runs but does not answer");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"check --jsno", "check -t 0", "check -t x", "check n1"})
+    void wrongUsageIsUnknownNotCritical(String line) {
+        var err = new StringWriter();
+        assertThat(Quorate.commandLine().setErr(new PrintWriter(err)).execute(line.split(" "))).isEqualTo(3);
+        assertThat(err.toString()).hasLineCount(1);
+    }
+}
