@@ -9,11 +9,15 @@ export async function setLanguage(code: string) {
   language.value = document.documentElement.lang = localStorage.language = code;
 }
 
+const fill = (text: string, values: (string | number)[]) =>
+  text.replace(/\{(\d)\}/g, (_, index) => String(values[index]));
+
+/** The translation under a key, if there is one. */
+export const translate = (key: string, values: (string | number)[]) =>
+  Object.hasOwn(dictionary.value, key) ? fill(dictionary.value[key], values) : undefined;
+
 /** Translates a text and fills in {0}, {1}, ... */
-export function t(text: string, ...values: (string | number)[]) {
-  const translated = Object.hasOwn(dictionary.value, text) ? dictionary.value[text] : text;
-  return translated.replace(/\{(\d)\}/g, (_, index) => String(values[index]));
-}
+export const t = (text: string, ...values: (string | number)[]) => translate(text, values) ?? fill(text, values);
 
 const timeFormat = computed(
   () =>

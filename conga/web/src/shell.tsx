@@ -2,6 +2,7 @@
 import { type ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { formatTime, language, setLanguage, t, toggleTheme } from './i18n';
+import { isAlarm } from './model/health';
 import { Account, Audit, Users } from './pages/access';
 import { Activity, describeTask } from './pages/activity';
 import { Certificate } from './pages/certificate';
@@ -87,7 +88,7 @@ export function App() {
   const [menu, setMenu] = useState(false);
   const groups = navigation().filter((group) => group.length);
   const current = groups.flat().find((one) => one.path === pageName.value) ?? groups[0][0];
-  const alarm = problems.value.find((problem) => problem.tone === 'error');
+  const alarm = problems.value.find(isAlarm);
   const title = [alarm ? '✕ ' + alarm.title : session.value && current.label, live.value?.name, 'Quorate']
     .filter(Boolean)
     .join(' - ');

@@ -24,6 +24,26 @@ export interface Service {
   partial: boolean;
 }
 
+export interface Instance {
+  service: string;
+  node: string;
+  state: string;
+  score: string;
+  note: string;
+}
+
+export interface HealthProblem {
+  kind: string;
+  severity: string;
+  subject: string;
+  names: string[];
+  title: string;
+  cause: string;
+  remedy: string;
+  sinceMs: number;
+  seenBy: string;
+}
+
 export interface Status {
   cluster: string;
   node: string;
@@ -32,6 +52,7 @@ export interface Status {
   servicesKnown: boolean;
   locked: boolean;
   services: Service[];
+  instances: Instance[];
   quorum: { epoch: number; quorate: boolean; votes: number; needed: number; expected: number; deviceVotes: number };
 }
 
@@ -58,6 +79,7 @@ export interface ClusterState {
   agents: Record<string, string>;
   tasks: { node: string; task: Task }[];
   events: ClusterEvent[];
+  problems: HealthProblem[];
 }
 
 export type Attributes = Record<string, string>;

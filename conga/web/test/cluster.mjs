@@ -132,7 +132,7 @@ async function showsAPowerCutAndTheRecovery() {
   await sh(3, 'rm -r /etc/cluster/* /var/lib/ricci /var/lib/cluster/history');
   await request('off', 3);
   await heading('amcluster3 is silent and not fenced yet');
-  await see(/fenced (INFO|WARN|ERROR)/, page.locator('.alarm'));
+  await see(/fence amcluster3 method 1 failed: .*attempt \d/, page.locator('.alarm'));
   await inspect('alarm');
   await press('Test connection', page.locator('.alarm'));
   await dialog.getByRole('row', { name: /^amcluster3 unknown/ }).waitFor();
@@ -311,6 +311,77 @@ async function forgetsAndImportsTheCluster() {
   await see('Services running: 2 of 2');
 }
 
+/** An init script that cannot start, and fails its check, while there is a file beside it. */
+const SCRIPT = `#!/bin/sh
+case $1 in
+  stop) rm -f $0.runs ;;
+  start) test ! -e $0.broken && touch $0.runs ;;
+  status) test ! -e $0.broken && test -e $0.runs || exit 3 ;;
+esac
+`;
+const check = (options = '') => sh(1, `quorate check -t 20 ${options}; echo exit $?`);
+
+async function judgesAsTheCommandDoes() {
+  for (const number of [1, 2])
+    await sh(
+      number,
+      `for f in pair once; do echo ${btoa(SCRIPT)} | base64 -d > /etc/init.d/$f; chmod +x /etc/init.d/$f; done`,
+    );
+  const script = (name) =>
+    `<script name="${name}" file="/etc/init.d/${name}"><action name="status" interval="1"/></script>`;
+  await sh(1, 'clusvcadm -u');
+  await update(
+    9,
+    `s/ maintenance="[^"]*"//g; s,</rm>,<service name="once" recovery="disable">${script('once')}</service><service name="pair" instances="all">${script('pair')}<primary/></service>&,`,
+  );
+  await see('Services running: 4 of 4');
+  await heading('All is well');
+  assert.match(await check(), /^OK: factory is well; nodes: 2, services running: 4 of 4.*\nexit 0\n$/);
+  console.log(await sh(1, 'bash -c "time quorate check -v" 2>&1; :'));
+  for (const number of [1, 2]) await sh(number, 'touch /etc/init.d/once.broken');
+  await heading('once failed, and the cluster disabled it');
+  await inspect('given-up');
+  assert.match(await check(), /^CRITICAL: once failed, and the cluster disabled it\n.*Cause: .*exit 2\n$/s);
+  await sh(2, 'rm /etc/init.d/once.broken; clusvcadm -e once -m amcluster2');
+  await heading('once failed a short while ago');
+  await sh(2, 'clusvcadm -d once');
+  await heading('All is well');
+}
+
+async function showsInstances() {
+  const pair = page.locator('.board').getByRole('row', { name: /^pair/ });
+  await see('replica', pair);
+  const replica = /amcluster1/.test(await pair.locator('th').innerText()) ? 2 : 1;
+  await sh(replica, 'touch /etc/init.d/pair.broken');
+  await heading(`The instance of pair on amcluster${replica} has failed`);
+  await see(/on script "pair" returned/, pair);
+  await see('primary', pair);
+  await inspect('instances');
+  assert.equal(JSON.parse((await check('--json')).split('\n')[0]).problems[0].kind, 'instance-failed');
+  await sh(replica, `rm /etc/init.d/pair.broken; clusvcadm -c pair -m amcluster${replica}; :`);
+  await see('replica', pair);
+}
+
+async function addsAPrimaryAndACheckByForms() {
+  await open('Services', 'side');
+  await page
+    .getByRole('button', { name: /^More settings/ })
+    .first()
+    .click();
+  await fill({ instances: 'all', require: 'gateway' });
+  await add('Add resource below side…', { Type: 'primary' });
+  await open('Settings');
+  await add('Add check…', { name: 'gateway', program: 'true' });
+  await open('Review');
+  await apply(10, 'instances');
+  assert.match(
+    await sh(1, 'cat /etc/cluster/cluster.conf'),
+    /<service name="side" instances="all" require="gateway">\s*<primary/,
+  );
+  await open('Overview');
+  await row(/^side.*(primary.*replica|replica.*primary)/);
+}
+
 async function stopsAndDeletesTheCluster() {
   await open('Nodes');
   await press('Stop all…');
@@ -352,5 +423,8 @@ await scenario(
   fencesRemovesAndPurgesANode,
   listsAChangeWithoutPolling,
   forgetsAndImportsTheCluster,
+  judgesAsTheCommandDoes,
+  showsInstances,
+  addsAPrimaryAndACheckByForms,
   stopsAndDeletesTheCluster,
 );

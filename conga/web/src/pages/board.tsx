@@ -5,7 +5,7 @@ import { serviceState, toneOf, worstFirst } from '../model/health';
 import { domainOf, fullName, preferredNodes, rankIn, servicesOf, shortName } from '../model/tree';
 import { activeRoot, draft } from '../state/draft';
 import { link } from '../state/router';
-import { type ClusterNode, type Service, type Status } from '../types';
+import { type ClusterNode, type Instance, type Service, type Status } from '../types';
 import { ask, Dialog } from '../ui/dialog';
 import { Button, NodeGrid, State, usePaging } from '../ui/parts';
 import { FencingCells } from './fencing';
@@ -20,6 +20,7 @@ export function Board({ status }: { status: Status }) {
     const domain = element && domainOf(element);
     const preferred = domain ? preferredNodes(element) : [];
     const state = serviceState(status, service);
+    const instances = status.instances.filter((one) => one.service === service.name);
     return (
       <tr key={service.name}>
         <th scope="row">
@@ -29,7 +30,12 @@ export function Board({ status }: { status: Status }) {
         </th>
         {status.nodes.map((node) => (
           <td class={shade(node)}>
-            {seat(service, state, node, rankIn(domain, node.name) < Infinity)}
+            {instances.length
+              ? instanceSeat(
+                  service,
+                  instances.find((one) => one.node === node.name),
+                )
+              : seat(service, state, node, rankIn(domain, node.name) < Infinity)}
             {preferred.includes(node.name) && (
               <span class="star" role="img" title={t('Preferred')}>
                 ★
@@ -88,24 +94,42 @@ const showMenu = (subject: string, actions: ComponentChildren) =>
     </Dialog>,
   );
 
+const forbiddenSeat = () => (
+  <div class="seat never">
+    <span class="sr">{t('not allowed by its failover domain')}</span>
+  </div>
+);
+
+function takenSeat(service: Service, state: string, note = '', kind = 'here') {
+  return (
+    <button
+      class={`seat ${kind} ${toneOf(state)}`}
+      aria-haspopup="dialog"
+      onClick={() => showMenu(shortName(service.name), <ServiceActions service={service} />)}
+    >
+      <State word={state === 'unknown' ? t('may still be running') : state} tone={toneOf(state)} />
+      {note && <small>{note}</small>}
+    </button>
+  );
+}
+
+/** Only the primary is filled, so that it stands out among its replicas. */
+function instanceSeat(service: Service, instance?: Instance) {
+  if (!instance) return forbiddenSeat();
+  const { state, note, score } = instance;
+  return takenSeat(
+    service,
+    state,
+    note || (score && t('score {0}', score)),
+    /replica|stopped/.test(state) ? 'may' : 'here',
+  );
+}
+
 function seat(service: Service, state: string, node: ClusterNode, allowed: boolean) {
-  if (service.owner === node.name) {
-    return (
-      <button
-        class={'seat here ' + toneOf(state)}
-        aria-haspopup="dialog"
-        onClick={() => showMenu(shortName(service.name), <ServiceActions service={service} />)}
-      >
-        <State word={state === 'unknown' ? t('may still be running') : state} tone={toneOf(state)} />
-      </button>
-    );
-  }
-  if (!allowed)
-    return (
-      <div class="seat never">
-        <span class="sr">{t('not allowed by its failover domain')}</span>
-      </div>
-    );
+  if (service.owner === node.name) return takenSeat(service, state);
+  if (state === 'failed' && service.lastOwner === node.name)
+    return takenSeat(service, state, t('may still be running'));
+  if (!allowed) return forbiddenSeat();
   if (!takesServices(node)) return null;
   if (!isMovable(service, state)) return <div class="seat may">{t('stands by')}</div>;
   const verb = service.owner ? t('Move here…') : t('Start here…');

@@ -10,7 +10,7 @@ import { type AgentAddress, type Attributes, type ClusterState } from '../types'
 import { ask, Check, Choice, Dialog, Input, SubmitForm } from '../ui/dialog';
 import { Button, Filter, Head, type Parent, Section, State, Table, Time, Waiting } from '../ui/parts';
 
-const WORST_FIRST = ['error', 'warn', 'busy', undefined];
+const WORST_FIRST = ['error', 'unknown', 'warn', 'busy', undefined];
 
 const addressOf = (cluster: ClusterState) => '/c/' + encodeURIComponent(cluster.name);
 
@@ -88,7 +88,7 @@ function summary({ cluster, worst }: { cluster: ClusterState; worst: Problem[] }
         </p>
       ))
     ) : (
-      <State word="quorate" />
+      <State word="All is well" tone="ok" />
     ),
     status.node && t('{0} ({1} needed)', status.quorum.votes, status.quorum.needed),
     share(status.nodes.filter((node) => node.state === 'member').length, status.nodes.length),

@@ -18,6 +18,7 @@ import {
 } from '../model/tree';
 import { api, inCluster, isFile, may } from '../state/api';
 import { activeRoot, draft, draftRoot, loadDraft } from '../state/draft';
+import { live } from '../state/live';
 import { link } from '../state/router';
 import { type Attributes, type ClusterNode, type Tree } from '../types';
 import { ask, Dialog } from '../ui/dialog';
@@ -188,12 +189,18 @@ export function FencingCells({
 }) {
   const proofs = useProofs();
   const unchanged = !draft.value!.difference.length;
+  const failsCheck = (name: string) =>
+    live.value!.problems.some((one) => one.subject === name && /^(fence-device-fails|wrong-plug)$/.test(one.kind));
   return nodes.map((node) => {
     const element = named(nodesOf(activeRoot()), node.name);
     return (
       <td class={shade(node)}>
         {devicesUsedBy(element).join(', ') || t('none')}{' '}
-        {unchanged && <ProofAge proofs={proofs} uses={fenceUses(element)} />}
+        {failsCheck(node.name) ? (
+          <State word={t('test failed')} tone="error" />
+        ) : (
+          unchanged && <ProofAge proofs={proofs} uses={fenceUses(element)} />
+        )}
       </td>
     );
   });

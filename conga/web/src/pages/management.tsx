@@ -27,7 +27,7 @@ function followNode() {
     heardAt.value = Date.now();
     for (const status of answer.changed) {
       const tasks = status.tasks.map((task) => ({ node: status.node, task }));
-      live.value = { name: status.cluster, status, tasks, agents: {}, events: [] };
+      live.value = { name: status.cluster, status, tasks, agents: {}, events: [], problems: [] };
     }
     poll(answer.tag);
   }

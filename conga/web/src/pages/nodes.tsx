@@ -35,7 +35,7 @@ export function Nodes() {
 
   const actions = reachable.length > 0 && (
     <>
-      {!live.value!.status.node && <DeleteClusterButton />}
+      {problems.value[0]?.kind === 'stopped' && <DeleteClusterButton />}
       <OperationButton
         group="node"
         action="join"
@@ -125,7 +125,7 @@ function NodeDetail({ element, children }: Parent & { element: Tree }) {
     <Detail
       element={element}
       state={stateOf(name)}
-      lead={problem ? t('{0}. {1}', problem.title, problem.advice) : ''}
+      lead={problem ? t('{0}. {1}', problem.title, problem.remedy) : ''}
       actions={applied && <NodeActions name={name} />}
       tools={
         <Button needs="EDIT" onClick={() => ask(<AddMethod node={element} />)}>

@@ -232,7 +232,9 @@ export function NodeActions({ name }: { name: string }) {
           t('Fence'),
           t('It is cut off at once, without a shutdown.') + (member ? ' ' + loss : ''),
         )}
-      {node?.state === 'lost' && <ConfirmOff name={name} />}
+      {live.value?.problems.some((one) => one.kind === 'node-lost' && one.subject === name) && (
+        <ConfirmOff name={name} />
+      )}
     </>
   );
 }

@@ -1,22 +1,19 @@
 // The state of the cluster in a sentence, what is wrong, and the board of services and nodes.
 import { computed } from '@preact/signals';
 import { formatTime, t } from '../i18n';
-import { type Problem, problemsOf, serviceState, toneOf } from '../model/health';
-import { may } from '../state/api';
-import { activeRoot } from '../state/draft';
-import { isStale, live, now, pollRound } from '../state/live';
+import { isAlarm, type Problem, problemsOf, serviceState, toneOf } from '../model/health';
+import { isStale, live, now } from '../state/live';
 import { link } from '../state/router';
 import { type Status } from '../types';
-import { Age, Facts, Icon, Loaded, Note, Section, useOptional, Waiting } from '../ui/parts';
+import { Age, Facts, Icon, Note, Section, useOptional, Waiting } from '../ui/parts';
 import { EventTable } from './activity';
 import { Board } from './board';
 import { LostNodeActions } from './fencing';
 import { loadVersions } from './history';
-import { loadLogs } from './logs';
 
 const MOST_PROBLEMS = 8;
 
-export const problems = computed(() => (live.value ? problemsOf(live.value, activeRoot()) : []));
+export const problems = computed(() => (live.value ? problemsOf(live.value) : []));
 
 export function Overview() {
   if (!live.value) return <Waiting />;
@@ -25,9 +22,11 @@ export function Overview() {
   const running = status.services.filter((service) => serviceState(status, service) === 'started').length;
   const members = status.nodes.filter((node) => node.state === 'member').length;
   const tone = isStale.value ? 'unknown' : (worst?.tone ?? 'ok');
+  const alarm = !isStale.value && worst && isAlarm(worst);
+  const notices = problemsOf(live.value, true);
   return (
     <>
-      {tone === 'error' ? (
+      {alarm ? (
         <Alarm worst={worst} />
       ) : (
         <div class={'calm ' + tone}>
@@ -50,7 +49,7 @@ export function Overview() {
       )}
       <div class="split">
         <div class="stack">
-          {worst && tone !== 'error' && (
+          {worst && !alarm && (
             <div class="rows">
               {problems.value.slice(0, MOST_PROBLEMS).map((problem) => (
                 <Note tone={problem.tone}>
@@ -60,7 +59,7 @@ export function Overview() {
             </div>
           )}
           {status.node && <Board status={status} />}
-          {tone !== 'error' && (
+          {!alarm && (
             <Section title={t('Recent activity')} action={<a href={link('activity')}>{t('All activity')}</a>}>
               <EventTable events={events.slice(0, 10)} />
             </Section>
@@ -70,6 +69,18 @@ export function Overview() {
           <div class="stack">
             <Votes status={status} />
             <ActiveVersion status={status} />
+            {notices.length > 0 && (
+              <Section title={t('Single points of failure')}>
+                <ul class="todo">
+                  {notices.slice(0, MOST_PROBLEMS).map((one) => (
+                    <li>
+                      <a href={link(...one.page)}>{one.title}</a>
+                      <p class="help">{one.remedy}</p>
+                    </li>
+                  ))}
+                </ul>
+              </Section>
+            )}
           </div>
         )}
       </div>
@@ -99,12 +110,26 @@ function ActiveVersion({ status }: { status: Status }) {
   );
 }
 
-const Advice = ({ title, advice, page }: Problem) => (
+export const Explained = ({ cause, remedy, sinceMs, seenBy }: Problem) => (
   <>
-    <a href={link(...page)}>
-      <b>{title}</b>
+    {cause && (
+      <p class="cause">
+        <code>{cause}</code>
+      </p>
+    )}
+    <p>{remedy}</p>
+    <p class="help">
+      <Age ms={sinceMs} /> {seenBy && `· ${t('Seen from')} ${seenBy}`}
+    </p>
+  </>
+);
+
+const Advice = (problem: Problem) => (
+  <>
+    <a href={link(...problem.page)}>
+      <b>{problem.title}</b>
     </a>
-    <p>{advice}</p>
+    <Explained {...problem} />
   </>
 );
 
@@ -122,11 +147,11 @@ function Clock({ sinceMs }: { sinceMs: number }) {
 }
 
 function Alarm({ worst }: { worst: Problem }) {
-  const others = problems.value.filter((problem) => problem.tone === 'error').slice(1, 4);
+  const others = problems.value.filter(isAlarm).slice(1, 4);
   return (
     <div class="alarm">
       <div class="alarm-head">
-        <Icon name="error" />
+        <Icon name={worst.tone} />
         <div role="alert">
           <h1>{worst.title}</h1>
           <p>{others.map((problem) => problem.title).join(' · ')}</p>
@@ -136,14 +161,13 @@ function Alarm({ worst }: { worst: Problem }) {
       <div class="alarm-body">
         <Section title={t('What is happening')}>
           <EventTable events={live.value!.events.slice(0, 3)} />
-          {may('LOGS') && <FencingProgress />}
         </Section>
         <Section title={t('What you can do')}>
           <ol class="todo">
             {problems.value.slice(0, MOST_PROBLEMS).map((problem) => (
               <li>
                 <Advice {...problem} />
-                {problem.lostNode && <LostNodeActions name={problem.lostNode} />}
+                {problem.kind === 'node-lost' && <LostNodeActions name={problem.subject} />}
               </li>
             ))}
           </ol>
@@ -151,34 +175,6 @@ function Alarm({ worst }: { worst: Problem }) {
       </div>
     </div>
   );
-}
-
-/** Older lines, such as the success of an earlier fencing, would mislead. */
-function sinceLastFailure(lines: string[][]) {
-  return lines.slice(0, lines.findIndex(([, , text]) => /^cmand .*epoch .* failed/.test(text)) + 1);
-}
-
-/** What fenced has logged about the lost nodes. Any member may be the one that fences. */
-function FencingProgress() {
-  const { nodes } = live.value!.status;
-  const lost = nodes.filter((node) => node.state === 'lost');
-  const members = nodes.filter((node) => node.state === 'member' && live.value!.agents[node.name] === '');
-  return lost.length ? (
-    <Loaded from={() => loadLogs(members.map((node) => node.name))} version={pollRound.value}>
-      {(lines) =>
-        sinceLastFailure(lines)
-          .filter(([, , text]) => text.startsWith('fenced ') && lost.some((node) => text.includes(node.name)))
-          .slice(0, 4)
-          .map(([time, , text]) => (
-            <p class="finding">
-              <code>
-                {time.slice(0, 19)} {text}
-              </code>
-            </p>
-          ))
-      }
-    </Loaded>
-  ) : null;
 }
 
 export function Votes({ status: { quorum, nodes } }: { status: Status }) {

@@ -29,7 +29,7 @@ import { ServiceHistory } from './activity';
 import { Collection, Detail } from './collection';
 import { describeDomain } from './domains';
 import { BulkServiceActions, OperationButton, ServiceActions } from './operations';
-import { problems } from './overview';
+import { Explained, problems } from './overview';
 
 function stateOf(element: Tree) {
   const service = serviceStatus(fullName(element));
@@ -108,7 +108,8 @@ function ServiceDetail({ element }: { element: Tree }) {
   const domain = domainOf(element);
   // Why a service waits is part of its explanation.
   const problem =
-    /started|failed|unknown/.test(state ?? '') && problems.value.find((one) => one.page[1] === fullName(element));
+    /started|failed|unknown|disabled/.test(state ?? '') &&
+    problems.value.find((one) => one.page[1] === fullName(element));
   // A resource can fail and recover without a change of its service.
   const { result } = useResult(
     async () => service && api<Explanation>('GET', inCluster('/explain?service=' + encodeURIComponent(service.name))),
@@ -127,7 +128,7 @@ function ServiceDetail({ element }: { element: Tree }) {
       {problem && (
         <Note tone={problem.tone}>
           <b>{problem.title}</b>
-          <p>{problem.advice}</p>
+          <Explained {...problem} />
         </Note>
       )}
       {branchesOf(element).length > 0 && (

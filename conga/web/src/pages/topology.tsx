@@ -50,7 +50,7 @@ function picture() {
 export function Topology() {
   const { status } = live.value!;
   const root = activeRoot();
-  if (!status.node) return <Head title={t('Topology')} lead={problems.value[0].title} />;
+  if (!status.node) return <Head title={t('Topology')} lead={problems.value[0]?.title} />;
   if (!root) return <Waiting />;
   const { transport, address } = transportOf(root);
   const disk = quorumDiskOf(root);

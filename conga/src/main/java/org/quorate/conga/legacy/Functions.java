@@ -9,11 +9,11 @@ import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.node.ManagedNode;
 import org.quorate.conga.node.NodeConfiguration;
-import org.quorate.conga.node.NodeStatus;
 import org.quorate.conga.node.Operation;
 import org.quorate.conga.node.Task;
 import org.quorate.conga.node.XvmKey;
 import org.quorate.conga.security.Tokens;
+import org.quorate.health.ClusterStatus;
 
 /**
  * One call of a function of ricci 1.0.
@@ -108,7 +108,7 @@ record Functions(ManagedNode node, Call call, String user, String step) {
         return "";
     }
 
-    private NodeStatus.Service service() throws IOException {
+    private ClusterStatus.Service service() throws IOException {
         String name = text("servicename");
         return node.status().read().services().stream()
                 .filter(one -> List.of(name, "service:" + name, "vm:" + name).contains(one.name())).findFirst()

@@ -8,6 +8,7 @@ import org.quorate.config.NodeConfig;
 import org.quorate.config.xml.Element;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.node.NodeStatus;
+import org.quorate.health.ClusterStatus;
 
 /** A cluster's status as the function {@code status} and {@code ccs --status} give it. */
 public final class StatusXml {
@@ -32,7 +33,7 @@ public final class StatusXml {
                 "uptime", member.map(one -> secondsSince(one.joinedAtMs())).orElse(0L));
     }
 
-    private static String service(NodeStatus.Service service, Element root) {
+    private static String service(ClusterStatus.Service service, Element root) {
         var name = ServiceName.parse(service.name());
         boolean manual = root.children("rm").flatMap(rm -> rm.children(name.type())).anyMatch(one ->
                 one.attribute("name", "").equals(name.name()) && !one.attribute("autostart", "1").matches("[1-9].*"));

@@ -12,13 +12,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.node.Changes;
 import org.quorate.conga.node.NodeStatus;
+import org.quorate.conga.node.Operation;
 import org.quorate.conga.node.Task;
 import org.quorate.conga.security.Identity;
+import org.quorate.health.ClusterStatus;
+import org.quorate.health.Health;
+import org.quorate.health.ProblemKind;
+import org.quorate.health.Survey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +32,11 @@ import org.slf4j.LoggerFactory;
 final class Cluster implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
     private static final int SHOWN = 20;
+    /** Later is better. Of equally informed nodes, one without ccsd could not answer for the configuration. */
+    private static final Comparator<AgentLink.Report> USEFUL =
+            Comparator.comparing((AgentLink.Report report) -> report.trouble().isEmpty())
+                    .thenComparing(AgentLink.Report::status, ClusterState.INFORMED)
+                    .thenComparing(report -> hasAllDaemons(report.status()));
 
     private final String name;
     private final Identity identity;
@@ -44,7 +55,7 @@ final class Cluster implements Closeable {
         timeline = new Timeline(folder.resolve("events.json"));
         proofs = new FenceProofs(folder.resolve("fence-tests.json"));
         target = new ClusterTarget(this, folder);
-        latest = new Publication(new ClusterState(name, NodeStatus.stopped(List.of()), Map.of(), List.of(), List.of()));
+        latest = new Publication(ClusterState.unknown(name));
         merge();
     }
 
@@ -60,29 +71,54 @@ final class Cluster implements Closeable {
     }
 
     private synchronized void merge() {
+        var reports = new TreeMap<String, AgentLink.Report>();
+        links.forEach((node, link) -> reports.put(node, link.report()));
         var agents = new TreeMap<String, String>();
         var tasks = new ArrayList<ClusterState.NodeTask>();
-        links.forEach((node, link) -> {
-            agents.put(node, link.report().trouble());
-            link.report().status().tasks().forEach(task -> tasks.add(new ClusterState.NodeTask(node, task)));
+        reports.forEach((node, report) -> {
+            agents.put(node, report.trouble());
+            report.status().tasks().forEach(task -> tasks.add(new ClusterState.NodeTask(node, task)));
         });
         tasks.sort(Comparator.comparingLong(one -> -one.task().atMs()));
-        var status = best("").map(link -> link.report().status()).orElse(NodeStatus.stopped(List.of()));
-        timeline.observe(status, links.values().stream().map(link -> link.report().status()).toList(),
-                System.currentTimeMillis());
+        var status = reports.values().stream().max(USEFUL).map(AgentLink.Report::status)
+                .orElse(NodeStatus.stopped(List.of()));
+        long now = System.currentTimeMillis();
+        timeline.observe(status, reports.values().stream().map(AgentLink.Report::status).toList(), now);
+        var health = Health.of(survey(status, reports)).datedAfter(latest.state().problems(), now);
         var next = new ClusterState(name, status, agents, tasks.stream().limit(SHOWN).toList(),
-                timeline.events().stream().limit(SHOWN).toList());
-        if (!next.equals(state())) {
+                timeline.events().stream().limit(SHOWN).toList(), health.verdict(), health.problems(), now);
+        if (!next.equals(latest.state().at(now))) {
             latest = latest.next(next);
             changes.signal();
             changed.run();
         }
     }
 
+    private static Survey survey(NodeStatus best, Map<String, AgentLink.Report> reports) {
+        var answers = new TreeMap<String, ClusterStatus>();
+        var silent = new TreeMap<String, String>();
+        reports.forEach((node, report) -> {
+            if (report.trouble().isEmpty()) {
+                answers.put(node, report.status().view());
+            } else {
+                silent.put(node, report.trouble());
+            }
+        });
+        var running = reports.values().stream().flatMap(report -> report.status().tasks().stream())
+                .filter(task -> task.state().equals("running")).map(Task::operation).toList();
+        return new Survey(best.view(), answers, silent, true,
+                running.stream().map(Operation::subject).collect(Collectors.toSet()),
+                running.stream().anyMatch(operation -> operation.action().equals("join")));
+    }
+
     private Optional<AgentLink> best(String except) {
         return links.entrySet().stream().filter(one -> !one.getKey().equals(except)).map(Map.Entry::getValue)
-                .max(Comparator.comparing((AgentLink link) -> link.report().trouble().isEmpty())
-                        .thenComparing(link -> link.report().status(), ClusterState.INFORMED));
+                .max(Comparator.comparing(AgentLink::report, USEFUL));
+    }
+
+    private static boolean hasAllDaemons(NodeStatus status) {
+        return status.evidence().findings().stream().noneMatch(problem -> problem.subject().equals(status.node())
+                && problem.kind().equals(ProblemKind.DAEMON_MISSING.text()));
     }
 
     /** The agent of the best informed node. */
@@ -144,7 +180,7 @@ final class Cluster implements Closeable {
     }
 
     ClusterState state() {
-        return latest.state();
+        return latest.state().at(System.currentTimeMillis());
     }
 
     Publication latest() {

@@ -12,10 +12,10 @@ import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Router;
 import org.quorate.conga.node.ManagedNode;
-import org.quorate.conga.node.NodeStatus;
 import org.quorate.conga.node.Operation;
 import org.quorate.conga.node.Task;
 import org.quorate.conga.security.Permission;
+import org.quorate.health.ClusterStatus;
 
 /** The routes that show and operate a cluster. */
 final class ClusterApi {
@@ -34,7 +34,7 @@ final class ClusterApi {
                 call -> streams.visible(call).stream().map(Cluster::state).toList())
                 .summary("The clusters that you may view").returns(ClusterState[].class);
         router.add("GET", CLUSTER + "/state", Permission.VIEW, call -> clusters.of(call).state())
-                .summary("Nodes, services and recent tasks").returns(ClusterState.class);
+                .summary("The verdict, problems, nodes, services and recent tasks").returns(ClusterState.class);
         router.action("GET", CLUSTER + "/stream", Permission.VIEW, streams::one)
                 .summary("The state as events: snapshot, patch and alive").returnsText("text/event-stream");
         router.add("GET", CLUSTER + "/events", Permission.VIEW, call -> clusters.of(call).timeline().events())
@@ -80,7 +80,7 @@ final class ClusterApi {
     private void stop(Exchange call) throws IOException {
         var cluster = clusters.of(call);
         var members = cluster.state().status().nodes().stream().filter(node -> node.state().equals("member"))
-                .map(NodeStatus.Node::name).toList();
+                .map(ClusterStatus.Node::name).toList();
         RicciClient.stopServices(members.stream().map(cluster::on).toList(), call.user());
         for (String node : members) {
             cluster.on(node).start(new Operation("leave", node, ""), call.user());

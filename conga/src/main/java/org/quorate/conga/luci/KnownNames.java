@@ -5,8 +5,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.conga.http.ApiException;
-import org.quorate.conga.node.NodeStatus;
 import org.quorate.conga.node.Operation;
+import org.quorate.health.ClusterStatus;
 
 /**
  * Refuses operations on services and nodes that a cluster does not have. This also keeps typed text out of the output
@@ -27,7 +27,7 @@ record KnownNames(Cluster cluster) {
     /** An empty name is left to the operation, which knows whether it needs one. */
     void requireNode(String given) throws IOException {
         var seen = Stream.concat(cluster.state().agents().keySet().stream(),
-                cluster.state().status().nodes().stream().map(NodeStatus.Node::name));
+                cluster.state().status().nodes().stream().map(ClusterStatus.Node::name));
         // The commands also take a name without its domain.
         Predicate<String> meant = name -> name.equalsIgnoreCase(given)
                 || name.regionMatches(true, 0, given + ".", 0, given.length() + 1);

@@ -26,7 +26,7 @@ final class Publication {
 
     Publication next(ClusterState next) {
         return new Publication(number + 1, next, next.status().patchFrom(state.status()).map(changed -> new ServerEvent(
-                "patch", new ClusterState(next.name(), changed, next.agents(), next.tasks(), next.events()))));
+                "patch", next.withStatus(changed))));
     }
 
     long number() {

@@ -4,31 +4,37 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.quorate.health.ClusterStatus;
+import org.quorate.health.ClusterStatus.Instance;
+import org.quorate.health.ClusterStatus.Node;
+import org.quorate.health.ClusterStatus.Quorum;
+import org.quorate.health.ClusterStatus.Service;
+import org.quorate.health.Evidence;
 
-/**
- * The cluster as one node sees it.
- *
- * @param node          this node's name; empty unless it is a member
- * @param servicesKnown whether rgmanager answers and has the state of the services
- * @param locked        whether starts are locked
- */
+/** A {@link ClusterStatus} and the node's tasks, as ricci sends them. */
 public record NodeStatus(String cluster, String node, int configVersion, Quorum quorum, List<Node> nodes,
-        boolean servicesKnown, boolean locked, List<Service> services, List<Task> tasks) {
-    /** The status of a node that is not a member. */
-    public static NodeStatus stopped(List<Task> tasks) {
-        return new NodeStatus("", "", 0, new Quorum(0, false, 0, 0, 0, 0), List.of(), false, false, List.of(), tasks);
+        boolean servicesKnown, boolean locked, List<Service> services, List<Task> tasks, List<Instance> instances,
+        Evidence evidence) {
+    /** A ricci of release 0.2.0 sends no evidence. */
+    public NodeStatus {
+        evidence = evidence == null ? Evidence.NONE : evidence;
     }
 
-    /** The votes of an epoch. */
-    public record Quorum(long epoch, boolean quorate, int votes, int needed, int expected, int deviceVotes) {}
+    static NodeStatus of(ClusterStatus view, List<Task> tasks) {
+        return new NodeStatus(view.cluster(), view.node(), view.configVersion(), view.quorum(), view.nodes(),
+                view.servicesKnown(), view.locked(), view.services(), tasks, view.instances(), view.evidence());
+    }
 
-    /** A node. Its state is {@code member}, {@code lost} (not fenced yet) or {@code offline}. */
-    public record Node(String name, int id, int votes, String state, boolean rgmanager, boolean maintenance,
-            int configVersion, long joinedAtMs, long fencedAtMs, List<String> addresses) {}
+    /** The status of a node that is not a member. */
+    public static NodeStatus stopped(List<Task> tasks) {
+        return of(ClusterStatus.stopped(List.of()), tasks);
+    }
 
-    /** A service, in the words of clustat. */
-    public record Service(String name, String state, String owner, String lastOwner, int restarts, long sinceMs,
-            boolean frozen, boolean partial) {}
+    /** Without the tasks. */
+    public ClusterStatus view() {
+        return new ClusterStatus(cluster, node, configVersion, quorum, nodes, servicesKnown, locked, services,
+                instances, evidence);
+    }
 
     /**
      * The answer to a long poll. It holds the status only if the caller had another tag.
@@ -37,15 +43,14 @@ public record NodeStatus(String cluster, String node, int configVersion, Quorum 
      */
     public record Poll(String tag, List<NodeStatus> changed, boolean patch) {}
 
-    /** A service's state, or {@code unknown} if its owner is gone: its record still says "started" then. */
+    /** As {@link ClusterStatus#stateOf}. */
     public String stateOf(Service service) {
-        boolean ownerPresent = service.owner().isEmpty()
-                || nodes.stream().anyMatch(one -> one.name().equals(service.owner()) && one.state().equals("member"));
-        return servicesKnown && ownerPresent ? service.state() : "unknown";
+        return view().stateOf(service);
     }
 
     public NodeStatus withServices(List<Service> some) {
-        return new NodeStatus(cluster, node, configVersion, quorum, nodes, servicesKnown, locked, some, tasks);
+        return new NodeStatus(cluster, node, configVersion, quorum, nodes, servicesKnown, locked, some, tasks,
+                instances, evidence);
     }
 
     /** This status with only the services that differ from an earlier one's; empty if any was added or removed. */

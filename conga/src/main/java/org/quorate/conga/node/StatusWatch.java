@@ -2,59 +2,58 @@ package org.quorate.conga.node;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.SocketTimeoutException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import org.quorate.api.cman.CmanClient;
+import java.util.Map;
+import java.util.Optional;
 import org.quorate.api.cman.CmanReply;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.RgClient;
-import org.quorate.api.rgmanager.RgEvent;
-import org.quorate.api.rgmanager.RgProtocol;
-import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.conga.http.ApiException;
+import org.quorate.health.read.StatusReader;
 import org.quorate.system.Paths;
-import org.quorate.wire.FrameClient;
-import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Reads the status from cmand and rgmanager, and waits for their events. It does nothing until it is asked. */
+/** Reads the status from the daemons, and waits for their events. It does nothing until it is asked. */
 public final class StatusWatch implements Closeable {
-    private static final Logger LOG = LoggerFactory.getLogger(StatusWatch.class);
-    private static final Duration POLL = Duration.ofSeconds(2);
+    /** fenced sends no events, so a poll reads the status this often. */
+    private static final Duration STEP = Duration.ofMillis(800);
+    private static final int STEPS = 2;
     private static final Duration ANSWER = Duration.ofSeconds(3);
 
     private final Paths paths;
     private final Tasks tasks;
     private final NodeAgents agents;
     private final Changes changes;
+    private final StatusReader reader;
     private final RecentStatuses answered = new RecentStatuses();
-    private CmanClient cman;
-    private FrameClient<RgRequest, RgReply, RgEvent> rgmanager;
-
-    private record ServiceView(RgReply.Services services, RgReply.Managers managers, boolean locked) {}
+    /** The texts of the last status, and each without secrets. Finding the secrets means reading cluster.conf. */
+    private Map<String, String> scrubbed = Map.of();
 
     StatusWatch(Paths paths, Tasks tasks, NodeAgents agents, Changes changes) {
         this.paths = paths;
         this.tasks = tasks;
         this.agents = agents;
         this.changes = changes;
+        reader = new StatusReader(paths, new StatusReader.Options("ricci", ANSWER, Optional.of(changes::signal)));
     }
 
-    /** Returns at once if the status differs from the tagged one, and otherwise at the next event or after 2 s. */
+    /** Returns at once if the status differs from the tagged one, and otherwise at the next event or within 2 s. */
     public NodeStatus.Poll poll(String known, boolean patches) throws IOException, InterruptedException {
         long seen = changes.count();
         var answer = compare(known, patches);
-        return answer.changed().isEmpty() && changes.await(seen, POLL) ? compare(known, patches) : answer;
+        for (int step = 1; step <= STEPS && answer.changed().isEmpty(); step++) {
+            if (changes.await(seen, STEP)) {
+                return compare(known, patches);
+            }
+            // After the last step, the next poll reads it.
+            answer = step < STEPS ? compare(known, patches) : answer;
+        }
+        return answer;
     }
 
     private synchronized NodeStatus.Poll compare(String known, boolean patches) throws IOException {
@@ -63,73 +62,28 @@ public final class StatusWatch implements Closeable {
 
     public synchronized NodeStatus read() throws IOException {
         var recent = tasks.recent();
+        var texts = new HashMap<String, String>();
         try {
-            if (cman == null || !cman.isOpen()) {
-                cman = CmanClient.connect(paths, "ricci", _ -> changes.signal(), _ -> changes.signal());
-                cman.subscribe(false);
-            }
-            var status = cman.status();
-            return status.present().members().isEmpty() ? NodeStatus.stopped(recent)
-                    : describe(status, cman.nodes(), services(), recent);
-        } catch (SocketTimeoutException hung) {
-            throw new IOException("cmand runs but does not answer; see its log", hung);
-        } catch (IOException | RefusedException absent) {
-            LOG.debug("cmand: {}", absent.getMessage());
-            close();
-            return NodeStatus.stopped(recent);
+            var view = reader.read(System.currentTimeMillis(), text -> texts.computeIfAbsent(text, this::scrub));
+            scrubbed = texts;
+            return NodeStatus.of(view, recent);
+        } catch (UncheckedIOException unreadable) {
+            throw unreadable.getCause();
         }
     }
 
-    /** The nodes with their links, over the connection that {@link #read} has opened; none if there is none. */
-    public synchronized List<CmanReply.Node> links() {
+    private String scrub(String text) {
         try {
-            return cman == null ? List.of() : cman.nodes();
-        } catch (IOException | RefusedException absent) {
-            LOG.debug("cmand: {}", absent.getMessage());
-            return List.of();
+            return text.isEmpty() || scrubbed.containsKey(text) ? scrubbed.getOrDefault(text, "")
+                    : agents.scrubber().apply(text);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
         }
     }
 
-    private ServiceView services() {
-        try {
-            if (rgmanager == null || !rgmanager.isOpen()) {
-                rgmanager = FrameClient.local(paths.socket("rgmanager"), RgProtocol.LOCAL, Hello.of("ricci"),
-                        _ -> changes.signal());
-                rgmanager.call(new RgRequest.Subscribe(), ANSWER);
-            }
-            if (rgmanager.call(new RgRequest.ServicesQuery(), ANSWER) instanceof RgReply.Services services
-                    && rgmanager.call(new RgRequest.ManagersQuery(), ANSWER) instanceof RgReply.Managers managers) {
-                return new ServiceView(services, managers,
-                        rgmanager.call(new RgRequest.LockQuery(), ANSWER).equals(new RgReply.Locked(true)));
-            }
-        } catch (IOException | RefusedException absent) {
-            LOG.debug("rgmanager: {}", absent.getMessage());
-        }
-        return new ServiceView(new RgReply.Services(false, List.of()), new RgReply.Managers(List.of(), 0), false);
-    }
-
-    private static NodeStatus describe(CmanReply.Status status, List<CmanReply.Node> all, ServiceView view,
-            List<Task> tasks) {
-        var epoch = status.present();
-        var nodes = all.stream().filter(node -> node.id() > 0).map(node -> describe(node, epoch, view)).toList();
-        var names = new HashMap<Integer, String>();
-        nodes.forEach(node -> names.put(node.id(), node.name()));
-        var services = view.services().services().stream().map(one -> new NodeStatus.Service(one.name().text(),
-                one.state().text(), names.getOrDefault(one.owner(), ""), names.getOrDefault(one.lastOwner(), ""),
-                one.restarts(), one.transition() * 1000, one.frozen(), one.partial())).toList();
-        var quorum = new NodeStatus.Quorum(epoch.number(), epoch.quorate(), epoch.votes(), epoch.quorum(),
-                status.expectedVotes(), status.deviceVotes());
-        return new NodeStatus(status.clusterName(), status.nodeName(), status.configVersion(), quorum,
-                nodes, view.services().ready(), view.locked(), services, tasks);
-    }
-
-    private static NodeStatus.Node describe(CmanReply.Node node, Epoch epoch, ServiceView view) {
-        var member = epoch.member(new NodeId(node.id()));
-        String absence = node.victim() ? "lost" : "offline";
-        return new NodeStatus.Node(node.name(), node.id(), node.votes(), member.isPresent() ? "member" : absence,
-                view.managers().nodes().contains(node.id()), view.managers().maintained().contains(node.id()),
-                member.map(Member::configVersion).orElse(0), node.joinedAtMillis(), node.lastFencedMillis(),
-                node.addresses());
+    /** The nodes with their links; none without cmand. */
+    public synchronized List<CmanReply.Node> links() throws IOException {
+        return reader.nodes();
     }
 
     /** Why a service is where it is. */
@@ -148,9 +102,6 @@ public final class StatusWatch implements Closeable {
 
     @Override
     public synchronized void close() throws IOException {
-        try (var _ = cman; var _ = rgmanager) {
-            cman = null;
-            rgmanager = null;
-        }
+        reader.close();
     }
 }

@@ -2,10 +2,15 @@ package org.quorate.conga.ricci;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.conga.node.NodeStatus;
+import org.quorate.health.ClusterStatus;
+import org.quorate.health.Health;
+import org.quorate.health.Severity;
+import org.quorate.health.Survey;
 
 /** A node's status in the text format of Prometheus. */
 final class Metrics {
@@ -20,19 +25,33 @@ final class Metrics {
         out.gauge("votes", "Votes present.", status.quorum().votes());
         out.gauge("votes_needed", "Votes needed for quorum.", status.quorum().needed());
         out.gauge("config_version", "The active config_version.", status.configVersion());
-        Function<NodeStatus.Node, String> node = one -> label("node", one.name());
+        Function<ClusterStatus.Node, String> node = one -> label("node", one.name());
         out.gauges("node_member", "Whether a node is a member.", status.nodes(), node,
                 one -> bit(one.state().equals("member")));
         out.gauges("node_awaiting_fence", "Whether a node has failed and is not fenced yet.", status.nodes(), node,
                 one -> bit(one.state().equals("lost")));
         out.links(linked);
-        Function<NodeStatus.Service, String> service = one -> label("service", one.name());
+        Function<ClusterStatus.Service, String> service = one -> label("service", one.name());
         out.gauges("service_state", "A service's state and owner, as labels.", status.services(),
                 one -> String.join(",", service.apply(one), label("state", status.stateOf(one)),
                         label("owner", one.owner())), _ -> 1);
         out.gauges("service_restarts", "Restarts by recovery.", status.services(), service,
-                NodeStatus.Service::restarts);
+                ClusterStatus.Service::restarts);
+        out.gauges("instance_state", "The state of a service's instance on a node, as a label.", status.instances(),
+                one -> String.join(",", label("service", one.service()), label("node", one.node()),
+                        label("state", one.state())), _ -> 1);
+        out.health(Health.of(Survey.local(status.view())));
         return out.text.toString();
+    }
+
+    private void health(Health health) {
+        gauges("health", "Whether this is the verdict, as this node sees the cluster.", List.of(Severity.values()),
+                one -> label("verdict", one.verdict()), one -> bit(one == health.worst()));
+        var counts = new TreeMap<String, Integer>();
+        health.problems().forEach(one -> counts.merge(String.join(",", label("kind", one.kind()),
+                label("severity", one.severity()), label("subject", one.subject())), 1, Integer::sum));
+        gauges("problems", "The problems of a kind that a node, a service or the cluster has.",
+                List.copyOf(counts.keySet()), labels -> labels, counts::get);
     }
 
     private void links(List<CmanReply.Node> nodes) {

@@ -44,6 +44,8 @@ import org.quorate.conga.node.NodeStatus;
 import org.quorate.conga.ricci.Ricci;
 import org.quorate.conga.security.HostCertificate;
 import org.quorate.conga.security.Identity;
+import org.quorate.health.ClusterStatus;
+import org.quorate.health.Evidence;
 import org.quorate.system.Paths;
 
 /** luci and the ricci of a stopped one-node cluster, both on loopback. */
@@ -466,9 +468,9 @@ class LuciTest {
     @ParameterizedTest
     @CsvSource({"member, true", "lost, true", "offline, false"})
     void refusesToReplaceAMachineThatMayStillRun(String state, boolean quorate) {
-        var status = new NodeStatus("alpha", "n1", 1, new NodeStatus.Quorum(1, quorate, 2, 2, 3, 0),
-                List.of(new NodeStatus.Node("n3", 3, 1, state, false, false, 1, 0, 0, List.of())), true, false,
-                List.of(), List.of());
+        var status = new NodeStatus("alpha", "n1", 1, new ClusterStatus.Quorum(1, quorate, 2, 2, 3, 0),
+                List.of(new ClusterStatus.Node("n3", 3, 1, state, false, false, 1, 0, 0, List.of())), true, false,
+                List.of(), List.of(), List.of(), Evidence.NONE);
         assertThatThrownBy(() -> MembershipApi.requireVacant(status, "n3")).isInstanceOf(ApiException.class);
     }
 

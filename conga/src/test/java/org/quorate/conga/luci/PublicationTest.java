@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.conga.http.Json;
 import org.quorate.conga.node.NodeStatus;
+import org.quorate.health.ClusterStatus;
 
 class PublicationTest {
     @ParameterizedTest(name = "{4}")
@@ -27,13 +27,12 @@ class PublicationTest {
                 .split("\ndata: ");
         assertThat(lines[0]).as(why).isEqualTo("event: " + event);
         assertThat(Json.read(lines[1].getBytes(UTF_8), ClusterState.class).status().services())
-                .map(NodeStatus.Service::name).containsExactly(sent.split(""));
+                .map(ClusterStatus.Service::name).containsExactly(sent.split(""));
     }
 
     private static ClusterState state(String owners) {
         var services = Stream.of(owners.split(" ")).map(pair -> pair.split(":"))
-                .map(pair -> new NodeStatus.Service(pair[0], "started", pair[1], "", 0, 0, false, false)).toList();
-        return new ClusterState("c", NodeStatus.stopped(List.of()).withServices(services), Map.of(), List.of(),
-                List.of());
+                .map(pair -> new ClusterStatus.Service(pair[0], "started", pair[1], "", 0, 0, false, false)).toList();
+        return ClusterState.unknown("c").withStatus(NodeStatus.stopped(List.of()).withServices(services));
     }
 }

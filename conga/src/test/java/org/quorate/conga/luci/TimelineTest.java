@@ -8,6 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.conga.node.NodeStatus;
+import org.quorate.health.ClusterStatus;
+import org.quorate.health.Evidence;
 
 class TimelineTest {
     @Test
@@ -22,7 +24,7 @@ class TimelineTest {
     }
 
     private static NodeStatus status(String node, int version) {
-        return new NodeStatus("alpha", node, version, new NodeStatus.Quorum(1, true, 2, 2, 2, 0), List.of(), true,
-                false, List.of(), List.of());
+        return new NodeStatus("alpha", node, version, new ClusterStatus.Quorum(1, true, 2, 2, 2, 0), List.of(), true,
+                false, List.of(), List.of(), List.of(), Evidence.NONE);
     }
 }

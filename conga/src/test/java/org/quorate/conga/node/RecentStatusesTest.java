@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.health.ClusterStatus;
 
 class RecentStatusesTest {
     private final RecentStatuses recent = new RecentStatuses();
@@ -36,6 +37,6 @@ class RecentStatusesTest {
 
     private static NodeStatus status(String owners) {
         return NodeStatus.stopped(List.of()).withServices(Stream.of(owners.split(" ")).map(pair -> pair.split(""))
-                .map(pair -> new NodeStatus.Service(pair[0], "started", pair[1], "", 0, 0, false, false)).toList());
+                .map(pair -> new ClusterStatus.Service(pair[0], "started", pair[1], "", 0, 0, false, false)).toList());
     }
 }

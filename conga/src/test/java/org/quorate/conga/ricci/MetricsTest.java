@@ -7,6 +7,8 @@ import org.junit.jupiter.api.Test;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.Link;
 import org.quorate.conga.node.NodeStatus;
+import org.quorate.health.ClusterStatus;
+import org.quorate.health.Evidence;
 
 class MetricsTest {
     private static final NodeStatus STATUS = NodeStatus.stopped(List.of());
@@ -14,6 +16,18 @@ class MetricsTest {
     private static CmanReply.Node node(String name, String first, String second) {
         return new CmanReply.Node(1, name, "Member", 1, 1, 1, 0, List.of(), 0, "", false,
                 List.of(new Link(1, name, "", first, 0, ""), new Link(2, name + "-b", "", second, 0, "")));
+    }
+
+    @Test
+    void showsInstancesAndTheJudgement() {
+        var status = new NodeStatus("c", "n1", 1, new ClusterStatus.Quorum(1, true, 1, 1, 1, 0),
+                List.of(new ClusterStatus.Node("n1", 1, 1, "member", true, false, 1, 0, 0, List.of())), true, false,
+                List.of(), List.of(), List.of(new ClusterStatus.Instance("service:db", "n1", "failed", "", "")),
+                Evidence.NONE);
+        assertThat(Metrics.of(status, List.of()).lines()).contains(
+                "quorate_instance_state{service=\"service:db\",node=\"n1\",state=\"failed\"} 1",
+                "quorate_health{verdict=\"warning\"} 1", "quorate_health{verdict=\"well\"} 0",
+                "quorate_problems{kind=\"instance-failed\",severity=\"warning\",subject=\"service:db\"} 1");
     }
 
     @Test
