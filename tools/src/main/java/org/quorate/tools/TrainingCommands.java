@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.system.Paths;
-import org.quorate.tools.admin.Quorate;
+import org.quorate.tools.admin.check.HealthReport;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.fence.Polling;
@@ -41,6 +42,11 @@ public final class TrainingCommands {
         if (List.of(arguments).contains("config")) {
             readConfiguration(Paths.ofSystem(), System.out, System.err);
         }
+        if (List.of(arguments).containsAll(List.of("status", "config"))) {
+            // Not through its command line: picocli is not on this class path.
+            var report = HealthReport.of(Paths.ofSystem(), Duration.ofSeconds(10), System.currentTimeMillis());
+            System.out.println(report.text(true) + "\n" + report.json());
+        }
         Program.exit(0);
     }
 
@@ -57,7 +63,6 @@ public final class TrainingCommands {
         each(line -> new GroupTool(paths, out, err).run(line), "ls");
         each(line -> new DlmTool(paths, out, err).run(line), "ls", "lockdump rgmanager", "lockdebug rgmanager");
         each(line -> new CcsTool(paths, out, err).run(line), "status", "history");
-        each(line -> Quorate.commandLine().execute(line.toArray(String[]::new)), "check -v", "check --json");
     }
 
     private static void readConfiguration(Paths paths, PrintStream out, PrintStream err) {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code quorate check}: the cluster's health as this node sees it, with the exit status of a Nagios plugin. */
 @Command(name = "check", description = "Says whether the cluster is well and would survive a failure.",
-        exitCodeOnInvalidInput = CheckReport.UNKNOWN, exitCodeOnExecutionException = CheckReport.UNKNOWN)
+        exitCodeOnInvalidInput = HealthReport.UNKNOWN, exitCodeOnExecutionException = HealthReport.UNKNOWN)
 public final class CheckCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -35,7 +35,7 @@ public final class CheckCommand implements Callable<Integer> {
         if (seconds < 1) {
             throw new CommandLine.ParameterException(spec.commandLine(), "the timeout must be at least 1 second");
         }
-        var report = CheckReport.of(Paths.ofSystem(), Duration.ofSeconds(seconds), System.currentTimeMillis());
+        var report = HealthReport.of(Paths.ofSystem(), Duration.ofSeconds(seconds), System.currentTimeMillis());
         spec.commandLine().getOut().println(json ? report.json() : report.text(verbose));
         spec.commandLine().getOut().flush();
         return report.exitStatus();

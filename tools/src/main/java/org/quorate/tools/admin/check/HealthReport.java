@@ -19,10 +19,11 @@ import org.quorate.health.read.StatusReader;
 import org.quorate.system.Paths;
 
 /** The judgement of this node's view, as text and as JSON. */
-record CheckReport(ClusterStatus status, Health health, long nowMs) {
+public record HealthReport(ClusterStatus status, Health health, long nowMs) {
     static final int UNKNOWN = 3;
 
-    static CheckReport of(Paths paths, Duration limit, long nowMs) {
+    /** Asks the daemons, each for at most {@code limit}. */
+    public static HealthReport of(Paths paths, Duration limit, long nowMs) {
         var socket = paths.socket("cmand");
         if (!Files.notExists(socket) && !Files.isWritable(socket)) {
             return unread("permission denied; run it as root", nowMs);
@@ -30,14 +31,14 @@ record CheckReport(ClusterStatus status, Health health, long nowMs) {
         try (var reader = new StatusReader(paths, new StatusReader.Options("quorate", limit, Optional.empty()))) {
             // root may read cluster.conf, so there is nothing to hide.
             var status = reader.read(nowMs, text -> text);
-            return new CheckReport(status, Health.of(Survey.local(status)), nowMs);
+            return new HealthReport(status, Health.of(Survey.local(status)), nowMs);
         } catch (IOException failed) {
             return unread(failed.getMessage(), nowMs);
         }
     }
 
-    private static CheckReport unread(String why, long nowMs) {
-        return new CheckReport(ClusterStatus.stopped(List.of()), Health.unread(why), nowMs);
+    private static HealthReport unread(String why, long nowMs) {
+        return new HealthReport(ClusterStatus.stopped(List.of()), Health.unread(why), nowMs);
     }
 
     int exitStatus() {
@@ -50,7 +51,7 @@ record CheckReport(ClusterStatus status, Health health, long nowMs) {
     }
 
     /** The first line stands alone, since monitoring often shows no other. */
-    String text(boolean withNotices) {
+    public String text(boolean withNotices) {
         var serious = health.problems().stream().filter(one -> one.weight() != Severity.NOTICE).toList();
         var lines = new ArrayList<String>();
         lines.add(List.of("OK", "WARNING", "CRITICAL", "UNKNOWN").get(exitStatus()) + ": " + (serious.isEmpty()
@@ -81,7 +82,7 @@ record CheckReport(ClusterStatus status, Health health, long nowMs) {
     }
 
     /** Streamed, because binding would double the time that the command takes. */
-    String json() throws IOException {
+    public String json() throws IOException {
         var text = new StringWriter();
         try (var out = new JsonFactory().createGenerator(text)) {
             out.writeStartObject();

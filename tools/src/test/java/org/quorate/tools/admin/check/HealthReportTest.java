@@ -23,12 +23,12 @@ import org.quorate.health.HealthProblem;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.Quorate;
 
-class CheckReportTest {
+class HealthReportTest {
     @TempDir
     Path root;
 
-    private static CheckReport report(String severity) {
-        return new CheckReport(ClusterStatus.stopped(List.of()), new Health(List.of(new HealthProblem("some-kind",
+    private static HealthReport report(String severity) {
+        return new HealthReport(ClusterStatus.stopped(List.of()), new Health(List.of(new HealthProblem("some-kind",
                 severity, "n2", List.of("n2"), "n2 is odd", "a|b\n\"中", "Mend it.", 1000, "n1"))), 181_000);
     }
 
@@ -53,7 +53,7 @@ class CheckReportTest {
 
     @Test
     void knowsNothingWithoutCmand() {
-        assertThat(CheckReport.of(new Paths(root), Duration.ofSeconds(1), 0).text(false))
+        assertThat(HealthReport.of(new Paths(root), Duration.ofSeconds(1), 0).text(false))
                 .startsWith("UNKNOWN: ").contains("this node is not a member");
     }
 
@@ -63,7 +63,7 @@ class CheckReportTest {
         Files.createDirectories(paths.runFolder());
         try (var silent = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             silent.bind(UnixDomainSocketAddress.of(paths.socket("cmand")));
-            assertThat(CheckReport.of(paths, Duration.ofMillis(100), 0).text(false))
+            assertThat(HealthReport.of(paths, Duration.ofMillis(100), 0).text(false))
                     .startsWith("UNKNOWN: ").contains("cmand runs but does not answer");
         }
     }
