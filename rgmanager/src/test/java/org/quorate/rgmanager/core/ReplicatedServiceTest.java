@@ -168,10 +168,15 @@ class ReplicatedServiceTest {
     void crashedReplicaIsRestartedAlone() {
         start();
 
-        databases.state(world.node(3)).clear();
-        cluster.pass(20);
+        // Its interval is 5 s, and status_poll_interval 10 s.
+        for (int crash = 0; crash < 2; crash++) {
+            databases.calls.clear();
+            databases.state(world.node(3)).clear();
+            cluster.pass(6);
+            assertPrimary(1, 1, 2, 3);
+            cluster.pass(125);
+        }
 
-        assertPrimary(1, 1, 2, 3);
         assertThat(callsOn(3)).containsExactly("pre stop", "stop", "start", "post start");
         assertThat(callsOn(1)).containsExactly("pre stop", "post stop", "pre start", "post start");
     }

@@ -25,10 +25,12 @@ import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.domain.ScoreReason;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.part.PartNames;
+import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.rule.Diagnostic;
 import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
+import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.trigger.EventTriggers;
 import org.quorate.rgmanager.core.trigger.Recipient;
@@ -276,6 +278,14 @@ public final class ServiceConfiguration {
     /** How long after one status check the next one is looked for. */
     public Duration pollInterval() {
         return cluster.rm().statusPollInterval();
+    }
+
+    /** The same for one service. Agents tend their replicas in their checks, so those are not made to wait. */
+    public Duration checkInterval(ServiceName service) {
+        return Stream.concat(Stream.of(pollInterval()), root(service).filter(_ -> replicated.isInstance(service))
+                        .stream().flatMap(TreeNode::subtree).filter(use -> use.role() == Role.REPLICA)
+                        .flatMap(use -> use.resource().action("status", 0).stream()).map(ActionRule::interval))
+                .filter(Duration::isPositive).min(Comparator.naturalOrder()).orElse(pollInterval());
     }
 
     /** The silence after which cmand removes a node. */

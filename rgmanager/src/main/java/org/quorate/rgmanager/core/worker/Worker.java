@@ -303,7 +303,7 @@ public final class Worker {
         }
         if (mine && lock.isHeld() && !checkSet) {
             checkSet = true;
-            context.wake(context.configuration().pollInterval(), new ServicesEvent.CheckDue(service));
+            context.wake(context.configuration().checkInterval(service), new ServicesEvent.CheckDue(service));
         }
         if (mine && lock.isHeld() && isIdle() && earlyChecks.take()) {
             accept(Job.own(STATUS, 0, "a main process has exited"));
