@@ -1,5 +1,6 @@
 #!/bin/sh
 # postgres: a PostgreSQL primary with replicas. docs/postgresql.md has the argument why no commit is lost.
+# shellcheck disable=SC2154
 case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 . "$here/postgres-shellfuncs"
 
