@@ -81,7 +81,7 @@ public final class MainProcesses implements Closeable {
 
     /** Prepares a call, and returns it as it is to be run. Does not block. */
     public synchronized RunAgent before(RunAgent call) {
-        if (!isCheck(call)) {
+        if (!isCheck(call) && !isNotification(call)) {
             Optional.ofNullable(entries.remove(call.node())).ifPresent(this::unwatch);
         }
         return call.with(VARIABLE, noteOf(call).toString());
@@ -91,10 +91,15 @@ public final class MainProcesses implements Closeable {
     public void after(ServiceName service, RunAgent call, int exitCode) {
         if (call.operation().equals("stop") || call.operation().equals("migrate")) {
             removeNote(call);
-        } else if ((exitCode == 0 || exitCode == AgentExit.PROMOTED)
+        } else if ((exitCode == 0 || exitCode == AgentExit.PROMOTED) && !isNotification(call)
                 && call.pidFile().map(MainProcesses::isPath).orElseGet(() -> hasNote(call))) {
             beginSearch(service, call);
         }
+    }
+
+    /** It is not made in the name of the instance, whose worker has to hear of the exit. */
+    private static boolean isNotification(RunAgent call) {
+        return call.operation().equals("notify");
     }
 
     private synchronized void beginSearch(ServiceName service, RunAgent call) {
