@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ServicesEvent.ProcessExited;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
@@ -100,6 +101,17 @@ class MainProcessesTest {
 
     private void awaitEvents(int count) {
         soon().untilAsserted(() -> assertThat(events).hasSize(count).containsOnly(EXIT));
+    }
+
+    @Test
+    void reportsTheExitOfAPromotedResourceToItsOwnServiceAfterANotification() throws IOException {
+        var daemon = daemon();
+        processes.after(WEB, begin("status"), AgentExit.PROMOTED);
+        awaitWatched(daemon);
+        processes.after(ServiceName.parse("web (notify)"), begin("notify"), 0);
+        awaitWatched(daemon);
+        daemon.destroyForcibly();
+        awaitEvents(1);
     }
 
     @Test
