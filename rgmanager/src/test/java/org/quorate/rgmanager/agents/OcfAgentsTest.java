@@ -182,7 +182,7 @@ class OcfAgentsTest {
     void anAgentThatNeedsRolesIsRefusedWithTheReason(String type) throws Exception {
         TreeNode promotable = resource("<ocf provider='heartbeat' type='" + type + "' name='s'/>");
         assertThat(promotable.resource().refusal()).get().asString()
-                .contains("only after a promotion", "use the agent mysql or pgsql");
+                .contains("only after a promotion", "put it beside a <primary>");
     }
 
     @Test
