@@ -51,10 +51,11 @@ const bytes = [main, ...shared].reduce((sum, file) => sum + gzipSync(read(file))
 console.log(`Script of the first page: ${bytes} bytes with gzip`);
 if (bytes > FIRST_PAGE_BYTES) fail(`The budget is ${FIRST_PAGE_BYTES} bytes.`);
 
-const chinese = JSON.parse(read('src/zh.json'));
+const subjects = readdirSync('src/zh').filter((file) => file.endsWith('.json'));
+const chinese = Object.assign({}, ...subjects.map((file) => JSON.parse(read(`src/zh/${file}`))));
 const texts = readdirSync('src', { recursive: true })
   .filter((file) => /\.tsx?$/.test(file))
   .flatMap((file) => [...read(`src/${file}`).matchAll(/\bt\(\s*'([^']+)'/g)].map((match) => match[1]));
 for (const text of new Set(texts)) {
-  if (!chinese[text]) fail(`src/zh.json lacks: ${text}`);
+  if (!chinese[text]) fail(`src/zh/ lacks: ${text}`);
 }

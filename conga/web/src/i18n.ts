@@ -5,7 +5,7 @@ export const language = signal('en');
 const dictionary = signal<Record<string, string>>({});
 
 export async function setLanguage(code: string) {
-  dictionary.value = code === 'zh' ? (await import('./zh.json')).default : {};
+  dictionary.value = code === 'zh' ? (await import('./zh')).default : {};
   language.value = document.documentElement.lang = localStorage.language = code;
 }
 

@@ -17,7 +17,7 @@ import org.quorate.health.Survey;
 class ProblemTextsTest {
     @Test
     void everyKindHasChineseTexts() throws IOException {
-        Map<?, ?> chinese = Json.load(Path.of("web/src/zh.json"), Map.class).orElseThrow();
+        Map<?, ?> chinese = Json.load(Path.of("web/src/zh/problems.json"), Map.class).orElseThrow();
         assertThat(ProblemKind.values()).allMatch(kind -> chinese.containsKey("problem." + kind.text())
                 && chinese.containsKey("remedy." + kind.text()));
     }
