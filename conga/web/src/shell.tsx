@@ -3,31 +3,26 @@ import { type ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { formatTime, language, setLanguage, t, toggleTheme } from './i18n';
 import { isAlarm } from './model/health';
-import { Account, Audit, Users } from './pages/access';
 import { Activity, describeTask } from './pages/activity';
-import { Certificate } from './pages/certificate';
 import { Clusters, ClusterWizard } from './pages/clusters';
 import { Quorum, Resources, Settings } from './pages/configuration';
 import { Domains } from './pages/domains';
 import { Fencing } from './pages/fencing';
 import { Versions } from './pages/history';
 import { Login, PasswordAgain } from './pages/login';
-import { Logs } from './pages/logs';
 import { Management } from './pages/management';
 import { Nodes } from './pages/nodes';
 import { Overview, problems } from './pages/overview';
 import { Review } from './pages/review';
 import { SearchButton } from './pages/search';
 import { Services } from './pages/services';
-import { Source } from './pages/source';
-import { Topology } from './pages/topology';
 import { about, api, banner, inCluster, isFile, may, session } from './state/api';
 import { catalogue, draft, draftRoot, loadDraft, pendingEdits } from './state/draft';
 import { followCluster, heardAt, isStale, live } from './state/live';
 import { clusterName, link, pageName } from './state/router';
 import { type Catalogue } from './types';
 import { ask, Dialog, openDialog } from './ui/dialog';
-import { Button, Icon, Note, type Parent, State, Waiting } from './ui/parts';
+import { Button, Icon, Loaded, Note, type Parent, State, Waiting } from './ui/parts';
 
 interface Page {
   path: string;
@@ -46,15 +41,32 @@ const page = (path: string, label: string, icon: string, View: Page['View'], nee
   needs,
 });
 
+const loadPages = () => import('./pages/on-demand');
+
+const onDemand = (name: keyof Awaited<ReturnType<typeof loadPages>>) => () => (
+  <Loaded from={loadPages}>{({ [name]: View }) => <View />}</Loaded>
+);
+
+/** Made once, because a new component would lose the page's state. */
+const ON_DEMAND = {
+  Account: onDemand('Account'),
+  Audit: onDemand('Audit'),
+  Certificate: onDemand('Certificate'),
+  Logs: onDemand('Logs'),
+  Source: onDemand('Source'),
+  Topology: onDemand('Topology'),
+  Users: onDemand('Users'),
+};
+
 function navigation(): Page[][] {
   if (!clusterName.value) {
     return [
-      [page('', t('Clusters'), 'topology', Clusters), page('account', t('Account'), 'settings', Account)],
+      [page('', t('Clusters'), 'topology', Clusters), page('account', t('Account'), 'settings', ON_DEMAND.Account)],
       may('ADMIN')
         ? [
-            page('users', t('Users'), 'access', Users),
-            page('audit', t('Audit'), 'history', Audit),
-            page('certificate', t('Certificate'), 'file', Certificate),
+            page('users', t('Users'), 'access', ON_DEMAND.Users),
+            page('audit', t('Audit'), 'history', ON_DEMAND.Audit),
+            page('certificate', t('Certificate'), 'file', ON_DEMAND.Certificate),
           ]
         : [],
     ];
@@ -62,9 +74,9 @@ function navigation(): Page[][] {
   const groups = [
     [
       page('', t('Overview'), 'overview', Overview),
-      page('topology', t('Topology'), 'topology', Topology),
+      page('topology', t('Topology'), 'topology', ON_DEMAND.Topology),
       page('activity', t('Activity'), 'activity', Activity),
-      page('logs', t('Logs'), 'search', Logs),
+      page('logs', t('Logs'), 'search', ON_DEMAND.Logs),
     ],
     [
       page('nodes', t('Nodes'), 'node', Nodes, 'tree'),
@@ -76,7 +88,7 @@ function navigation(): Page[][] {
       page('settings', t('Settings'), 'settings', Settings, 'tree'),
     ],
     [
-      page('source', 'XML', 'file', Source, 'text'),
+      page('source', 'XML', 'file', ON_DEMAND.Source, 'text'),
       page('review', t('Review'), 'whatif', Review, 'text'),
       page('history', t('History'), 'history', Versions),
     ],

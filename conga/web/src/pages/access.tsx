@@ -1,26 +1,18 @@
 // Users and their roles, the audit log, and a user's own account.
 import { useState } from 'preact/hooks';
+import {
+  type AccountListedToken as Token,
+  type AccountListedUser as User,
+  type AccountSecret,
+  type AuditLogRecent,
+  type LogLevel,
+  type SessionListed,
+} from '../api-types';
 import { language, t } from '../i18n';
 import { api, session } from '../state/api';
 import { type Attributes, type ClusterState } from '../types';
 import { ask, Check, Choice, Dialog, Input } from '../ui/dialog';
 import { Button, Filter, Head, Loaded, Note, Section, State, Table, Time } from '../ui/parts';
-
-interface User {
-  name: string;
-  system: boolean;
-  roles: Attributes;
-}
-
-interface Token {
-  id: string;
-  name: string;
-  expiresMs: number;
-  roles: Attributes;
-  sources: string[];
-  usedMs: number;
-  usedFrom: string;
-}
 
 const roleNames = (): Attributes => ({
   VIEWER: t('Viewer'),
@@ -123,7 +115,7 @@ export const Users = () => (
 );
 
 async function askForLogLevel() {
-  const { debug } = await api<{ debug: boolean }>('GET', '/log-level');
+  const { debug } = await api<LogLevel>('GET', '/log-level');
   ask(
     <Dialog
       title={t('Log level')}
@@ -138,7 +130,7 @@ async function askForLogLevel() {
 export function Audit() {
   const [filter, setFilter] = useState('');
   return (
-    <Loaded from={() => api<{ entries: Attributes[]; intact: boolean }>('GET', '/audit')}>
+    <Loaded from={() => api<AuditLogRecent>('GET', '/audit')}>
       {({ entries, intact }) => (
         <>
           <Head
@@ -179,7 +171,7 @@ export function Audit() {
 
 function TokenDialog({ onCreated }: { onCreated: () => void }) {
   async function create({ name, days, role, cluster, sources }: Attributes) {
-    const { token } = await api<Attributes>('POST', '/tokens', {
+    const { token } = await api<AccountSecret>('POST', '/tokens', {
       name,
       days: Number(days),
       sources: sources.split(/[\s,]+/).filter(Boolean),
@@ -224,7 +216,7 @@ export function Account() {
         {!session.value!.system && <Button onClick={() => ask(password)}>{t('Change password')}…</Button>}
       </Head>
       <div class="stack">
-        <Loaded from={() => api<{ id: string; address: string; beganMs: number }[]>('GET', '/session/list')}>
+        <Loaded from={() => api<SessionListed[]>('GET', '/session/list')}>
           {(all, reload) => (
             <Section title={t('Sessions')}>
               <Table

@@ -1,17 +1,11 @@
 // The certificate that browsers see.
+import { type ServerCertificateSummary as Summary } from '../api-types';
 import { language, t } from '../i18n';
 import { api } from '../state/api';
 import { ask, Dialog } from '../ui/dialog';
 import { Button, Facts, Head, Loaded, Note } from '../ui/parts';
 
 const WARNING_MS = 30 * 24 * 3600 * 1000;
-
-interface Summary {
-  subject: string;
-  issuer: string;
-  expiresMs: number;
-  fingerprint: string;
-}
 
 const Replace = ({ onSaved }: { onSaved: () => void }) => (
   <Dialog

@@ -1,16 +1,11 @@
 // The objects that a draft changes, and its merge with a newer configuration.
+import { type DraftChanges } from '../api-types';
 import { t } from '../i18n';
 import { api, inCluster } from '../state/api';
 import { draft, draftRequest, loadDraft } from '../state/draft';
-import { type Attributes, type ObjectChange } from '../types';
+import { type Attributes } from '../types';
 import { SubmitForm } from '../ui/dialog';
 import { Button, Loaded, Note, Section, Table } from '../ui/parts';
-
-interface DraftChanges {
-  objects: ObjectChange[];
-  activeVersion: number;
-  conflicts: { path: string; base: string; mine: string; theirs: string }[];
-}
 
 export const Changes = () => (
   <Loaded

@@ -1,11 +1,12 @@
 // The versions that ccsd keeps, their differences, and the way back to one.
 import { useState } from 'preact/hooks';
+import { type BlameLine, type HistoryDifference, type HistoryVersionChanges } from '../api-types';
 import { formatTime, t } from '../i18n';
 import { api, banner, inCluster } from '../state/api';
 import { draftRequest } from '../state/draft';
 import { live } from '../state/live';
 import { clusterName, go, link, route, useQuery } from '../state/router';
-import { type Attributes, type ObjectChange, type Version } from '../types';
+import { type Attributes, type Version } from '../types';
 import { Check, Choice } from '../ui/dialog';
 import { Difference } from '../ui/difference';
 import { download } from '../ui/download';
@@ -55,10 +56,7 @@ export function Versions() {
 }
 
 function VersionList({ all, filter }: { all: Version[]; filter: string }) {
-  const changes = useOptional(
-    () => api<{ version: number; objects: ObjectChange[] }[]>('GET', inCluster('/changes')),
-    all[0]?.version,
-  );
+  const changes = useOptional(() => api<HistoryVersionChanges[]>('GET', inCluster('/changes')), all[0]?.version);
   const objectsOf = ({ version }: Version) =>
     changes?.find((one) => one.version === version)?.objects.map((one) => SIGNS[one.kind] + one.object) ?? [];
   return (
@@ -115,7 +113,7 @@ function VersionDetail({ all, chosen }: { all: Version[]; chosen: Version }) {
       {blames ? (
         <Blame all={all} version={version} />
       ) : (
-        <Loaded key={path} from={() => api<{ difference: string[] }>('GET', inCluster(path))}>
+        <Loaded key={path} from={() => api<HistoryDifference>('GET', inCluster(path))}>
           {({ difference }) => <Difference lines={difference} />}
         </Loaded>
       )}
@@ -130,7 +128,7 @@ function Blame({ all, version }: { all: Version[]; version: number }) {
     return one ? <i title={`${formatTime(one.atMs)} ${one.how}`}>{`${number} ${one.by}`}</i> : <i>≤ {number}</i>;
   }
   return (
-    <Loaded from={() => api<{ version: number; text: string }[]>('GET', inCluster(`/versions/${version}/blame`))}>
+    <Loaded from={() => api<BlameLine[]>('GET', inCluster(`/versions/${version}/blame`))}>
       {(lines) => (
         <div class="code" tabIndex={0}>
           <ol class="blame">

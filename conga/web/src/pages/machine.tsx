@@ -1,4 +1,5 @@
 // The machine behind a node: its daemons, hardware and file, and purging it.
+import { type Inventory, type MachineFileState } from '../api-types';
 import { formatTime, t } from '../i18n';
 import { named, nodesOf } from '../model/tree';
 import { api, atNode, inCluster } from '../state/api';
@@ -9,17 +10,6 @@ import { type Attributes } from '../types';
 import { ask, Choice, Dialog } from '../ui/dialog';
 import { Button, Facts, Loaded, Note, Section, State, Table, Time } from '../ui/parts';
 import { effectOfLosing, OperationButton } from './operations';
-
-interface Inventory {
-  version: string;
-  bootedAtMs: number;
-  load: string;
-  daemons: { name: string; running: boolean; atBoot: boolean; sinceMs: number }[];
-  packageSets: string[];
-  addresses: string[];
-  disks: { name: string; sizeBytes: number }[];
-  virtualMachines: string[];
-}
 
 /** Changes whenever the machine may have. */
 const revisionOf = (name: string) =>
@@ -33,7 +23,7 @@ const formatSize = (bytes: number) =>
 
 export const FileVersion = ({ name }: { name: string }) => (
   <Loaded
-    from={() => api<{ version: number; active: boolean }>('GET', atNode(name, 'file')).catch(() => undefined)}
+    from={() => api<MachineFileState>('GET', atNode(name, 'file')).catch(() => undefined)}
     version={revisionOf(name)}
   >
     {(file) =>

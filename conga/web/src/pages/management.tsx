@@ -5,7 +5,7 @@ import { serviceState } from '../model/health';
 import { shortName } from '../model/tree';
 import { api } from '../state/api';
 import { heardAt, live } from '../state/live';
-import { type Status, type Task } from '../types';
+import { type Status } from '../types';
 import { Head, Section, State, Table, Waiting } from '../ui/parts';
 import { ServiceActions } from './operations';
 import { Votes } from './overview';
@@ -14,7 +14,7 @@ const RETRY_MS = 2000;
 
 interface Poll {
   tag: string;
-  changed: (Status & { tasks: Task[] })[];
+  changed: Status[];
 }
 
 /** Only while this page is open: the other pages show the file, which may be that of another cluster. */
@@ -27,7 +27,16 @@ function followNode() {
     heardAt.value = Date.now();
     for (const status of answer.changed) {
       const tasks = status.tasks.map((task) => ({ node: status.node, task }));
-      live.value = { name: status.cluster, status, tasks, agents: {}, events: [], problems: [] };
+      live.value = {
+        name: status.cluster,
+        status,
+        tasks,
+        agents: {},
+        events: [],
+        problems: [],
+        verdict: 'unknown',
+        atMs: Date.now(),
+      };
     }
     poll(answer.tag);
   }

@@ -153,7 +153,7 @@ function ServiceDetail({ element }: { element: Tree }) {
 
 const mayNest: NestingRule = (parent, child) => !resourceForm(parent.name)?.forbidden.includes(child.name);
 
-function ResourceTree({ top, states }: { top: Tree; states: Explanation['resources'] }) {
+function ResourceTree({ top, states }: { top: Tree; states?: Explanation['resources'] }) {
   const types = catalogue.value!.resources;
   const [starts, stops] = [runOrder(top, 'start', types), runOrder(top, 'stop', types)];
   function detail(use: Tree) {

@@ -1,10 +1,11 @@
 // Requests to the server, and the session that they belong to.
 import { signal } from '@preact/signals';
+import { type LuciAbout } from '../api-types';
 import { t } from '../i18n';
 import { type Attributes, type Session } from '../types';
 import { clusterName } from './router';
 
-export const about = signal({ mode: '', setup: false, fingerprint: '', certificate: false, methods: [] as string[] });
+export const about = signal<LuciAbout>({ mode: '', setup: false, fingerprint: '', certificate: false, methods: [] });
 export const session = signal<Session | undefined>(undefined);
 /** Set while a request waits for the user to enter the password again. */
 export const passwordWanted = signal<((entered: boolean) => void) | undefined>(undefined);
@@ -15,7 +16,7 @@ export const isFile = () => about.value.mode === 'file';
 export const inCluster = (path: string) => '/clusters/' + encodeURIComponent(clusterName.peek()) + path;
 export const atNode = (name: string, path: string) => inCluster(`/nodes/${encodeURIComponent(name)}/${path}`);
 export const may = (permission: string) =>
-  ['*', clusterName.value].some((scope) => session.value?.permissions[scope]?.includes(permission));
+  ['*', clusterName.value].some((scope) => session.value?.permissions[scope]?.some((one) => one === permission));
 
 let lastInput = Date.now();
 for (const type of ['pointerdown', 'keydown']) addEventListener(type, () => (lastInput = Date.now()));

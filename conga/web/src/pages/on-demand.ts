@@ -1,0 +1,6 @@
+// The pages that are loaded when one of them is opened, so that the first page stays small.
+export { Account, Audit, Users } from './access';
+export { Certificate } from './certificate';
+export { Logs } from './logs';
+export { Source } from './source';
+export { Topology } from './topology';
