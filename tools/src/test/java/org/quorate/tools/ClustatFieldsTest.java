@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.tools.cli.ClockText;
@@ -178,5 +179,11 @@ class ClustatFieldsTest {
         for (String option : Arrays.asList("-h", "-?", "-y")) {
             assertThat(lines(80, option)).as(option).contains("Usage:");
         }
+    }
+
+    @Test
+    void xmlKeepsTheWhiteSpaceOfAName() throws IOException {
+        serve(0, ServiceRecord.unwritten(ServiceName.parse("a\nb\tc\rd")));
+        assertThat(lines(80, "-x")).anyMatch(line -> line.contains("name=\"service:a&#10;b&#9;c&#13;d\""));
     }
 }
