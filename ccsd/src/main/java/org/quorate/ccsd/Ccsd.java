@@ -21,7 +21,7 @@ import org.quorate.daemon.StartFailure;
 import org.quorate.daemon.ThisNode;
 import org.quorate.wire.Hello;
 import org.quorate.wire.server.FrameServer;
-import org.quorate.wire.server.LocalAcceptor;
+import org.quorate.wire.server.ReadOnlyServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,8 +62,8 @@ public final class Ccsd {
             network.listen(node.address(), own -> FrameServer.open(
                     sockets.listen(new InetSocketAddress(own, CcsProtocol.PORT)), CcsProtocol.PEER, self,
                     loop.peers()));
-            localServer = FrameServer.open(LocalAcceptor.at(context.paths().socket("ccsd")), CcsProtocol.LOCAL, self,
-                    loop.programs());
+            localServer = ReadOnlyServer.openBoth(context.paths(), CcsProtocol.LOCAL, self, loop.programs(),
+                    new StatusAccess());
             network.follow(context.paths(), () -> loop.active().document().config());
         } catch (IOException taken) {
             throw new StartFailure(ExitStatus.FAILED, taken.getMessage());

@@ -38,6 +38,7 @@ import org.quorate.ccsd.key.KeyWatch;
 import org.quorate.ccsd.key.NodeKeys;
 import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.ccsd.peer.PeerClient.Held;
+import org.quorate.ccsd.status.StatusQueries;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.Logs;
 import org.quorate.system.Paths;
@@ -69,6 +70,7 @@ final class CcsdLoop implements Closeable {
     private final Map<Long, Asker> askers = new ConcurrentHashMap<>();
     private final MissingOnNodes lacking;
     private final FindingsLog findings;
+    private final StatusQueries status;
     private final NodeKeys keys;
     private final KeyChange keyChange;
     private final KeyWatch keyWatch;
@@ -115,6 +117,7 @@ final class CcsdLoop implements Closeable {
         this.cman = new CmanLink(paths, loop::tell);
         this.programs = new LocalRequests(this, name, store, history, peers, new RingInUse(paths),
                 List.of(new LinkRemoval(paths), new NewSettings(paths)));
+        this.status = new StatusQueries(paths, name, () -> active.document(), programs::state, peers::call);
         this.keys = new NodeKeys(paths);
         this.keyChange = new KeyChange(name, keys, peers, () -> view.epoch(), () -> active.document().config());
         this.keyWatch = new KeyWatch(paths, keys, peers, programs::others);
@@ -142,6 +145,10 @@ final class CcsdLoop implements Closeable {
     /** What this node lacks for a configuration. */
     MissingOnNodes lacking() {
         return lacking;
+    }
+
+    StatusQueries status() {
+        return status;
     }
 
     NodeKeys keys() {

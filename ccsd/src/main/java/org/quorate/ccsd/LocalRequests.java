@@ -76,7 +76,16 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
             case CcsRequest.HistoryQuery() -> history(session, id);
             case CcsRequest.VersionQuery(var which) -> version(session, id, which);
             case CcsRequest.ChangeKey() -> changeKey(session, id);
+            case CcsRequest.OutlineQuery() -> session.reply(id, loop.status().outline());
+            case CcsRequest.ReadinessQuery(long limit) -> session.reply(id, readiness(session.caller(), limit));
         }
+    }
+
+    private CcsReply.Readiness readiness(Session.Caller caller, long limitMillis) {
+        var members = loop.view().epoch().members().stream().filter(member -> member.isIn("ccs"))
+                .map(member -> member.name().name()).toList();
+        return caller.root() ? loop.status().readiness(members, limitMillis)
+                : loop.status().sharedReadiness(members, limitMillis);
     }
 
     private void changeKey(Session<CcsReply, CcsEvent> session, long id) {

@@ -35,7 +35,7 @@ final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEve
                         programs.ring()));
             }
             case CcsPeerRequest.Stage stage -> stage(session, id, stage);
-            case CcsPeerRequest.StateQuery() -> session.reply(id, new CcsPeerReply.State(programs.state()));
+            case CcsPeerRequest.StateQuery query -> session.reply(id, loop.status().answer(query));
             case CcsPeerRequest.Offer offer -> offer(session, id, offer);
             case CcsPeerRequest.ChangeKey change -> changeKey(session, id, change);
         }

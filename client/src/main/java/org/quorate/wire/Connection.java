@@ -71,12 +71,17 @@ public final class Connection implements Closeable {
      * @throws IOException             when the other side is gone in the middle of one
      */
     public Optional<Frame> receive() throws IOException {
+        return receive(Frame.MAXIMUM_BYTES);
+    }
+
+    /** The same for a sender that is not trusted with more memory than this. */
+    public Optional<Frame> receive(int mostBytes) throws IOException {
         int first = in.read();
         if (first < 0) {
             return Optional.empty();
         }
         long length = ((long) first << 24) | (in.readUnsignedByte() << 16) | in.readUnsignedShort();
-        if (length > Frame.MAXIMUM_BYTES || length < Frame.HEADER_BYTES) {
+        if (length > mostBytes || length < Frame.HEADER_BYTES) {
             throw new MalformedFrameException("invalid frame length: " + length + " bytes");
         }
         // Read in steps: a stranger's claim of 17 MiB must not cost 17 MiB before the bytes are there.

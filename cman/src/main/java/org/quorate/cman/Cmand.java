@@ -39,8 +39,7 @@ import org.quorate.system.MemoryLock;
 import org.quorate.system.Paths;
 import org.quorate.system.Priority;
 import org.quorate.wire.Hello;
-import org.quorate.wire.server.FrameServer;
-import org.quorate.wire.server.LocalAcceptor;
+import org.quorate.wire.server.ReadOnlyServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -113,8 +112,9 @@ public final class Cmand {
         Priority.raise();
         connect(context, network, group, loop);
         rejoin.set();
-        var server = FrameServer.open(LocalAcceptor.at(context.paths().socket("cmand")), CmanProtocol.LOCAL,
-                new Hello(Hello.PROTOCOL, config.name(), node.node().name(), "cmand"), loop.programs());
+        var server = ReadOnlyServer.openBoth(context.paths(), CmanProtocol.LOCAL,
+                new Hello(Hello.PROTOCOL, config.name(), node.node().name(), "cmand"), loop.programs(),
+                new StatusAccess());
         return () -> {
             rejoin.remove();
             follower.close();

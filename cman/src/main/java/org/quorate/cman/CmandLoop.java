@@ -241,7 +241,7 @@ final class CmandLoop implements Closeable {
 
             @Override
             public void received(Session<CmanReply, CmanEvent> session, long id, CmanRequest request) {
-                if (!session.caller().root() && !isQuestion(request)) {
+                if (!session.caller().root() && !new StatusAccess().allows(request)) {
                     session.refuse(id, new Refused("EACCES", "Permission denied", "run the command as root"));
                     return;
                 }
@@ -268,10 +268,6 @@ final class CmandLoop implements Closeable {
                 tell(new MembershipEvent.ClientGone(client));
             }
         };
-    }
-
-    private static boolean isQuestion(CmanRequest request) {
-        return request instanceof CmanRequest.StatusQuery || request instanceof CmanRequest.NodesQuery;
     }
 
     @Override

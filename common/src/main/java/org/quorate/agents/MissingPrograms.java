@@ -5,10 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,10 +24,13 @@ import org.quorate.system.Paths;
  * devices. Only services that the node may run count, and of them only what no other resource brings with it.
  */
 public final class MissingPrograms {
-    /** Types that bring no device and no folder of files to the node that starts them. */
+    /** Types that bring no device and no files outside their mount point to the node that starts them. */
     private static final Set<String> BRING_NOTHING = Set.of("service", "ip", "script", "fs", "action", "apache",
             "mysql", "named", "openldap", "postgres-8", "samba", "tomcat-6", "nfsexport", "nfsclient", "nfsserver",
-            ServiceSettings.PRIMARY);
+            "netfs", "clusterfs", "systemd", "postgres", ServiceSettings.PRIMARY);
+    /** Types that bring devices, and no other files. */
+    private static final Set<String> BRING_DEVICES = Set.of("lvm", "drbd");
+    private static final Pattern TAG = Pattern.compile("(LABEL|UUID)=([\\w-]+)");
 
     /** A person reads them, and members tell them each other. */
     private static final int MOST = 50;
@@ -64,14 +67,13 @@ public final class MissingPrograms {
         Map<String, Boolean> known = new HashMap<>();
         cluster.children("fencedevices").flatMap(all -> all.children("fencedevice")).forEach(device ->
                 device.attribute("agent").filter(agent -> !agent.isEmpty()
-                        && !known.computeIfAbsent("fence " + agent, _ -> fenceAgents.find(agent).isPresent()))
+                        && !known.computeIfAbsent("fence " + agent, _ -> hasFenceAgent(agent)))
                         .ifPresent(agent -> missing.putIfAbsent("fence agent " + agent, called(device))));
+        var mounts = ClusterMounts.of(cluster);
         for (Element rm : cluster.children("rm").toList()) {
-            Element shared = rm.child("resources").orElse(rm);
             for (Element service : rm.children()) {
                 if (List.of("service", "vm").contains(service.name()) && runsOn(node, service, rm)) {
-                    agents(service, known, missing);
-                    files(service, shared, missing);
+                    ofService(parts(service, rm), mounts, known).forEach(missing::putIfAbsent);
                 }
             }
         }
@@ -83,7 +85,7 @@ public final class MissingPrograms {
         return lines;
     }
 
-    private static boolean runsOn(Optional<String> node, Element service, Element rm) {
+    static boolean runsOn(Optional<String> node, Element service, Element rm) {
         Optional<Element> domain = rm.children("failoverdomains").flatMap(all -> all.children("failoverdomain"))
                 .filter(one -> one.attribute("name").isPresent()
                         && one.attribute("name").equals(service.attribute("domain"))).findFirst()
@@ -93,7 +95,7 @@ public final class MissingPrograms {
                 .anyMatch(member -> member.attribute("name").equals(node));
     }
 
-    private void agents(Element element, Map<String, Boolean> known, Map<String, String> missing) {
+    private void agent(Element element, Map<String, Boolean> known, Map<String, String> missing) {
         if (element.name().equalsIgnoreCase(OcfName.ELEMENT)) {
             OcfName.of(element).filter(name -> !Files.isExecutable(ocf.agent(name)))
                     .ifPresent(name -> missing.putIfAbsent("resource agent " + name, called(element)));
@@ -101,29 +103,41 @@ public final class MissingPrograms {
                 && !known.computeIfAbsent(element.name(), resourceAgents::has)) {
             missing.putIfAbsent("resource agent " + element.name(), called(element));
         }
-        element.children().forEach(child -> agents(child, known, missing));
     }
 
-    private static void files(Element service, Element shared, Map<String, String> missing) {
-        List<Element> parts = new ArrayList<>();
-        collect(service, shared, parts);
-        if (parts.stream().anyMatch(part -> !BRING_NOTHING.contains(part.name()))) {
-            return;
-        }
-        List<String> mounted = parts.stream().flatMap(part -> part.attribute("mountpoint").stream()).toList();
+    boolean hasFenceAgent(String agent) {
+        return fenceAgents.find(agent).isPresent();
+    }
+
+    /** The things that one service misses, each with the first resource that needs it. */
+    Map<String, String> ofService(List<Element> parts, ClusterMounts mounts, Map<String, Boolean> known) {
+        Map<String, String> missing = new LinkedHashMap<>();
+        parts.forEach(part -> agent(part, known, missing));
+        var others = parts.stream().map(Element::name).filter(type -> !BRING_NOTHING.contains(type)).toList();
         for (Element part : parts) {
-            Optional<String> file = switch (part.name()) {
-                case "script" -> part.attribute("file").filter(path -> isHere(path, mounted));
-                case "fs" -> part.attribute("device").filter(path -> path.startsWith("/dev/"));
+            Optional<Path> file = switch (part.name()) {
+                case "script" -> part.attribute("file").filter(_ -> BRING_DEVICES.containsAll(others))
+                        .flatMap(ClusterMounts::absolute).filter(path -> !mounts.cover(path));
+                case "fs", "clusterfs" -> part.attribute("device").filter(_ -> others.isEmpty())
+                        .flatMap(MissingPrograms::deviceFile);
                 default -> Optional.empty();
             };
-            file.filter(path -> path.startsWith("/") && !Files.exists(Path.of(path)))
-                    .ifPresent(path -> missing.putIfAbsent(path, called(part)));
-            file.filter(path -> part.name().equals("script") && path.startsWith("/"))
-                    .flatMap(path -> windowsTrait(Path.of(path))
+            file.filter(path -> !Files.exists(path))
+                    .ifPresent(path -> missing.putIfAbsent(path.toString(), called(part)));
+            file.filter(_ -> part.name().equals("script")).flatMap(path -> windowsTrait(path)
                             .map(trait -> "Unix version of " + path + " (" + trait + "; convert it with dos2unix)"))
                     .ifPresent(what -> missing.putIfAbsent(what, called(part)));
         }
+        return missing;
+    }
+
+    /** A label or UUID can only be found without reading the disks if udev keeps links for them. */
+    private static Optional<Path> deviceFile(String device) {
+        var tag = TAG.matcher(device);
+        if (tag.matches() && Files.exists(Path.of("/run/udev/control"))) {
+            return Optional.of(Path.of("/dev/disk/by-" + tag.group(1).toLowerCase(Locale.ROOT), tag.group(2)));
+        }
+        return ClusterMounts.absolute(device).filter(path -> path.startsWith("/dev"));
     }
 
     /** The sign that a script was saved on Windows, which hides or spoils its {@code #!} line. */
@@ -144,11 +158,13 @@ public final class MissingPrograms {
         }
     }
 
-    private static boolean isHere(String path, Collection<String> mounted) {
-        return mounted.stream().noneMatch(folder -> path.startsWith(folder.endsWith("/") ? folder : folder + "/"));
+    /** All that a service is made of, each where it is defined. */
+    static List<Element> parts(Element service, Element rm) {
+        List<Element> parts = new ArrayList<>();
+        collect(service, rm.child("resources").orElse(rm), parts);
+        return parts;
     }
 
-    /** All that a service is made of, each where it is defined. */
     private static void collect(Element element, Element shared, List<Element> parts) {
         parts.add(element.attribute("ref").flatMap(to -> shared.children(element.name())
                 .filter(one -> ResourceNaming.nameOf(one).equals(to)).findFirst()).orElse(element));

@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
@@ -21,10 +24,12 @@ import org.quorate.config.ClusterConfig;
  *
  * @param explanations of the services for which {@link #needsExplanation} holds
  * @param hung         the daemons that accept connections and do not answer
+ * @param readiness    of the members, as ccsd has collected it
+ * @param added        the new services that rgmanager is about to place
  */
 public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, Resources resources,
         List<Explanation> explanations, FenceReply.Failures fencing, List<String> hung,
-        Optional<ClusterConfig> config) {
+        Optional<ClusterConfig> config, List<NodeReadiness> readiness, List<ServiceName> added) {
     /** How long a failure from which a service has recovered stays a warning. */
     static final Duration RECENT = Duration.ofMinutes(10);
 
@@ -63,12 +68,24 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, R
         var findings = new Findings(this, nowMs);
         var causes = findings.causes();
         causes.replaceAll((_, cause) -> scrub.apply(cause));
-        var found = Stream.concat(findings.all(), config.stream().flatMap(
-                        file -> new Readiness(file, all, resources.services().ready() ? services : List.of()).all()))
-                .map(problem -> problem.because(scrub.apply(problem.cause())).seenBy(cman.nodeName())).toList();
+        var known = resources.services().ready() ? services : List.<ClusterStatus.Service>of();
+        var members = new MemberFindings(reports(), epoch.names(), known);
+        var found = Stream.of(findings.all(), members.all(),
+                        config.stream().flatMap(file -> new Readiness(file, all, known, members).all()))
+                .flatMap(some -> some).map(problem -> problem.because(scrub.apply(problem.cause()))
+                        .seenBy(problem.seenBy().isEmpty() ? cman.nodeName() : problem.seenBy())).distinct().toList();
         return new ClusterStatus(cman.clusterName(), cman.nodeName(), cman.configVersion(), quorum, all,
                 resources.services().ready(), resources.locked(), services, instances,
                 new Evidence(List.of(), causes, found));
+    }
+
+    /** What this node's daemons have just said, then what ccsd has collected from those that are still members. */
+    List<NodeReadiness> reports() {
+        var own = new NodeReadiness(cman.nodeName(), "", "", "", List.of(), List.of(), fencing,
+                resources.managers().overdue(), hung);
+        var members = cman.present().names();
+        return Stream.concat(Stream.of(own),
+                readiness.stream().filter(one -> members.contains(new NodeName(one.node())))).toList();
     }
 
     private ClusterStatus.Node describe(CmanReply.Node node) {

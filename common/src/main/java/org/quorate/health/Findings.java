@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.api.cman.Link;
-import org.quorate.api.cman.NodeName;
 import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.ServiceState;
@@ -15,7 +14,8 @@ import org.quorate.config.QuorumDiskConfig;
 /** The problems and causes in the replies of one member's daemons, beyond the states of nodes and services. */
 record Findings(DaemonAnswers answers, long nowMs) {
     Stream<HealthProblem> all() {
-        return Stream.of(daemons(), links(), quorumDisk(), fenceDevices(),
+        return Stream.of(daemons(), links(), quorumDisk(),
+                answers.added().stream().map(service -> ServiceProblems.aboutToStart(service.text())),
                 answers.explanations().stream().flatMap(service -> pastFailure(service).stream()))
                 .flatMap(some -> some);
     }
@@ -24,12 +24,9 @@ record Findings(DaemonAnswers answers, long nowMs) {
     private Stream<HealthProblem> daemons() {
         var groups = new TreeMap<>(Map.of("ccsd", "ccs", "fenced", "fence", "dlmd", "dlm"));
         disk().ifPresent(_ -> groups.put("qdiskd", "qdisk"));
-        return Stream.concat(
-                answers.cman().present().members().stream().flatMap(member -> groups.keySet().stream()
-                        .filter(daemon -> !member.isIn(groups.get(daemon)))
-                        .map(daemon -> ProblemKind.DAEMON_MISSING.ofNode(member.name().name(), daemon))),
-                answers.hung().stream()
-                        .map(daemon -> ProblemKind.DAEMON_HANGS.ofNode(answers.cman().nodeName(), daemon)));
+        return answers.cman().present().members().stream().flatMap(member -> groups.keySet().stream()
+                .filter(daemon -> !member.isIn(groups.get(daemon)))
+                .map(daemon -> ProblemKind.DAEMON_MISSING.ofNode(member.name().name(), daemon)));
     }
 
     private Stream<HealthProblem> links() {
@@ -47,14 +44,6 @@ record Findings(DaemonAnswers answers, long nowMs) {
                 .map(_ -> ProblemKind.DISK_WITHOUT_VOTES.ofCluster().because(answers.cman().warning()));
     }
 
-    /** The device of an absent node may have no power either. */
-    private Stream<HealthProblem> fenceDevices() {
-        var members = answers.cman().present().names();
-        return answers.fencing().checks().stream().filter(check -> members.contains(new NodeName(check.node())))
-                .map(check -> (check.calledOff() ? ProblemKind.WRONG_PLUG : ProblemKind.FENCE_DEVICE_FAILS)
-                        .ofNode(check.node(), check.device()).because(check.why()).since(check.sinceMillis()));
-    }
-
     /** A record does not say who disabled a service, or that it has failed before; the decisions do. */
     private Optional<HealthProblem> pastFailure(Explanation service) {
         var record = service.record();
@@ -64,30 +53,29 @@ record Findings(DaemonAnswers answers, long nowMs) {
             return givenUp(decisions).map(one -> ProblemKind.SERVICE_GIVEN_UP.ofService(name).because(one.why())
                     .since(one.when() * 1000));
         }
-        return decisions.stream().filter(Findings::isRecovery).findFirst()
+        return decisions.stream().takeWhile(one -> !DecisionKind.UNFREEZE.includes(one))
+                .filter(DecisionKind.RECOVERY::includes).findFirst()
                 .filter(one -> record.is(ServiceState.STARTED) && DaemonAnswers.isRecent(one.when(), nowMs))
                 .map(one -> ProblemKind.SERVICE_RECOVERED.ofService(name).because(one.line()).since(one.when() * 1000));
     }
 
     /** The decision with the cause, unless a person disabled it. Central processing does not name the policy. */
     private static Optional<Decision> givenUp(List<Decision> newestFirst) {
-        var since = newestFirst.stream().takeWhile(one -> !one.what().startsWith("start")).toList();
-        if (since.stream().anyMatch(one -> one.what().equals("disable") && one.why().contains("by clusvcadm"))) {
+        var since = newestFirst.stream().takeWhile(one -> !DecisionKind.START.includes(one)).toList();
+        if (since.stream().anyMatch(DecisionKind.DISABLED_BY_PERSON::includes)) {
             return Optional.empty();
         }
-        return since.stream().filter(one -> isRecovery(one)
-                || one.what().equals("disable") && one.why().contains("recovery policy")).findFirst();
-    }
-
-    private static boolean isRecovery(Decision decision) {
-        return decision.what().endsWith(" to recover");
+        return since.stream()
+                .filter(one -> DecisionKind.RECOVERY.includes(one) || DecisionKind.DISABLED_BY_POLICY.includes(one))
+                .findFirst();
     }
 
     /** As {@link Evidence#causes}. */
     Map<String, String> causes() {
         var causes = new TreeMap<String, String>();
         causes.put("", answers.cman().waitsFor());
-        answers.fencing().attempts().forEach(one -> causes.put(one.node(), joined(one.failure(), one.step())));
+        answers.reports().stream().flatMap(report -> report.fencing().attempts().stream())
+                .forEach(one -> causes.putIfAbsent(one.node(), joined(one.failure(), one.step())));
         for (var service : answers.explanations()) {
             var record = service.record();
             if (record.is(ServiceState.STOPPED, ServiceState.FAILED) || record.partial()) {

@@ -16,6 +16,8 @@ public enum ProblemKind {
     MINORITY(Severity.UNKNOWN, "{0} sees no quorum",
             "Nothing is known of {1}, where services may be running. Switch nothing off. Run clustat there, and"
                     + " check the network of {0}."),
+    UNCHECKED(Severity.UNKNOWN, "It is not known whether {0} could take over",
+            "Look for a hung mount there, and check its ccsd and its network. During an upgrade, finish that."),
     NO_QUORUM(Severity.CRITICAL, "The cluster has no quorum",
             "No service runs without it. Start more nodes, or repair the network between them. If nodes are"
                     + " gone for good, see cman_tool expected."),
@@ -28,7 +30,8 @@ public enum ProblemKind {
             "Fencing could report success and leave it running. Correct the plug or machine name."),
     SERVICE_FAILED(Severity.CRITICAL, "{0} has failed",
             "It could not be stopped, and may still be running on {1}. Remove the cause, disable it, then"
-                    + " enable it."),
+                    + " enable it. If the stop keeps failing, stop it by hand there, then confirm that"
+                    + " (clusvcadm -d {0} --stopped)."),
     SERVICE_UNKNOWN(Severity.CRITICAL, "{0} is out of reach", "It starts elsewhere once {1} is fenced."),
     SERVICE_DOWN(Severity.CRITICAL, "{0} is down",
             "Remove the cause, then enable it. If it is to stay down, disable it."),
@@ -48,16 +51,21 @@ public enum ProblemKind {
                     + " log of qdiskd."),
     DAEMON_MISSING(Severity.WARNING, "{1} does not take part on {0}", "Start it there, or read its log."),
     DAEMON_HANGS(Severity.WARNING, "{1} does not answer on {0}", "Read its log."),
+    CHECK_HANGS(Severity.WARNING, "A check of {0} hangs on {1}",
+            "Look at the service and its storage there. It is recovered if the check reaches its timeout."),
     LINK_DOWN(Severity.WARNING, "Link {1} of {0} is down", "Repair it before the other link fails too."),
     NO_FENCING(Severity.WARNING, "{0} cannot be fenced",
             "If it fails, its services wait for a person. Add a fence method."),
     FENCE_DEVICE_FAILS(Severity.WARNING, "Fence device {1} could not fence {0}",
             "Repair the device or its settings, and test it with fence_check. This ends with the next check by"
                     + " fenced."),
+    FENCE_SETTINGS(Severity.WARNING, "The fence settings have a mistake",
+            "Fencing could fail, or switch off the wrong node. Correct cluster.conf; ccs_config_validate shows where."),
     INSTANCE_FAILED(Severity.WARNING, "The instance of {0} on {1} has failed",
             "Remove the cause. clusvcadm -c {0} -m {1} starts it at once."),
     SERVICE_RECOVERED(Severity.WARNING, "{0} failed a short while ago",
-            "It runs again. Find the cause. This warning ends 10 minutes after the failure."),
+            "It runs again. Find the cause. This warning ends 10 minutes after the failure, or when you freeze and"
+                    + " unfreeze the service."),
     SERVICE_FROZEN(Severity.WARNING, "{0} is frozen", "It is not checked or recovered until you unfreeze it."),
     SERVICE_PARTIAL(Severity.WARNING, "A part of {0} has failed", "Remove the cause, then repair it (clusvcadm -c)."),
     VERSION_DIFFERS(Severity.WARNING, "{0} runs version {1} of cluster.conf, not {2}",
@@ -67,6 +75,16 @@ public enum ProblemKind {
                     + " disk or an arbiter."),
     NO_SECOND_NODE(Severity.WARNING, "{0} has no second node",
             "It stays down if {1} fails. Bring back a node of its failover domain {2}, or add one."),
+    NO_READY_NODE(Severity.WARNING, "No other node has what {0} needs",
+            "It stays down if {1} fails. Install what is missing on {2}."),
+    NODE_LACKS(Severity.WARNING, "{1} lacks something that {0} needs",
+            "Install it there, or keep the service away with a restricted failover domain."),
+    STARTS_AT_BOOT(Severity.WARNING, "A part of {0} starts at boot on {1}",
+            "It would run twice after a reboot. Disable it there, so that only the cluster starts it."),
+    FILE_DIFFERS(Severity.WARNING, "cluster.conf on {0} is not the active one",
+            "Activate the change with ccs_tool update, or undo it. ccs_tool status says more."),
+    RELEASE_DIFFERS(Severity.WARNING, "The nodes run different releases",
+            "Upgrade the older ones, and restart their daemons."),
     SERVICE_BUSY(Severity.BUSY, "{0}: {1}", "If this lasts, its page and clustat --why say what it waits for."),
     SINGLE_NODE(Severity.NOTICE, "The cluster has only one node", "Add a node, so that services can fail over."),
     SINGLE_FENCE_DEVICE(Severity.NOTICE, "Fencing of {1} depends on device {0}",
@@ -89,6 +107,11 @@ public enum ProblemKind {
     /** As in the API and the metrics, such as {@code node-lost}. */
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** The severity of all problems of this kind. */
+    public Severity severity() {
+        return severity;
     }
 
     /** The place of a kind in this list; one of a newer release comes last. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
@@ -15,7 +16,8 @@ import org.quorate.config.xml.Element;
 import org.quorate.config.xml.LeadingNumber;
 
 /** The reasons in cluster.conf why the cluster would not survive the next failure. */
-record Readiness(ClusterConfig config, List<ClusterStatus.Node> nodes, List<ClusterStatus.Service> services) {
+record Readiness(ClusterConfig config, List<ClusterStatus.Node> nodes, List<ClusterStatus.Service> services,
+        MemberFindings members) {
     Stream<HealthProblem> all() {
         if (config.nodes().size() < 2) {
             return Stream.empty();
@@ -59,13 +61,20 @@ record Readiness(ClusterConfig config, List<ClusterStatus.Node> nodes, List<Clus
         var available = nodes.stream().filter(node -> node.member() && node.rgmanager() && !node.maintenance())
                 .map(ClusterStatus.Node::name).toList();
         var problems = new ArrayList<HealthProblem>();
+        var lacking = members.lacking();
         for (var service : services) {
+            if (!service.state().equals("started") || service.owner().isEmpty()) {
+                continue;
+            }
             var own = settings.get(service.name());
             String domain = own == null ? "" : own.definition().attribute("domain", "");
-            if (restricted.containsKey(domain) && service.state().equals("started") && !service.owner().isEmpty()
-                    && restricted.get(domain).stream()
-                            .noneMatch(node -> available.contains(node) && !node.equals(service.owner()))) {
+            var others = restricted.getOrDefault(domain, available).stream()
+                    .filter(node -> available.contains(node) && !node.equals(service.owner())).toList();
+            if (others.isEmpty() && restricted.containsKey(domain)) {
                 problems.add(ProblemKind.NO_SECOND_NODE.ofService(service.name(), service.owner(), domain));
+            } else if (!others.isEmpty() && lacking.getOrDefault(service.name(), Set.of()).containsAll(others)) {
+                problems.add(ProblemKind.NO_READY_NODE.ofService(service.name(), service.owner(),
+                        String.join(", ", others)));
             }
         }
         return problems.stream();

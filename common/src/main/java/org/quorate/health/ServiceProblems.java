@@ -26,7 +26,7 @@ record ServiceProblems(Survey survey) {
         HealthProblem problem;
         if (state.equals("failed")) {
             problem = ProblemKind.SERVICE_FAILED.ofService(name, service.lastOwner());
-        } else if (state.equals("stopped") && !isMoving(name)) {
+        } else if (state.equals("stopped") && !isMoving(name) && !isAdded(name)) {
             problem = (hasReplica(name) ? ProblemKind.NO_PRIMARY : ProblemKind.SERVICE_DOWN).ofService(name);
         } else if (service.frozen()) {
             problem = ProblemKind.SERVICE_FROZEN.ofService(name);
@@ -43,6 +43,14 @@ record ServiceProblems(Survey survey) {
     /** A planned move passes through "stopped", which is no alarm. */
     private boolean isMoving(String service) {
         return survey.moving().stream().anyMatch(one -> service.equals(one) || service.equals("service:" + one));
+    }
+
+    static HealthProblem aboutToStart(String service) {
+        return ProblemKind.SERVICE_BUSY.ofService(service, "stopped");
+    }
+
+    private boolean isAdded(String service) {
+        return survey.best().evidence().findings().contains(aboutToStart(service).seenBy(survey.best().node()));
     }
 
     private boolean hasReplica(String service) {

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 public enum Severity {
     /** A service is down or in danger. */
     CRITICAL,
-    /** The nodes that may run the services cannot be asked. */
+    /** The nodes that may run the services cannot be asked, or cannot tell whether they could. */
     UNKNOWN,
     /** Services run, but something is broken or the next failure would not be survived. */
     WARNING,

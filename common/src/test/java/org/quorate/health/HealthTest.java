@@ -64,18 +64,41 @@ class HealthTest {
             warning  | n2 fenced by nothing, n3 fenced by person            | no-fencing no-fencing
             warning  | restricted to n1                                     | no-second-node
             warning  | restricted to n1 n2, n2 maintained                   | maintenance no-second-node
+            well     | stop on n1 to recover: x, unfreeze: y                |
+            well     | web disabled, n2 lacks /x                            |
+            busy     | web stopped, added                                   | service-busy
+            unknown  | n2 unchecked                                         | unchecked
+            warning  | n2 unchecked, n2 offline                             | node-absent no-spare-vote
+            warning  | check fails, alone                                   | fence-device-fails
+            warning  | one outlet, alone                                    | fence-settings
+            warning  | n2 lacks /x -p hunter2                               | node-lacks
+            warning  | n2 lacks /x, n3 lacks /y                             | no-ready-node node-lacks node-lacks
+            warning  | n2 lacks /x, restricted to n1 n2                     | no-ready-node node-lacks
+            warning  | n2 lacks /x, n3 maintained                           | maintenance no-ready-node node-lacks
+            warning  | n3 boots /x, web disabled                            | starts-at-boot
+            warning  | n3 newer                                             | release-differs
+            warning  | n3 edited                                            | file-differs
+            warning  | n3 hung fenced, alone                                | daemon-hangs
+            warning  | on n2, n2 waits for fs, alone                        | check-hangs
             """)
     void judges(String verdict, String facts, String kinds) {
         var health = new Scene(facts).judged();
         assertThat(health.problems()).map(HealthProblem::kind)
                 .containsExactly(kinds == null ? new String[0] : kinds.split(" "));
         assertThat(health.verdict()).isEqualTo(verdict);
+        var withoutRoot = new Scene(facts + ", no root").judged();
+        assertThat(withoutRoot.problems()).map(HealthProblem::identity)
+                .isEqualTo(health.problems().stream().map(HealthProblem::identity).toList());
+        assertThat(withoutRoot.toString()).doesNotContain("hunter2");
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             n3 lost                          | n2 | 0         | refused ...; attempt 4
             check fails                      | n2 | 9         | not ...
+            check fails, alone               | n2 | 9         | not ...
+            n3 lost, alone                   | n1 | 0         | refused ...; attempt 4
+            n2 lacks /x, n2 lacks /y         | n2 | 0         | it has no /x, /y
             n2 link                          | n1 | 7         | no heartbeats
             instances primary replica failed | n1 | 0         | login ...
             web failed, failed: not hunter2  | n1 | 999995000 | failed: not ...
@@ -85,6 +108,7 @@ class HealthTest {
         assertThat(new Scene(facts).judged().problems().getFirst())
                 .extracting(HealthProblem::seenBy, HealthProblem::sinceMs, HealthProblem::cause)
                 .containsExactly(node, sinceMs, cause);
+        assertThat(new Scene(facts + ", no root").judged().toString()).doesNotContain("hunter2");
     }
 
     @Test

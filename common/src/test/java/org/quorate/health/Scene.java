@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Link;
@@ -34,9 +35,12 @@ final class Scene {
     private static final List<String> NAMES = List.of("n1", "n2", "n3");
 
     private final List<String> facts;
+    /** Whether the observer is not root. Nothing but the daemons hides a password then. */
+    private final boolean withheld;
 
     Scene(String facts) {
         this.facts = List.of(facts.split(", "));
+        withheld = has("no root");
     }
 
     private boolean has(String fact) {
@@ -76,9 +80,28 @@ final class Scene {
         var nodes = NAMES.stream().map(node -> new CmanReply.Node(id(node), node, "", 1, 1, 3, 0, List.of(), 0, "",
                 !present.contains(node) && !has(node + " offline"),
                 List.of(new Link(2, "", "", has(node + " link") ? Link.DOWN : Link.UP, 7, "no heartbeats")))).toList();
-        return new DaemonAnswers(cman, nodes, resources(present), explanations(), fencing(self),
+        return new DaemonAnswers(cman, nodes, resources(present), explanations(),
+                withheld ? Withheld.from(fencing(self)) : fencing(self),
                 after("hung ").filter(_ -> self.equals("n1")).toList(),
-                Optional.of(config())).status(NOW_MS, text -> text.replace("hunter2", "..."));
+                Optional.of(config()), NAMES.stream().map(this::readiness).toList(),
+                has("added") ? List.of(WEB) : List.of())
+                .status(NOW_MS, text -> withheld ? text : text.replace("hunter2", "..."));
+    }
+
+    private NodeReadiness readiness(String node) {
+        if (has(node + " unchecked")) {
+            return NodeReadiness.unknown(node, "a mount hangs");
+        }
+        var report = new NodeReadiness(node, "", has(node + " newer") ? "2" : "1",
+                has(node + " edited") ? "edited" : "", findings(node + " lacks "), findings(node + " boots "),
+                has("alone") ? fencing(node) : FenceReply.Failures.NONE,
+                after(node + " waits for ").map(type -> new RgReply.OverdueCheck(WEB, type, 3)).toList(),
+                after(node + " hung ").toList());
+        return withheld ? Withheld.from(report) : report;
+    }
+
+    private List<NodeReadiness.Finding> findings(String start) {
+        return after(start).map(what -> new NodeReadiness.Finding(WEB.text(), what)).toList();
     }
 
     private boolean isAway(String node) {
@@ -110,7 +133,8 @@ final class Scene {
 
     private DaemonAnswers.Resources resources(List<String> present) {
         var instances = after("instances ").flatMap(states -> IntStream.rangeClosed(1, 3)
-                .mapToObj(node -> new Instance(WEB, node, states.split(" ")[node - 1], "", "login hunter2"))).toList();
+                .mapToObj(node -> new Instance(WEB, node, states.split(" ")[node - 1], "", "login hunter2")))
+                .map(one -> withheld ? Withheld.from(one) : one).toList();
         var managers = new RgReply.Managers(
                 present.stream().filter(node -> !has(node + " without rgmanager")).map(Scene::id).toList(), 0,
                 present.stream().filter(node -> has(node + " maintained")).map(Scene::id).toList());
@@ -122,8 +146,8 @@ final class Scene {
     private List<Explanation> explanations() {
         var decisions = facts.stream().filter(fact -> fact.contains(": ")).map(fact -> fact.split(": ", 2))
                 .map(parts -> new Decision(1, seconds(), 1, parts[0], parts[1], 0)).toList();
-        return DaemonAnswers.needsExplanation(web(), NOW_MS)
-                ? List.of(new Explanation(web(), true, false, null, List.of(), decisions)) : List.of();
+        var why = new Explanation(web(), true, false, null, List.of(), decisions);
+        return DaemonAnswers.needsExplanation(web(), NOW_MS) ? List.of(withheld ? Withheld.from(why) : why) : List.of();
     }
 
     /** Only n2's fenced knows of failures. */
@@ -131,8 +155,8 @@ final class Scene {
         var checks = Stream.of("check fails", "called off").filter(this::has)
                 .map(fact -> new FenceReply.FailedCheck("n3", "pdu", fact.equals("called off"), "not hunter2", 9));
         return self.equals("n2") ? new FenceReply.Failures(checks.toList(), has("n3 lost")
-                ? List.of(new FenceReply.Attempt("n3", "attempt 4", "refused hunter2")) : List.of())
-                : FenceReply.Failures.NONE;
+                ? List.of(new FenceReply.Attempt("n3", "attempt 4", "refused hunter2")) : List.of(),
+                has("one outlet") ? List.of("same plug at hunter2") : List.of()) : FenceReply.Failures.NONE;
     }
 
     private ClusterConfig config() {

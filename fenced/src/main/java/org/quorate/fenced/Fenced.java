@@ -21,8 +21,7 @@ import org.quorate.daemon.StartFailure;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.server.FrameServer;
-import org.quorate.wire.server.LocalAcceptor;
+import org.quorate.wire.server.ReadOnlyServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,9 +56,8 @@ public final class Fenced {
             loop.get().readConfiguration();
             loop.get().rejoin();
             var self = new Hello(Hello.PROTOCOL, config.name(), "", "fenced");
-            var server = FrameServer.open(
-                    LocalAcceptor.at(context.paths().socket("fenced")), FenceProtocol.LOCAL, self,
-                    loop.get().localRequests());
+            var server = ReadOnlyServer.openBoth(context.paths(), FenceProtocol.LOCAL, self,
+                    loop.get().localRequests(), new StatusAccess());
             var silences = SilenceLink.open(context.paths(), loop.get()::fellSilent);
             var pipe = OverridePipe.open(context.paths(), options.overridePath().orElse(config.fence().overridePath()));
             return () -> {

@@ -83,7 +83,7 @@ final class FencedLoop implements Closeable {
         this.checks = new DeviceChecks(catalogue, config::get, self.number(), loop::tell,
                 decisions::add);
         this.localRequests = new LocalRequests(loop::tell, decisions,
-                () -> new FenceReply.Failures(checks.failed(), attempts.all()));
+                () -> new FenceReply.Failures(checks.failed(), attempts.all(), checks.faults()));
         nodes.learn(first);
     }
 

@@ -38,7 +38,7 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
 
     @Override
     public void received(Session<FenceReply, Void> session, long id, FenceRequest request) {
-        if (!session.caller().root() && !(request instanceof FenceRequest.DomainQuery)) {
+        if (!session.caller().root() && !new StatusAccess().allows(request)) {
             session.refuse(id, new Refused("EACCES", "Permission denied"));
             return;
         }

@@ -13,6 +13,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.watch.RunningChecks;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.Session;
 
@@ -20,6 +21,7 @@ import org.quorate.wire.server.Session;
 final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgEvent> {
     private final Consumer<ServicesEvent> eventQueue;
     private final Reading reading;
+    private final RunningChecks checks;
     private final AtomicLong peerCalls = new AtomicLong();
     private final Map<Long, Open> open = new ConcurrentHashMap<>();
     private final Set<Session<RgReply, RgEvent>> subscribers = ConcurrentHashMap.newKeySet();
@@ -37,9 +39,10 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
         ServiceConfiguration read(byte[] document) throws IOException;
     }
 
-    LocalRequests(Consumer<ServicesEvent> eventQueue, Reading reading) {
+    LocalRequests(Consumer<ServicesEvent> eventQueue, Reading reading, RunningChecks checks) {
         this.eventQueue = eventQueue;
         this.reading = reading;
+        this.checks = checks;
     }
 
     @Override
@@ -85,7 +88,8 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     void answer(long question, RgReply reply) {
         var asked = open.remove(question);
         if (asked != null) {
-            asked.session().reply(asked.id(), reply);
+            asked.session().reply(asked.id(), reply instanceof RgReply.Managers all
+                    ? new RgReply.Managers(all.nodes(), all.master(), all.maintained(), checks.overdue()) : reply);
         }
     }
 

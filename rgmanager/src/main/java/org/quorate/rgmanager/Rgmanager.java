@@ -32,8 +32,7 @@ import org.quorate.rgmanager.watch.MainProcesses;
 import org.quorate.system.Rebooter;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.server.FrameServer;
-import org.quorate.wire.server.LocalAcceptor;
+import org.quorate.wire.server.ReadOnlyServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -110,8 +109,9 @@ public final class Rgmanager {
                 tell(new ServicesEvent.Configured(source.services(cluster)));
             }
             cman.subscribe();
-            var server = FrameServer.open(LocalAcceptor.at(context.paths().socket("rgmanager")), RgProtocol.LOCAL,
-                    new Hello(Hello.PROTOCOL, cluster.name(), "", "rgmanager"), loop.get().localRequests());
+            var server = ReadOnlyServer.openBoth(context.paths(), RgProtocol.LOCAL,
+                    new Hello(Hello.PROTOCOL, cluster.name(), "", "rgmanager"), loop.get().localRequests(),
+                    new StatusAccess());
             logSheet.use(cluster.logging().of("rgmanager"));
             // What came into force after cluster.conf was read and before we listened was told to nobody here.
             Thread.ofVirtual().name("configuration").start(() -> reconfigureUnless(cluster));

@@ -21,6 +21,7 @@ import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
 import org.quorate.rgmanager.watch.MainProcesses;
+import org.quorate.rgmanager.watch.RunningChecks;
 import org.quorate.system.Rebooter;
 import org.quorate.system.WriteQueue;
 import org.quorate.time.Clock;
@@ -38,6 +39,7 @@ final class ServicesLoop implements Closeable {
 
     private final CoreLoop<ServicesEvent, ServicesEffect> loop;
     private final LocalRequests localRequests;
+    private final RunningChecks checks = new RunningChecks(Clock.MONOTONIC);
     private final AgentRequests agentRequests = new AgentRequests(this::tell);
     private final CountDownLatch ended = new CountDownLatch(1);
     /** No service waits for a disk. */
@@ -73,7 +75,7 @@ final class ServicesLoop implements Closeable {
         var clock = Clock.MONOTONIC;
         var core = new Services(self, configuration, clock.now(), System.currentTimeMillis() / MILLIS);
         loop = new CoreLoop<>("services", core::on, this::carryOut, clock);
-        localRequests = new LocalRequests(this::tell, reading);
+        localRequests = new LocalRequests(this::tell, reading, checks);
     }
 
     ServicesLoop start(Links through) {
@@ -116,11 +118,14 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.TakeArrival(var vm, long number) -> links.locks().takeArrival(vm, number);
             case ServicesEffect.DropArrival(var vm, _) -> links.locks().dropArrival(vm);
             case ServicesEffect.TryArrival(var vm, long number) -> links.locks().tryArrival(vm, number);
-            case ServicesEffect.RunTheAgent(var service, var agent) ->
-                    links.agents().start(service, links.commands().apply(links.processes().before(agent)), ended -> {
-                        links.processes().after(service, agent, ended.exitCode());
-                        tell(ended);
-                    });
+            case ServicesEffect.RunTheAgent(var service, var agent) -> {
+                checks.began(service, agent);
+                links.agents().start(service, links.commands().apply(links.processes().before(agent)), ended -> {
+                    checks.ended(service);
+                    links.processes().after(service, agent, ended.exitCode());
+                    tell(ended);
+                });
+            }
             case ServicesEffect.EndTheAgent(var service) -> links.agents().end(service);
             case ServicesEffect.Remember(var services, int version, var others) -> {
                 var kept = others.entrySet().stream().map(k -> new RunningFile.Kept(k.getKey(),

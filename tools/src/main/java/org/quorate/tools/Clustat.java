@@ -180,7 +180,7 @@ public final class Clustat {
         try {
             return quorumOnly || idOnly ? tell(ClusterView.status(paths)) : print(ClusterView.of(paths));
         } catch (IOException missing) {
-            if (!quorumOnly) {
+            if (!quorumOnly || Errno.isDenied(missing)) {
                 err.println("Could not connect to CMAN: "
                         + (Errno.isDenied(missing) ? Errno.EACCES : Errno.ENOENT).words());
             }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.system.Paths;
 import org.quorate.system.Version;
@@ -26,6 +27,7 @@ import org.quorate.tools.cman.Reload;
 import org.quorate.tools.cman.ServicesText;
 import org.quorate.tools.lock.LockDaemons;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.server.StatusSocket;
 
 /** {@code cman_tool}: lets this node join and leave the cluster, shows and changes membership. cman_tool(8). */
 public final class CmanTool {
@@ -133,7 +135,7 @@ public final class CmanTool {
     }
 
     private void status() throws Failure, IOException {
-        try (var client = cman.connect()) {
+        try (var client = CmanClient.at(StatusSocket.of(paths, "cmand"), NAME)) {
             out.print(CmanStatusText.of(client.status(), client.nodes(), Files.exists(paths.socket("rgmanager"))));
         } catch (RefusedException refused) {
             throw Failure.refused("can't get status", refused);
@@ -143,7 +145,7 @@ public final class CmanTool {
     private void nodes(CmanToolOptions options) throws Failure, IOException {
         var times = ClockText.local();
         List<CmanReply.Node> nodes;
-        try (var client = cman.connect()) {
+        try (var client = CmanClient.at(StatusSocket.of(paths, "cmand"), NAME)) {
             nodes = client.nodes();
         } catch (RefusedException refused) {
             throw Failure.refused("cman_get_nodes failed", refused);

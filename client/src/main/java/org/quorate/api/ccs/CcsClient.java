@@ -2,6 +2,7 @@ package org.quorate.api.ccs;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -31,8 +32,16 @@ public final class CcsClient implements Closeable {
      * @throws IOException when no ccsd answers on this node
      */
     public static CcsClient connect(Paths paths, String program) throws IOException {
-        return new CcsClient(FrameClient.local(paths.socket("ccsd"), CcsProtocol.LOCAL, Hello.of(program),
-                Listener.none()));
+        return at(paths.socket("ccsd"), program);
+    }
+
+    /**
+     * Connects to one of the daemon's two sockets.
+     *
+     * @throws IOException when nobody answers there
+     */
+    public static CcsClient at(Path socket, String program) throws IOException {
+        return new CcsClient(FrameClient.local(socket, CcsProtocol.LOCAL, Hello.of(program), Listener.none()));
     }
 
     /**
@@ -66,6 +75,11 @@ public final class CcsClient implements Closeable {
     /** The configuration in force. */
     public CcsReply.Document document() throws IOException {
         return ask(new CcsRequest.DocumentQuery(), CcsReply.Document.class, ANSWER_LIMIT);
+    }
+
+    /** See {@link CcsRequest.OutlineQuery}. */
+    public CcsReply.Document outline() throws IOException {
+        return ask(new CcsRequest.OutlineQuery(), CcsReply.Document.class, ANSWER_LIMIT);
     }
 
     /** The configuration to join the cluster with; see {@link CcsRequest.JoinQuery}. */

@@ -46,8 +46,21 @@ public sealed interface CcsPeerReply {
         }
     }
 
-    /** What its node has. */
-    record State(NodeState state) implements CcsPeerReply {}
+    /**
+     * What its node has.
+     *
+     * @param readiness one if it was asked for; release 0.2.0 sends none
+     */
+    record State(NodeState state, List<NodeReadiness> readiness) implements CcsPeerReply {
+        public State {
+            readiness = readiness == null ? List.of() : List.copyOf(readiness);
+        }
+
+        /** Without readiness. */
+        public State(NodeState state) {
+            this(state, List.of());
+        }
+    }
 
     /** The cluster keys that all daemons of its node use. */
     record Keys(KeyState state) implements CcsPeerReply {}

@@ -31,8 +31,17 @@ public sealed interface CcsPeerRequest {
         }
     }
 
-    /** Asks for {@link CcsPeerReply.State}. */
-    record StateQuery() implements CcsPeerRequest {}
+    /**
+     * Asks for {@link CcsPeerReply.State}.
+     *
+     * @param readinessMillis how long the node may take to check its readiness; 0 if that is not wanted
+     */
+    record StateQuery(long readinessMillis) implements CcsPeerRequest {
+        /** Without readiness. */
+        public StateQuery() {
+            this(0);
+        }
+    }
 
     /**
      * Says what the sender, which has just started, has; told, not asked. Whose own was agreed on earlier takes it

@@ -24,7 +24,9 @@ public final class CcsProtocol {
                     .with(8, CcsRequest.HistoryQuery.class)
                     .with(9, CcsRequest.VersionQuery.class)
                     .with(10, CcsRequest.JoinQuery.class)
-                    .with(11, CcsRequest.ChangeKey.class),
+                    .with(11, CcsRequest.ChangeKey.class)
+                    .with(12, CcsRequest.OutlineQuery.class)
+                    .with(13, CcsRequest.ReadinessQuery.class),
             new Messages<CcsReply>()
                     .with(1, CcsReply.Document.class)
                     .with(2, CcsReply.Updated.class)
@@ -32,7 +34,8 @@ public final class CcsProtocol {
                     .with(4, CcsReply.Rehearsed.class)
                     .with(5, CcsReply.Nodes.class)
                     .with(6, CcsReply.History.class)
-                    .with(7, CcsReply.KeyChanged.class),
+                    .with(7, CcsReply.KeyChanged.class)
+                    .with(8, CcsReply.Readiness.class),
             new Messages<CcsEvent>().with(1, CcsEvent.Changed.class));
 
     /** What two ccsd may say to each other. */

@@ -117,4 +117,11 @@ public sealed interface CcsReply {
             absent = absent == null ? List.of() : List.copyOf(absent);
         }
     }
+
+    /** The readiness of each member whose ccsd takes part. */
+    record Readiness(List<NodeReadiness> nodes) implements CcsReply {
+        public Readiness {
+            nodes = nodes == null ? List.of() : List.copyOf(nodes);
+        }
+    }
 }

@@ -79,4 +79,10 @@ public sealed interface CcsRequest {
      * {@link CcsReply.KeyChanged}, or refused.
      */
     record ChangeKey() implements CcsRequest {}
+
+    /** Asks for the active configuration with placeholders for all that may be secret: {@link CcsReply.Document}. */
+    record OutlineQuery() implements CcsRequest {}
+
+    /** Asks for {@link CcsReply.Readiness}. A member that takes longer than the limit is reported as unchecked. */
+    record ReadinessQuery(long limitMillis) implements CcsRequest {}
 }

@@ -2,6 +2,7 @@ package org.quorate.api.cman;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -33,6 +34,15 @@ public final class CmanClient implements Closeable {
      */
     public static CmanClient connect(Paths paths, String program) throws IOException {
         return connect(paths, program, Listener.none());
+    }
+
+    /**
+     * Connects to one of the daemon's two sockets.
+     *
+     * @throws IOException when nobody answers there
+     */
+    public static CmanClient at(Path socket, String program) throws IOException {
+        return new CmanClient(FrameClient.local(socket, CmanProtocol.LOCAL, Hello.of(program), Listener.none()));
     }
 
     /**

@@ -47,14 +47,21 @@ public sealed interface FenceReply {
      *
      * @param checks   the devices that failed their latest routine check
      * @param attempts the victims that this node is to fence and has not fenced yet
+     * @param faults   the fence settings that would hit the wrong node, or lack a required parameter
      */
-    record Failures(List<FailedCheck> checks, List<Attempt> attempts) implements FenceReply {
+    record Failures(List<FailedCheck> checks, List<Attempt> attempts, List<String> faults) implements FenceReply {
         /** Nothing has failed. */
         public static final Failures NONE = new Failures(List.of(), List.of());
 
         public Failures {
             checks = checks == null ? List.of() : List.copyOf(checks);
             attempts = attempts == null ? List.of() : List.copyOf(attempts);
+            faults = faults == null ? List.of() : List.copyOf(faults);
+        }
+
+        /** With settings that are right. */
+        public Failures(List<FailedCheck> checks, List<Attempt> attempts) {
+            this(checks, attempts, List.of());
         }
     }
 

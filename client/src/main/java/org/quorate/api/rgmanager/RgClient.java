@@ -2,6 +2,7 @@ package org.quorate.api.rgmanager;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.quorate.system.Paths;
@@ -28,8 +29,16 @@ public final class RgClient implements Closeable {
      * @throws IOException when no rgmanager answers on this node
      */
     public static RgClient connect(Paths paths, String program) throws IOException {
-        return new RgClient(FrameClient.local(paths.socket("rgmanager"), RgProtocol.LOCAL, Hello.of(program),
-                Listener.none()));
+        return at(paths.socket("rgmanager"), program);
+    }
+
+    /**
+     * Connects to one of the daemon's two sockets.
+     *
+     * @throws IOException when nobody answers there
+     */
+    public static RgClient at(Path socket, String program) throws IOException {
+        return new RgClient(FrameClient.local(socket, RgProtocol.LOCAL, Hello.of(program), Listener.none()));
     }
 
     /**

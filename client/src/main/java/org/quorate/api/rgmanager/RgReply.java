@@ -22,11 +22,19 @@ public sealed interface RgReply {
      * @param nodes  node ids in ascending order
      * @param master the one that decides under central processing, 0 otherwise
      * @param maintained nodes in maintenance, members or not
+     * @param overdue the status checks that hang on the node that answers
      */
-    record Managers(List<Integer> nodes, int master, List<Integer> maintained) implements RgReply {
+    record Managers(List<Integer> nodes, int master, List<Integer> maintained, List<OverdueCheck> overdue)
+            implements RgReply {
         public Managers {
             nodes = nodes == null ? List.of() : List.copyOf(nodes);
             maintained = maintained == null ? List.of() : List.copyOf(maintained);
+            overdue = overdue == null ? List.of() : List.copyOf(overdue);
+        }
+
+        /** No check hangs. */
+        public Managers(List<Integer> nodes, int master, List<Integer> maintained) {
+            this(nodes, master, maintained, List.of());
         }
 
         /** No node is in maintenance. */
@@ -34,6 +42,9 @@ public sealed interface RgReply {
             this(nodes, master, List.of());
         }
     }
+
+    /** A status check that has run for unusually long: of which type of resource, and since which wall-clock time. */
+    record OverdueCheck(ServiceName service, String type, long sinceMillis) {}
 
     /** The instances of all services that have any, by service and node id; none unless the services are known. */
     record Instances(List<Instance> instances) implements RgReply {

@@ -14,6 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.quorate.api.ccs.CcsEvent;
+import org.quorate.api.ccs.CcsProtocol;
+import org.quorate.api.ccs.CcsReply;
+import org.quorate.api.ccs.CcsRequest;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanProtocol;
 import org.quorate.api.cman.CmanReply;
@@ -33,8 +37,9 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.DaemonAnswers;
 import org.quorate.system.Paths;
+import org.quorate.wire.server.StatusSocket;
 
-/** Reads the status from cmand, rgmanager, fenced and cluster.conf. It is not for several threads at a time. */
+/** Reads the status from the local daemons and cluster.conf. It is not for several threads at a time. */
 public final class StatusReader implements Closeable {
     /** So many stopped services are asked for their cause each time. */
     private static final int MOST_STOPPED = 20;
@@ -43,6 +48,9 @@ public final class StatusReader implements Closeable {
     private final DaemonLink<CmanRequest, CmanReply, CmanEvent> cman;
     private final DaemonLink<RgRequest, RgReply, RgEvent> rgmanager;
     private final DaemonLink<FenceRequest, FenceReply, Void> fenced;
+    private final DaemonLink<CcsRequest, CcsReply, CcsEvent> ccsd;
+    private final ReadinessReader readiness;
+    private final AddedServices added = new AddedServices();
     /** By the record that they explain. Not for stopped services: what they wait for changes by itself. */
     private final Map<ServiceRecord, Explanation> explained = new HashMap<>();
     /** The file as it was at {@link #modified}. */
@@ -63,11 +71,13 @@ public final class StatusReader implements Closeable {
     /** Connects to nothing until it is asked. */
     public StatusReader(Paths paths, Options options) {
         this.paths = paths;
-        cman = new DaemonLink<>(paths.socket("cmand"), CmanProtocol.LOCAL, options,
+        cman = new DaemonLink<>(StatusSocket.of(paths, "cmand"), CmanProtocol.LOCAL, options,
                 Optional.of(new CmanRequest.Subscribe(false)));
-        rgmanager = new DaemonLink<>(paths.socket("rgmanager"), RgProtocol.LOCAL, options,
+        rgmanager = new DaemonLink<>(StatusSocket.of(paths, "rgmanager"), RgProtocol.LOCAL, options,
                 Optional.of(new RgRequest.Subscribe()));
-        fenced = new DaemonLink<>(paths.socket("fenced"), FenceProtocol.LOCAL, options, Optional.empty());
+        fenced = new DaemonLink<>(StatusSocket.of(paths, "fenced"), FenceProtocol.LOCAL, options, Optional.empty());
+        ccsd = new DaemonLink<>(StatusSocket.of(paths, "ccsd"), CcsProtocol.LOCAL, options, Optional.empty());
+        readiness = new ReadinessReader(paths, options);
     }
 
     /**
@@ -83,6 +93,7 @@ public final class StatusReader implements Closeable {
         if (cman.hangs()) {
             throw new IOException("cmand runs but does not answer; see its log");
         }
+        status.ifPresent(readiness::begin);
         readFile();
         if (nodes.isEmpty()) {
             return ClusterStatus.stopped(onDisk.map(file -> List.copyOf(file.nodeNames())).orElse(List.of()));
@@ -94,7 +105,8 @@ public final class StatusReader implements Closeable {
         var hung = Stream.of(fenced.hangs() ? "fenced" : "", rgmanager.hangs() ? "rgmanager" : "")
                 .filter(name -> !name.isEmpty()).toList();
         return new DaemonAnswers(status.get(), nodes, resources, explanations,
-                fencing.orElse(FenceReply.Failures.NONE), hung, active.or(() -> onDisk)).status(nowMs, scrub);
+                fencing.orElse(FenceReply.Failures.NONE), hung, active.or(() -> onDisk), readiness.latest(),
+                added.in(resources.services(), nowMs)).status(nowMs, scrub);
     }
 
     /** The nodes with their links; none without cmand. */
@@ -111,7 +123,13 @@ public final class StatusReader implements Closeable {
         }
     }
 
-    private void readFile() {
+    private void readFile() throws IOException {
+        if (!Files.isReadable(paths.clusterConf())) {
+            modified = Optional.empty();
+            onDisk = ccsd.askUnlessOlder(new CcsRequest.OutlineQuery(), CcsReply.Document.class)
+                    .flatMap(outline -> ClusterFile.parse(outline.document()).root()).map(ClusterConfig::despiteErrors);
+            return;
+        }
         var time = modified(paths.clusterConf());
         if (!time.equals(modified)) {
             modified = time;
@@ -157,7 +175,7 @@ public final class StatusReader implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (cman; rgmanager; fenced) {
+        try (cman; rgmanager; fenced; ccsd) {
             explained.clear();
         }
     }

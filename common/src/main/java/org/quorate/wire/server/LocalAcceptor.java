@@ -13,7 +13,7 @@ import jdk.net.ExtendedSocketOptions;
 import org.quorate.wire.Connection;
 import org.quorate.wire.server.Session.Caller;
 
-/** A daemon's own Unix domain socket: mode 0600, and the kernel says who comes in. */
+/** A daemon's own Unix domain socket: mode 0600 by default, and the kernel says who comes in. */
 public final class LocalAcceptor implements Acceptor {
     private final Path path;
     private final ServerSocketChannel server;
@@ -29,11 +29,15 @@ public final class LocalAcceptor implements Acceptor {
      * @throws IOException when it cannot be made, or another daemon answers there
      */
     public static LocalAcceptor at(Path path) throws IOException {
+        return at(path, "rw-------");
+    }
+
+    static LocalAcceptor at(Path path, String mode) throws IOException {
         prepare(path);
         var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             server.bind(UnixDomainSocketAddress.of(path));
-            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
         } catch (IOException failed) {
             server.close();
             throw failed;

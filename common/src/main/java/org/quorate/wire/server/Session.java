@@ -1,9 +1,12 @@
 package org.quorate.wire.server;
 
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.quorate.wire.Cbor;
 import org.quorate.wire.Connection;
 import org.quorate.wire.Frame;
@@ -32,7 +35,7 @@ public final class Session<R, E> {
     private final Hello client;
     private final Caller caller;
     /** What is to be written; nothing behind the last. */
-    private final BlockingQueue<Optional<Frame>> outgoing = new ArrayBlockingQueue<>(BACKLOG_FRAMES);
+    private final BlockingQueue<Optional<Frame>> outgoing = new LinkedBlockingQueue<>(BACKLOG_FRAMES);
 
     /**
      * Who is at the other end of a local socket, as the kernel says.
@@ -89,6 +92,11 @@ public final class Session<R, E> {
             LOG.warn("disconnecting {}: it is {} messages behind", client.program(), BACKLOG_FRAMES);
             close();
         }
+    }
+
+    /** The next frame that was offered, for a server that writes it itself; empty if none comes in time. */
+    Optional<Frame> next(Duration limit) throws InterruptedException {
+        return Objects.requireNonNullElse(outgoing.poll(limit.toMillis(), TimeUnit.MILLISECONDS), Optional.empty());
     }
 
     /** Nothing follows what was offered until now. */

@@ -21,8 +21,8 @@ import org.quorate.wire.RefusedException;
 /** Reads the status from the daemons, and waits for their events. It does nothing until it is asked. */
 public final class StatusWatch implements Closeable {
     /** fenced sends no events, so a poll reads the status this often. */
-    private static final Duration STEP = Duration.ofMillis(800);
-    private static final int STEPS = 2;
+    private static final Duration STEP = Duration.ofMillis(500);
+    private static final int STEPS = 3;
     private static final Duration ANSWER = Duration.ofSeconds(3);
 
     private final Paths paths;

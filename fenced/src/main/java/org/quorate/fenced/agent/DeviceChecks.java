@@ -62,6 +62,8 @@ public final class DeviceChecks implements Closeable {
     private final Map<String, List<FenceReply.FailedCheck>> failed = new ConcurrentSkipListMap<>();
     /** The nodes that the next round checks; each stays until its check is complete. */
     private final Set<String> owed = ConcurrentHashMap.newKeySet();
+    /** What the latest round found wrong in cluster.conf. */
+    private volatile List<String> faults = List.of();
     /** The members of the current epoch. */
     private volatile List<NodeName> members = List.of();
     /** Whether a round had to give way, and waits for an epoch without victims. */
@@ -162,6 +164,7 @@ public final class DeviceChecks implements Closeable {
         then.accept(new DevicesChecked(new TreeMap<>(cutsWithin)));
         var findings = FenceFindings.faults(cluster, catalogue::metadataIfInstalled).stream().map(Problem::toString)
                 .toList();
+        faults = findings;
         if (isNews("cluster.conf", findings.toString())) {
             findings.forEach(this::error);
         }
@@ -207,6 +210,11 @@ public final class DeviceChecks implements Closeable {
     /** The devices that failed their latest check, by node. */
     public List<FenceReply.FailedCheck> failed() {
         return failed.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** The mistakes in the fence settings, as of the latest round. */
+    public List<String> faults() {
+        return faults;
     }
 
     /** Asks again after a bad answer: the device may have been busy, or the member may have just lost its power. */
@@ -281,6 +289,7 @@ public final class DeviceChecks implements Closeable {
     @Override
     public void close() {
         failed.clear();
+        faults = List.of();
         var last = running.getAndSet(null);
         if (last != null) {
             last.interrupt();

@@ -26,6 +26,7 @@ import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.server.StatusSocket;
 
 /**
  * The cluster as clustat(8) shows it.
@@ -68,7 +69,7 @@ public record ClusterView(CmanReply.Status status, List<Node> members, Optional<
      * @throws IOException when no cmand answers
      */
     public static CmanReply.Status status(Paths paths) throws IOException {
-        try (var cman = CmanClient.connect(paths, "clustat")) {
+        try (var cman = CmanClient.at(StatusSocket.of(paths, "cmand"), "clustat")) {
             return cman.status();
         } catch (RefusedException refused) {
             throw new IOException(refused.getMessage(), refused);
@@ -81,7 +82,7 @@ public record ClusterView(CmanReply.Status status, List<Node> members, Optional<
      * @throws IOException when no cmand answers
      */
     public static ClusterView of(Paths paths) throws IOException {
-        try (var cman = CmanClient.connect(paths, "clustat")) {
+        try (var cman = CmanClient.at(StatusSocket.of(paths, "cmand"), "clustat")) {
             return withServices(paths, cman.status(), cman.nodes());
         } catch (RefusedException refused) {
             throw new IOException(refused.getMessage(), refused);
@@ -91,7 +92,7 @@ public record ClusterView(CmanReply.Status status, List<Node> members, Optional<
     private static ClusterView withServices(Paths paths, CmanReply.Status status, List<CmanReply.Node> nodes) {
         FrameClient<RgRequest, RgReply, RgEvent> rgmanager;
         try {
-            rgmanager = FrameClient.local(paths.socket("rgmanager"), RgProtocol.LOCAL, Hello.of("clustat"),
+            rgmanager = FrameClient.local(StatusSocket.of(paths, "rgmanager"), RgProtocol.LOCAL, Hello.of("clustat"),
                     Listener.none());
         } catch (IOException away) {
             return withoutServices(status, nodes, away instanceof SocketTimeoutException);

@@ -6,6 +6,7 @@ import org.quorate.api.rgmanager.RgClient;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.server.StatusSocket;
 
 /** Asks the local rgmanager why a service is where it is. */
 public sealed interface ExplanationQuery {
@@ -17,7 +18,7 @@ public sealed interface ExplanationQuery {
 
     /** Asks it. */
     static ExplanationQuery ask(Paths paths, ServiceName service) {
-        try (var rgmanager = RgClient.connect(paths, "clustat")) {
+        try (var rgmanager = RgClient.at(StatusSocket.of(paths, "rgmanager"), "clustat")) {
             return new Why(rgmanager.explain(service));
         } catch (IOException missing) {
             return new Unknown("cannot reach rgmanager on this node: "

@@ -17,6 +17,7 @@ import org.quorate.health.Severity;
 import org.quorate.health.Survey;
 import org.quorate.health.read.StatusReader;
 import org.quorate.system.Paths;
+import org.quorate.wire.server.StatusSocket;
 
 /** The judgement of this node's view, as text and as JSON. */
 public record HealthReport(ClusterStatus status, Health health, long nowMs) {
@@ -24,12 +25,12 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
 
     /** Asks the daemons, each for at most {@code limit}. */
     public static HealthReport of(Paths paths, Duration limit, long nowMs) {
-        var socket = paths.socket("cmand");
+        var socket = StatusSocket.of(paths, "cmand");
         if (!Files.notExists(socket) && !Files.isWritable(socket)) {
             return unread("permission denied; run it as root", nowMs);
         }
         try (var reader = new StatusReader(paths, new StatusReader.Options("quorate", limit, Optional.empty()))) {
-            // root may read cluster.conf, so there is nothing to hide.
+            // root may read cluster.conf, and the daemons tell other users no secrets.
             var status = reader.read(nowMs, text -> text);
             return new HealthReport(status, Health.of(Survey.local(status)), nowMs);
         } catch (IOException failed) {

@@ -1,0 +1,20 @@
+package org.quorate.ccsd;
+
+import org.quorate.api.ccs.CcsReply;
+import org.quorate.api.ccs.CcsRequest;
+import org.quorate.health.Withheld;
+import org.quorate.wire.server.ReadOnlyServer;
+
+/** The part of ccsd's protocol that is open to all local users. */
+final class StatusAccess implements ReadOnlyServer.Access<CcsRequest, CcsReply> {
+    @Override
+    public boolean allows(CcsRequest request) {
+        return request instanceof CcsRequest.OutlineQuery || request instanceof CcsRequest.ReadinessQuery;
+    }
+
+    @Override
+    public CcsReply redact(CcsReply reply) {
+        return reply instanceof CcsReply.Readiness(var nodes)
+                ? new CcsReply.Readiness(nodes.stream().map(Withheld::from).toList()) : reply;
+    }
+}

@@ -1,0 +1,83 @@
+package org.quorate.ccsd.status;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.api.ccs.CcsPeerReply;
+import org.quorate.api.ccs.CcsPeerRequest;
+import org.quorate.api.ccs.NodeReadiness;
+import org.quorate.api.ccs.NodeState;
+import org.quorate.ccsd.file.Document;
+import org.quorate.system.Paths;
+import org.quorate.wire.Cbor;
+
+class StatusQueriesTest {
+    private final AtomicInteger calls = new AtomicInteger();
+    private Document active;
+    private StatusQueries queries;
+
+    /** The query and its answer in release 0.2.0. */
+    record OldQuery() {}
+
+    record OldAnswer(NodeState state) {}
+
+    @BeforeEach
+    void start(@TempDir Path root) throws Exception {
+        active = Document.of(("<cluster name='c' config_version='1'><clusternodes><clusternode name='a' nodeid='1'/>"
+                + "</clusternodes></cluster>").getBytes(UTF_8), "cluster.conf");
+        queries = new StatusQueries(new Paths(root), "a", () -> active, () -> state("a"), this::answer);
+    }
+
+    private NodeState state(String node) {
+        var same = new NodeState.Copy(1, active.candidate().digest());
+        return new NodeState(node, "", true, node.equals("edited") ? new NodeState.Copy(2, "x") : same,
+                node.equals("broken") ? "passwd=4711" : "", node.equals("forked") ? new NodeState.Copy(1, "x") : same,
+                null, null, "", null, null);
+    }
+
+    private CcsPeerReply answer(String node, CcsPeerRequest request) throws IOException {
+        calls.incrementAndGet();
+        while (node.equals("hung") && !Thread.currentThread().isInterrupted()) {
+            LockSupport.park();
+        }
+        if (node.equals("old")) {
+            Cbor.read(Cbor.write(request), OldQuery.class);
+            return Cbor.read(Cbor.write(new OldAnswer(state(node))), CcsPeerReply.State.class);
+        }
+        return new CcsPeerReply.State(state(node), List.of(NodeReadiness.unknown(node, "")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a      | 30000 | ''
+            old    | 30000 | it runs release 0.2.0, which cannot tell
+            hung   | -1    | its ccsd does not answer
+            edited | 30000 | the file has version 2, and differs from the active version 1
+            broken | 30000 | the file is missing or has errors
+            forked | 30000 | its version 1 has other contents than that of a
+            """)
+    void saysWhatIsOddAboutAMember(String node, long limitMillis, String remark) {
+        assertThat(queries.readiness(List.of(node), limitMillis).nodes()).map(one -> one.unchecked() + one.file())
+                .containsExactly(remark);
+    }
+
+    @Test
+    void usersShareAtMostOneRoundInASecond() {
+        long start = System.nanoTime();
+        for (int count = 0; count < 1000; count++) {
+            queries.sharedReadiness(List.of("b"), Long.MAX_VALUE);
+        }
+        assertThat(calls.longValue()).isBetween(1L, 1 + Duration.ofNanos(System.nanoTime() - start).toSeconds());
+    }
+}

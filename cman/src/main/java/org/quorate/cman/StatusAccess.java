@@ -1,0 +1,18 @@
+package org.quorate.cman;
+
+import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.CmanRequest;
+import org.quorate.wire.server.ReadOnlyServer;
+
+/** The part of cmand's protocol that is open to all local users. */
+final class StatusAccess implements ReadOnlyServer.Access<CmanRequest, CmanReply> {
+    @Override
+    public boolean allows(CmanRequest request) {
+        return request instanceof CmanRequest.StatusQuery || request instanceof CmanRequest.NodesQuery;
+    }
+
+    @Override
+    public CmanReply redact(CmanReply reply) {
+        return reply;
+    }
+}

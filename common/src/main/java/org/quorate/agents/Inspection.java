@@ -1,0 +1,62 @@
+package org.quorate.agents;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.ccs.NodeReadiness.Finding;
+import org.quorate.api.fence.FenceReply;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.placement.ServiceSettings;
+import org.quorate.system.Paths;
+
+/**
+ * The result of comparing this machine's files with cluster.conf.
+ *
+ * @param lacks   what the services miss that may run here
+ * @param atBoot  the files by which a part of any service starts at boot
+ * @param fencing the devices of other nodes whose agents are missing
+ */
+public record Inspection(List<Finding> lacks, List<Finding> atBoot, List<FenceReply.FailedCheck> fencing) {
+    /** Nothing was found. */
+    public static final Inspection NONE = new Inspection(List.of(), List.of(), List.of());
+
+    /** Looks at the files, and so hangs with a file system that has one of them. */
+    public static Inspection of(ClusterConfig config, String node, Paths paths, MissingPrograms programs)
+            throws IOException {
+        var boot = new BootFiles(paths);
+        var mounts = ClusterMounts.of(config.root());
+        var mounted = MountTable.points(Path.of("/proc/self/mounts"));
+        var known = new HashMap<String, Boolean>();
+        var lacks = new ArrayList<Finding>();
+        var atBoot = new ArrayList<Finding>();
+        for (var service : ServiceSettings.allOf(config.root()).values()) {
+            var rm = config.root().child("rm").orElseThrow();
+            var parts = MissingPrograms.parts(service.use(), rm);
+            parts.stream().flatMap(part -> boot.starter(part).stream()).distinct()
+                    .forEach(file -> atBoot.add(new Finding(service.name(), file.toString())));
+            if (MissingPrograms.runsOn(Optional.of(node), service.definition(), rm)) {
+                var missing = new LinkedHashSet<>(programs.ofService(parts, mounts, known).keySet());
+                for (var part : parts) {
+                    boot.missingUnit(part).ifPresent(unit -> missing.add("unit " + unit));
+                    ClusterMounts.pointOf(part).filter(point -> mounts.isBlocked(point, mounted))
+                            .ifPresent(point -> missing.add("directory " + point));
+                }
+                missing.forEach(what -> lacks.add(new Finding(service.name(), what)));
+            }
+        }
+        return new Inspection(lacks, atBoot, withoutAgents(config, node, programs));
+    }
+
+    private static List<FenceReply.FailedCheck> withoutAgents(ClusterConfig config, String self,
+            MissingPrograms programs) {
+        return config.nodes().stream().filter(node -> !node.name().equals(self)).flatMap(node -> node.methods().stream()
+                .flatMap(method -> method.devices().stream())
+                .filter(device -> !device.agentName().equals("fence_manual") && !programs.hasFenceAgent(device.agent()))
+                .map(device -> new FenceReply.FailedCheck(node.name(), device.name(), false,
+                        self + " has no fence agent " + device.agent(), 0))).distinct().toList();
+    }
+}

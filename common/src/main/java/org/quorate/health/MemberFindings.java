@@ -1,0 +1,81 @@
+package org.quorate.health;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.api.ccs.NodeReadiness;
+import org.quorate.api.cman.NodeName;
+import org.quorate.api.rgmanager.RgReply;
+
+/** The problems that members report of themselves. A member may have several reports, each with a part. */
+record MemberFindings(List<NodeReadiness> reports, List<NodeName> members, List<ClusterStatus.Service> services) {
+    Stream<HealthProblem> all() {
+        return Stream.concat(Stream.concat(unchecked(), releases()), reports.stream()
+                .flatMap(report -> of(report).stream().map(problem -> problem.seenBy(report.node()))));
+    }
+
+    /** The nodes that lack something, by service. */
+    Map<String, Set<String>> lacking() {
+        var nodes = new HashMap<String, Set<String>>();
+        reports.forEach(report -> report.lacks()
+                .forEach(one -> nodes.computeIfAbsent(one.service(), _ -> new HashSet<>()).add(report.node())));
+        return nodes;
+    }
+
+    private List<HealthProblem> of(NodeReadiness report) {
+        String node = report.node();
+        var problems = new ArrayList<HealthProblem>();
+        if (!report.file().isEmpty()) {
+            problems.add(ProblemKind.FILE_DIFFERS.ofNode(node).because(report.file()));
+        }
+        if (!report.fencing().faults().isEmpty()) {
+            problems.add(ProblemKind.FENCE_SETTINGS.ofCluster().because(String.join("; ", report.fencing().faults())));
+        }
+        report.hung().forEach(daemon -> problems.add(ProblemKind.DAEMON_HANGS.ofNode(node, daemon)));
+        report.overdue().forEach(check -> problems.add(ProblemKind.CHECK_HANGS.ofService(nameOf(check), node)
+                .because("the agent " + check.type() + " has not returned").since(check.sinceMillis())));
+        // The device of an absent node may have no power either.
+        report.fencing().checks().stream().filter(check -> members.contains(new NodeName(check.node())))
+                .map(check -> (check.calledOff() ? ProblemKind.WRONG_PLUG : ProblemKind.FENCE_DEVICE_FAILS)
+                        .ofNode(check.node(), check.device()).because(check.why()).since(check.sinceMillis()))
+                .forEach(problems::add);
+        var lacks = byService(report.lacks());
+        services.stream().filter(one -> lacks.containsKey(one.name()) && !one.state().equals("disabled"))
+                .forEach(one -> problems.add(ProblemKind.NODE_LACKS.ofService(one.name(), node)
+                        .because("it has no " + lacks.get(one.name()))));
+        byService(report.atBoot()).forEach((service, files) ->
+                problems.add(ProblemKind.STARTS_AT_BOOT.ofService(service, node).because("see " + files)));
+        return problems;
+    }
+
+    /** The check of an instance counts for its service. */
+    private String nameOf(RgReply.OverdueCheck check) {
+        String name = check.service().text();
+        return services.stream().anyMatch(one -> one.name().equals(name)) ? name : name.replaceFirst("@\\d+$", "");
+    }
+
+    private static Map<String, String> byService(List<NodeReadiness.Finding> findings) {
+        return findings.stream().collect(Collectors.groupingBy(NodeReadiness.Finding::service, TreeMap::new,
+                Collectors.mapping(NodeReadiness.Finding::what, Collectors.joining(", "))));
+    }
+
+    private Stream<HealthProblem> unchecked() {
+        return reports.stream().filter(report -> !report.unchecked().isEmpty())
+                .map(report -> ProblemKind.UNCHECKED.ofNode(report.node()).because(report.unchecked()));
+    }
+
+    private Stream<HealthProblem> releases() {
+        var known = reports.stream().filter(report -> !report.release().isEmpty()).toList();
+        if (known.stream().map(NodeReadiness::release).distinct().count() < 2) {
+            return Stream.empty();
+        }
+        return Stream.of(ProblemKind.RELEASE_DIFFERS.ofCluster().because(known.stream()
+                .map(report -> report.node() + ": " + report.release()).collect(Collectors.joining(", "))));
+    }
+}

@@ -1,0 +1,57 @@
+package org.quorate.health;
+
+import org.quorate.api.ccs.NodeReadiness;
+import org.quorate.api.fence.FenceReply;
+import org.quorate.api.rgmanager.Decision;
+import org.quorate.api.rgmanager.Explanation;
+import org.quorate.api.rgmanager.Instance;
+
+/**
+ * The daemons' replies for users other than root. A text that may quote an agent is left out whole: an agent can print
+ * a password that cluster.conf does not have, so a search for known ones would not do.
+ */
+public final class Withheld {
+    private static final String TEXT = "(only root sees the details)";
+
+    private Withheld() {}
+
+    private static String text(String text) {
+        return text.isEmpty() ? "" : TEXT;
+    }
+
+    /** Without the agents' errors. */
+    public static FenceReply.Failures from(FenceReply.Failures failures) {
+        return new FenceReply.Failures(
+                failures.checks().stream().map(one -> new FenceReply.FailedCheck(one.node(), one.device(),
+                        one.calledOff(), text(one.why()), one.sinceMillis())).toList(),
+                failures.attempts().stream().map(one -> new FenceReply.Attempt(one.node(),
+                        one.failure().isEmpty() ? text(one.step()) : "", text(one.failure()))).toList(),
+                failures.faults().stream().map(Withheld::text).distinct().toList());
+    }
+
+    /** Without the agents' errors, and the arguments that somebody may have written after a script's path. */
+    public static NodeReadiness from(NodeReadiness node) {
+        var lacks = node.lacks().stream().map(one -> new NodeReadiness.Finding(one.service(),
+                one.what().replaceFirst("(?s)(/\\S*)\\s.*", "$1 " + TEXT))).toList();
+        return new NodeReadiness(node.node(), node.unchecked(), node.release(), node.file(), lacks, node.atBoot(),
+                from(node.fencing()), node.overdue(), node.hung());
+    }
+
+    /** Without its note. */
+    public static Instance from(Instance one) {
+        return new Instance(one.service(), one.node(), one.state(), one.score(), text(one.note()));
+    }
+
+    /** Without the reasons. Those of nodes list the attributes that agents have set. */
+    public static Explanation from(Explanation all) {
+        var nodes = all.nodes().stream().map(one -> new Explanation.Node(one.id(), one.name(), one.online(),
+                one.score(), one.room(), text(one.why()))).toList();
+        return new Explanation(all.record(), all.ready(), all.locked(), all.policy(), nodes,
+                all.decisions().stream().map(Withheld::from).toList(), text(all.waitsFor()));
+    }
+
+    private static Decision from(Decision one) {
+        return new Decision(one.number(), one.when(), one.node(), one.what(),
+                (DecisionKind.of(one).reason() + " " + text(one.why())).strip(), one.restarts());
+    }
+}

@@ -1,0 +1,47 @@
+package org.quorate.systemtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.wire.server.ReadOnlyServer;
+
+/** All that a user other than root may ask the daemons. A new request is refused until it is listed here. */
+class StatusAccessTest {
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            cman      | cman.CmanRequest    | StatusQuery NodesQuery
+            ccsd      | ccs.CcsRequest      | OutlineQuery ReadinessQuery
+            fenced    | fence.FenceRequest  | FailuresQuery
+            rgmanager | rgmanager.RgRequest | ServicesQuery ManagersQuery LockQuery InstancesQuery ExplainQuery
+            """)
+    void refusesEveryOtherRequest(String module, String requests, String expected) throws Exception {
+        var constructor = Class.forName("org.quorate." + module + ".StatusAccess").getDeclaredConstructor();
+        constructor.setAccessible(true);
+        var allows = ReadOnlyServer.Access.class.getMethod("allows", Object.class);
+        var allowed = new ArrayList<String>();
+        for (var type : Class.forName("org.quorate.api." + requests).getPermittedSubclasses()) {
+            if (allows.invoke(constructor.newInstance(), example(type)).equals(true)) {
+                allowed.add(type.getSimpleName());
+            }
+        }
+        assertThat(allowed).containsExactlyInAnyOrder(expected.split(" +"));
+    }
+
+    private static Object example(Class<?> type) throws ReflectiveOperationException {
+        if (!type.isRecord()) {
+            return type.isEnum() ? type.getEnumConstants()[0] : Map.of(int.class, 1, long.class, 1L, boolean.class,
+                    true, String.class, "a:b", List.class, List.of(), byte[].class, new byte[0]).get(type);
+        }
+        var types = new ArrayList<Class<?>>();
+        var values = new ArrayList<Object>();
+        for (var component : type.getRecordComponents()) {
+            types.add(component.getType());
+            values.add(example(component.getType()));
+        }
+        return type.getConstructor(types.toArray(Class<?>[]::new)).newInstance(values.toArray());
+    }
+}
