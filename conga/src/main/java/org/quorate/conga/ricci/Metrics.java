@@ -9,6 +9,7 @@ import org.quorate.api.cman.CmanReply;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.Health;
+import org.quorate.health.ProblemKind;
 import org.quorate.health.Severity;
 import org.quorate.health.Survey;
 
@@ -52,6 +53,10 @@ final class Metrics {
                 label("severity", one.severity()), label("subject", one.subject())), 1, Integer::sum));
         gauges("problems", "The problems of a kind that a node, a service or the cluster has.",
                 List.copyOf(counts.keySet()), labels -> labels, counts::get);
+        gauges("problems_of_kind", "The number of problems of each kind, also if it is 0.",
+                List.of(ProblemKind.values()),
+                kind -> label("kind", kind.text()) + "," + label("severity", kind.severity().text()),
+                kind -> (int) health.problems().stream().filter(one -> one.kind().equals(kind.text())).count());
     }
 
     private void links(List<CmanReply.Node> nodes) {

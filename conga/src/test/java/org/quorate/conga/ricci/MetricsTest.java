@@ -2,13 +2,21 @@ package org.quorate.conga.ricci;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.Link;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.Evidence;
+import org.quorate.health.ProblemKind;
 
 class MetricsTest {
     private static final NodeStatus STATUS = NodeStatus.stopped(List.of());
@@ -31,6 +39,25 @@ class MetricsTest {
     }
 
     @Test
+    void countsEveryKindOfProblem() {
+        assertThat(Metrics.of(STATUS, List.of()).lines().filter(line -> line.startsWith("quorate_problems_of_kind{")))
+                .hasSameSizeAs(ProblemKind.values()).filteredOn(line -> !line.endsWith(" 0"))
+                .containsExactly("quorate_problems_of_kind{kind=\"no-member\",severity=\"unknown\"} 1");
+    }
+
+    @Test
+    void guideAndAlertRulesNameTheseMetrics() throws IOException {
+        var names = names(Metrics.of(STATUS, List.of(node("n2", Link.UP, Link.UP))));
+        assertThat(names(Files.readString(Path.of("../docs/monitoring.md")))).isEqualTo(names);
+        assertThat(names(Files.readString(Path.of("../docs/prometheus-alerts.yml")))).isSubsetOf(names);
+    }
+
+    private static Set<String> names(String text) {
+        return Pattern.compile("quorate_\\w+").matcher(text).results().map(MatchResult::group)
+                .collect(Collectors.toSet());
+    }
+
+    @Test
     void hasAGaugeForEachLinkWhoseStateIsKnown() {
         String text = Metrics.of(STATUS, List.of(node("n2", Link.DOWN, Link.UP), node("n3", Link.UP, Link.UNUSED),
                 node("n4", Link.UNKNOWN, Link.UNKNOWN)));
@@ -38,6 +65,6 @@ class MetricsTest {
         assertThat(text.lines().filter(line -> line.startsWith("quorate_link_up"))).containsExactly(
                 "quorate_link_up{node=\"n2\",link=\"1\"} 0", "quorate_link_up{node=\"n2\",link=\"2\"} 1",
                 "quorate_link_up{node=\"n3\",link=\"1\"} 1");
-        assertThat(Metrics.of(STATUS, List.of(node("n2", "", "").withLinks(List.of())))).doesNotContain("link");
+        assertThat(Metrics.of(STATUS, List.of(node("n2", "", "").withLinks(List.of())))).doesNotContain("link_up");
     }
 }

@@ -1,0 +1,66 @@
+# Alert rules for Prometheus; see monitoring.md. They expect the job "quorate", and a label "cluster" on its targets.
+groups:
+  - name: quorate
+    rules:
+      - alert: QuorateCritical
+        expr: max by (job, cluster, kind, subject) (quorate_problems{severity="critical"}) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.cluster }}: {{ $labels.kind }}{{ with $labels.subject }} of {{ . }}{{ end }}'
+          description: Run quorate check on a node for the cause and the remedy.
+
+      - alert: QuorateNoQuorum
+        expr: max by (job, cluster) (quorate_quorate) == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.cluster }}: no node that answers has quorum'
+          description: Run clustat on every node before you switch any off.
+
+      - alert: QuorateClusterSilent
+        expr: max by (job, cluster) (up{job="quorate"}) == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.cluster }}: no node answers'
+          description: Check the nodes, their ricci, and the network to them.
+
+      - alert: QuorateWarning
+        expr: max by (job, cluster, kind, subject) (quorate_problems{severity="warning"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.cluster }}: {{ $labels.kind }}{{ with $labels.subject }} of {{ . }}{{ end }}'
+          description: Run quorate check on a node for the cause and the remedy.
+
+      - alert: QuorateUnknown
+        expr: max by (job, cluster, kind, subject) (quorate_problems{severity="unknown"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.cluster }}: {{ $labels.kind }}{{ with $labels.subject }} of {{ . }}{{ end }}'
+          description: Run quorate check on a node for the cause and the remedy.
+
+      - alert: QuorateStuck
+        expr: max by (job, cluster, kind, subject) (quorate_problems{severity="busy"}) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.cluster }}: {{ $labels.kind }}{{ with $labels.subject }} of {{ . }}{{ end }}'
+          description: clustat --why says what the service waits for.
+
+      - alert: QuorateNodeSilent
+        expr: up{job="quorate"} == 0 and on (job, cluster) up == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.cluster }}: {{ $labels.instance }} does not answer'
+          description: Check the node, and its ricci and cmand.
