@@ -3,7 +3,7 @@ import { effect } from '@preact/signals';
 import { render } from 'preact';
 import { setLanguage } from './i18n';
 import { App } from './shell';
-import { about, api, isFile, loadSession, session } from './state/api';
+import { about, api, isFile, loadSession, passwordWanted, session } from './state/api';
 import { clusterName, go } from './state/router';
 import { type Attributes } from './types';
 import { ask } from './ui/dialog';
@@ -24,4 +24,9 @@ try {
 }
 
 effect(() => void (session.value || ask(undefined)));
+addEventListener('popstate', () => {
+  ask(undefined);
+  passwordWanted.value?.(false);
+  passwordWanted.value = undefined;
+});
 render(<App />, document.getElementById('app')!);

@@ -1,6 +1,7 @@
 // The frame around every page: top bar, navigation, alarm band and messages.
 import { type ComponentChildren } from 'preact';
-import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
+import { ClusterPage, type Page } from './cluster-page';
 import { formatTime, language, setLanguage, t, toggleTheme } from './i18n';
 import { isAlarm } from './model/health';
 import { Activity, describeTask } from './pages/activity';
@@ -14,24 +15,16 @@ import { Management } from './pages/management';
 import { Nodes } from './pages/nodes';
 import { Overview, problems } from './pages/overview';
 import { Review } from './pages/review';
+import { RunningNodes, RunningServices } from './pages/running';
 import { SearchButton } from './pages/search';
 import { Services } from './pages/services';
-import { about, api, banner, inCluster, isFile, may, session } from './state/api';
-import { catalogue, draft, draftRoot, loadDraft, pendingEdits } from './state/draft';
-import { followCluster, heardAt, isStale, live } from './state/live';
+import { LogInAgain, SessionWarning } from './pages/session-end';
+import { about, api, banner, interruption, isFile, may, session } from './state/api';
+import { draft, pendingEdits } from './state/draft';
+import { heardAt, isStale, live } from './state/live';
 import { clusterName, link, pageName } from './state/router';
-import { type Catalogue } from './types';
 import { ask, Dialog, openDialog } from './ui/dialog';
-import { Button, Icon, Loaded, Note, type Parent, State, Waiting } from './ui/parts';
-
-interface Page {
-  path: string;
-  label: string;
-  icon: string;
-  View: () => ComponentChildren;
-  /** What it shows: the draft's text, or its tree, which only a well-formed text has. */
-  needs?: 'text' | 'tree';
-}
+import { Button, Icon, Loaded, Note, type Parent, State } from './ui/parts';
 
 const page = (path: string, label: string, icon: string, View: Page['View'], needs?: Page['needs']): Page => ({
   path,
@@ -79,8 +72,8 @@ function navigation(): Page[][] {
       page('logs', t('Logs'), 'search', ON_DEMAND.Logs),
     ],
     [
-      page('nodes', t('Nodes'), 'node', Nodes, 'tree'),
-      page('services', t('Services'), 'service', Services, 'tree'),
+      { ...page('nodes', t('Nodes'), 'node', Nodes, 'tree'), StateOnly: RunningNodes },
+      { ...page('services', t('Services'), 'service', Services, 'tree'), StateOnly: RunningServices },
       page('resources', t('Resources'), 'resource', Resources, 'tree'),
       page('fencing', t('Fencing'), 'fence', Fencing, 'tree'),
       page('domains', t('Domains'), 'domain', Domains, 'tree'),
@@ -168,12 +161,14 @@ export function App() {
       </main>
       {openDialog.value}
       <PasswordAgain />
+      {interruption.value && <LogInAgain />}
     </div>
   );
 }
 
 async function logOut() {
   await api('DELETE', '/session');
+  interruption.value?.end(false);
   session.value = banner.value = undefined;
 }
 
@@ -235,47 +230,6 @@ function Bar({ band, search, children }: Parent & { band?: ComponentChildren; se
   );
 }
 
-/** Keeps the cluster's state and the draft loaded. Pages that show only the state do not wait for the draft. */
-function ClusterPage({ current: { View, needs, path } }: { current: Page }) {
-  const [failure, setFailure] = useState('');
-  async function load() {
-    try {
-      await loadDraft();
-      catalogue.value ??= await api<Catalogue>('GET', inCluster('/forms'));
-      setFailure('');
-    } catch (error) {
-      setFailure((error as Error).message);
-    }
-  }
-  useLayoutEffect(() => {
-    const stop = isFile() ? undefined : followCluster();
-    return () => {
-      stop?.();
-      draft.value = catalogue.value = undefined;
-    };
-  }, []);
-  useEffect(
-    () => void load(),
-    [live.value?.status.configVersion, live.value?.status.quorum.deviceVotes, path === 'review'],
-  );
-  if (needs ? !draft.value || !catalogue.value : !live.value) {
-    return failure ? (
-      <Note tone="error" action={<Button onClick={load}>{t('Try again')}</Button>}>
-        {failure}
-      </Note>
-    ) : (
-      <Waiting />
-    );
-  }
-  return needs === 'tree' && !draftRoot() ? (
-    <Note tone="error">
-      {t('The draft is not well-formed XML.')} <a href={link('source')}>{t('Edit the text')}</a>
-    </Note>
-  ) : (
-    <View />
-  );
-}
-
 /** Below the page, so that nothing jumps when a message arrives. */
 function Messages() {
   const [dismissedMs, setDismissedMs] = useState(Date.now());
@@ -289,6 +243,7 @@ function Messages() {
           {t('The console has not answered since {0}. This page may be out of date.', formatTime(heardAt.value))}
         </Note>
       )}
+      <SessionWarning />
       {running.length > 0 && <Note tone="busy">{running.join(' · ')}</Note>}
       {tasks
         .filter((task) => task.state === 'failed' && task.atMs > dismissedMs)

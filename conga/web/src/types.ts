@@ -33,6 +33,7 @@ export interface Tree extends api.DraftTree {
 export interface Draft extends api.DraftView {
   root: Tree[];
   base: Tree[];
+  active: Tree[];
 }
 
 export type Edit = Pick<api.Edit, 'op' | 'path'> & Partial<api.Edit>;

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { buildSync } from 'esbuild';
 
-const contents = ['tree', 'votes', 'conversions', 'moves', 'resources', 'diff', 'events', 'places']
+const contents = ['tree', 'votes', 'conversions', 'moves', 'resources', 'diff', 'events', 'places', 'offers', 'listing']
   .map((name) => `export * from './${name}';`)
   .join('');
 const [bundle] = buildSync({
@@ -200,3 +200,35 @@ test('a list of dependencies follows a new name, and keeps the others when one i
   );
   assert.equal(dependAfter(model.removeElement), 'vm:queue');
 });
+
+const ACTIONS = ['relocate', 'restart', 'disable', 'unlock', 'maintenance-on', 'fence', 'leave'];
+for (const [when, { quorate = true, lost, ...status }, offered] of [
+  ['all is well', {}, ACTIONS.join(' ')],
+  ['starts are locked', { locked: true }, 'disable unlock maintenance-on fence leave'],
+  ['another node is lost', { lost: 'c' }, 'restart disable unlock maintenance-on fence leave'],
+  ['the owner is lost', { lost: 'b' }, 'unlock maintenance-on fence leave'],
+  ['rgmanager is stopped', { servicesKnown: false }, 'maintenance-on fence leave'],
+  ['quorum is lost', { quorate: false }, 'leave'],
+])
+  test('offers what can succeed when ' + when, () => {
+    const all = ['a', 'b', 'c'].map((name) => ({ name, state: name === lost ? 'lost' : 'member' }));
+    const services = [{ name: 'web', owner: 'b' }];
+    const state = {
+      agents: { a: '' },
+      status: { quorum: { quorate }, servicesKnown: true, nodes: all, services, ...status },
+    };
+    assert.equal(ACTIONS.filter((action) => model.canSucceed(state, action, 'web')).join(' '), offered);
+  });
+
+for (const [kind, root, base, active, listed] of [
+  ['unchanged', 'ab', '', '', 'a, b'],
+  ['changed', 'ac', 'ab', '', 'a, c, b removed'],
+  ['outdated', 'a', 'abc', 'abd', 'a, b removed, d newer'],
+  ['malformed', '', 'a', 'ab', 'a malformed, b malformed'],
+])
+  test('lists all active nodes beside a draft that is ' + kind, () => {
+    const trees = (names) => (names ? [cluster(nodes(...[...names].map((name) => node({ name }))))] : []);
+    const draft = { root: trees(root), base: trees(base), active: trees(active) };
+    const describe = (one) => [model.nameOf(one), model.absenceOf(draft, one)].join(' ').trim();
+    assert.equal(model.listing(draft, model.nodesOf).map(describe).join(', '), listed);
+  });

@@ -31,6 +31,7 @@ export function commandOf(action: string, subject: string, target?: string) {
     'daemon-stop': `ssh ${quoted(target ?? '')} /etc/init.d/${name} stop`,
     reboot: `ssh ${name} reboot`,
     fence: `fence_node ${name}`,
+    'confirm-stopped': `clusvcadm -d ${name} --stopped`,
     'confirm-off': `fence_ack_manual ${name}`,
   };
   return others[action] ?? `clusvcadm ${CLUSVCADM[action]} ${name}${where}`;

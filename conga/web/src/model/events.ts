@@ -25,7 +25,7 @@ export function failuresAndMoves(events: ClusterEvent[]) {
   return events
     .toReversed()
     .filter(({ subject, state, node }) => {
-      if (state !== 'started') return /lost|inquorate|failed|recover/.test(state);
+      if (state !== 'started') return /lost|fenced|inquorate|failed|recover/.test(state);
       const before = owners.get(subject) ?? node;
       owners.set(subject, node);
       return before !== node;

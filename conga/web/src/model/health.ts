@@ -24,6 +24,7 @@ const TONES: Attributes = {
   stopped: 'warn',
   warning: 'warn',
   offline: 'off',
+  fenced: 'off',
   disabled: 'off',
   off: 'off',
   notice: 'off',
@@ -43,7 +44,11 @@ export function serviceState(status: Status, service: Service) {
 function pageOf({ kind, subject }: HealthProblem, { services }: Status) {
   if (services.some((one) => one.name === subject)) return ['services', subject];
   if (subject) return ['nodes', subject];
-  return [{ locked: 'services', 'disk-without-votes': 'logs', 'single-fence-device': 'fencing' }[kind] ?? 'nodes'];
+  return [
+    { locked: 'services', 'disk-without-votes': 'logs', 'single-fence-device': 'fencing', 'fence-settings': 'fencing' }[
+      kind
+    ] ?? 'nodes',
+  ];
 }
 
 /** The problems, worst first; or only the notices, which leave the verdict alone. */

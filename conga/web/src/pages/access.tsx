@@ -12,7 +12,7 @@ import { language, t } from '../i18n';
 import { api, session } from '../state/api';
 import { type Attributes, type ClusterState } from '../types';
 import { ask, Check, Choice, Dialog, Input } from '../ui/dialog';
-import { Button, Filter, Head, Loaded, Note, Section, State, Table, Time } from '../ui/parts';
+import { Button, Facts, Filter, Head, Loaded, Note, Section, State, Table, Time } from '../ui/parts';
 
 const roleNames = (): Attributes => ({
   VIEWER: t('Viewer'),
@@ -24,6 +24,23 @@ const roleNames = (): Attributes => ({
   CLUSTER_ADMIN: t('Cluster administrator'),
   CONSOLE_ADMIN: t('Console administrator'),
 });
+const roleRights = (): Attributes => ({
+  VIEWER: t('Sees everything but logs and passwords.'),
+  PLANNER: t('Edits a draft, but cannot apply it.'),
+  SERVICE_OPERATOR: t('Starts, stops and moves services.'),
+  OPERATOR: t('Operates services and nodes, and reads logs.'),
+  FENCE_OPERATOR: t('An operator who also fences nodes and ends standstills.'),
+  CONFIGURATOR: t('Applies configurations, which amounts to root on the nodes.'),
+  CLUSTER_ADMIN: t('Does everything with a cluster, as root on its nodes.'),
+  CONSOLE_ADMIN: t('A cluster administrator who also manages the users.'),
+});
+
+const RoleHelp = () => (
+  <div class="help">
+    <Facts rows={Object.entries(roleRights()).map(([role, rights]) => [roleNames()[role], rights])} />
+  </div>
+);
+
 const scopeName = (scope: string) => (scope === '*' ? t('All clusters') : scope);
 
 const Roles = ({ roles }: { roles: Attributes }) => (
@@ -68,6 +85,7 @@ function UserDialog({ user, clusters, onSaved }: { user?: User; clusters: Cluste
           options={[['', t('none')], ...Object.entries(roleNames())]}
         />
       ))}
+      <RoleHelp />
     </Dialog>
   );
 }

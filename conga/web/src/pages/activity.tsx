@@ -39,6 +39,7 @@ function Lanes({ events, label }: { events: ClusterEvent[]; label: string }) {
   if (!states.length) return null;
   const start = states[0].atMs;
   const end = Math.max(Date.now(), states.at(-1)!.atMs + 1000);
+  const words = [...new Set(states.map((event) => event.state))];
   const percent = (ms: number) => (100 * ms) / (end - start) + '%';
   const lane = (subject: string) =>
     states
@@ -65,6 +66,20 @@ function Lanes({ events, label }: { events: ClusterEvent[]; label: string }) {
       <div class="ends">
         <Time ms={start} />
         <Time ms={end} />
+      </div>
+      <span />
+      <div class="legend">
+        {[...new Set(words.map(toneOf))].map((tone) => (
+          <span>
+            <svg>
+              <rect class={tone} width="100%" height="100%" />
+            </svg>
+            {words
+              .filter((word) => toneOf(word) === tone)
+              .map((word) => t(word))
+              .join(', ')}
+          </span>
+        ))}
       </div>
     </div>
   );

@@ -2,11 +2,13 @@
 import { type ComponentChildren } from 'preact';
 import { ElementForm, RemoveButton } from '../forms/element';
 import { compareNames, t } from '../i18n';
+import { absenceOf } from '../model/listing';
 import { fullName, named, nameOf, usersOf } from '../model/tree';
+import { draft, draftRoot } from '../state/draft';
 import { link, pageName, route, useQuery } from '../state/router';
 import { type Tree } from '../types';
 import { ask } from '../ui/dialog';
-import { Button, Filter, Head, Note, type Parent, Section, Table, useSelection } from '../ui/parts';
+import { Button, Filter, Head, Note, type Parent, Section, State, Table, useSelection } from '../ui/parts';
 
 interface Kind extends Parent {
   title: string;
@@ -22,6 +24,15 @@ interface Kind extends Parent {
   heads: string[];
   row: (element: Tree) => ComponentChildren[];
   detail?: (element: Tree) => ComponentChildren;
+}
+
+/** Only such an element can be edited. */
+export const isDrafted = (element: Tree) => !absenceOf(draft.value!, element);
+
+function Absence({ element }: { element: Tree }) {
+  const why = absenceOf(draft.value!, element);
+  if (!why || why === 'malformed') return null;
+  return <State word={why === 'removed' ? t('your draft removes it') : t('newer than your draft')} tone="warn" />;
 }
 
 export function Collection({
@@ -58,6 +69,7 @@ export function Collection({
         />
       )}
       <a href={link(pageName.value, fullName(one))}>{nameOf(one) || one.name}</a>
+      <Absence element={one} />
     </span>
   );
   return (
@@ -65,9 +77,11 @@ export function Collection({
       <Head title={title} lead={lead}>
         {(elements.length > 10 || filter) && <Filter value={filter} onInput={setFilter} />}
         {actions}
-        <Button kind="primary" needs="EDIT" onClick={() => ask(addDialog)}>
-          {addLabel}…
-        </Button>
+        {draftRoot() && (
+          <Button kind="primary" needs="EDIT" onClick={() => ask(addDialog)}>
+            {addLabel}…
+          </Button>
+        )}
       </Head>
       {wanted && <Note tone="warn">{t('Your draft has no {0}.', wanted)}</Note>}
       <Table
@@ -108,20 +122,26 @@ export function Detail({
       </Head>
       <div class="stack">
         {children}
-        <Section
-          title={t('Configuration')}
-          action={
-            <div class="actions">
-              {tools}
-              <a class="button" href={link('source', String(element.line))}>
-                {t('Show in XML')}
-              </a>
-              <RemoveButton element={element} />
-            </div>
-          }
-        >
-          <ElementForm element={element} />
-        </Section>
+        {isDrafted(element) ? (
+          <Section
+            title={t('Configuration')}
+            action={
+              <div class="actions">
+                {tools}
+                <a class="button" href={link('source', String(element.line))}>
+                  {t('Show in XML')}
+                </a>
+                <RemoveButton element={element} />
+              </div>
+            }
+          >
+            <ElementForm element={element} />
+          </Section>
+        ) : (
+          <p>
+            <Absence element={element} />
+          </p>
+        )}
       </div>
     </>
   );

@@ -15,7 +15,10 @@ import { Button, Filter, Head, Loaded, Section, State, Table, Time, useOptional 
 const SIGNS: Attributes = { added: '+', changed: '~', removed: '−' };
 const MOST_NAMED = 4;
 
-export const loadVersions = () => api<Version[]>('GET', inCluster('/versions'));
+/** ccsd records ricci's account and the person behind it: "root (ann)". */
+const withPerson = (version: Version) => ({ ...version, by: version.by.replace(/^root \((.+)\)$/, '$1') });
+
+export const loadVersions = async () => (await api<Version[]>('GET', inCluster('/versions'))).map(withPerson);
 
 async function rollBack(version: number) {
   await draftRequest('POST', `/versions/${version}/rollback`);

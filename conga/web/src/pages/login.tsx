@@ -1,6 +1,6 @@
 // Logging in, creating the first administrator, and entering the password again.
 import { t } from '../i18n';
-import { about, api, isFile, loadSession, passwordWanted, session } from '../state/api';
+import { about, api, banner, isFile, loadSession, passwordWanted, session } from '../state/api';
 import { go, pageName } from '../state/router';
 import { Dialog, Input, SubmitForm } from '../ui/dialog';
 import { Head } from '../ui/parts';
@@ -9,6 +9,7 @@ export function Login() {
   const setup = about.value.setup || pageName.value === 'setup';
   async function enter(values: object) {
     await api('POST', setup ? '/setup' : '/session', values);
+    banner.value = undefined;
     about.value = { ...about.value, setup: false };
     if (pageName.value === 'setup') go('/');
     // After a group was made administrator, one of its members logs in.
@@ -22,7 +23,9 @@ export function Login() {
     return (
       <Head
         title={t('The editor is closed')}
-        lead={t('Its address works only once. Start system-config-cluster again.')}
+        lead={t(
+          'An address works only once. If system-config-cluster still runs, the last address in its terminal opens your draft again.',
+        )}
       />
     );
   return (

@@ -1,14 +1,12 @@
 // The editor's view of the cluster that runs on its machine, with the actions on services.
 import { useLayoutEffect } from 'preact/hooks';
 import { t } from '../i18n';
-import { serviceState } from '../model/health';
-import { shortName } from '../model/tree';
 import { api } from '../state/api';
 import { heardAt, live } from '../state/live';
 import { type Status } from '../types';
 import { Head, Section, State, Table, Waiting } from '../ui/parts';
-import { ServiceActions } from './operations';
 import { Votes } from './overview';
+import { RunningServices } from './running';
 
 const RETRY_MS = 2000;
 
@@ -60,22 +58,7 @@ export function Management() {
         lead={t('The running cluster {0}, seen from {1}. Actions take effect at once.', status.cluster, status.node)}
       />
       <div class="stack">
-        <Section title={t('Services')}>
-          <Table
-            heads={[t('Name'), t('State'), t('Node'), t('Previous node'), t('Restarts'), t('Action')]}
-            items={status.services}
-            row={(one) => [
-              shortName(one.name),
-              <State word={serviceState(status, one)} />,
-              one.owner,
-              one.lastOwner,
-              one.restarts,
-              <div class="actions">
-                <ServiceActions service={one} />
-              </div>,
-            ]}
-          />
-        </Section>
+        <RunningServices {...live.value!} />
         <div class="halves even">
           <Section title={t('Nodes')}>
             <Table

@@ -1,15 +1,26 @@
 // The list of nodes, and one node.
 import { AddMethod, AddNode } from '../forms/add';
 import { formatTime, t } from '../i18n';
-import { domainsOf, fenceUses, findAll, named, nameOf, nodeIdOf, nodesOf, rankIn, shortName } from '../model/tree';
+import {
+  domainsOf,
+  fenceUses,
+  findAll,
+  named,
+  nameOf,
+  nodeIdOf,
+  nodesOf,
+  rankIn,
+  rootOf,
+  shortName,
+} from '../model/tree';
 import { api, inCluster } from '../state/api';
-import { activeRoot, draftRoot } from '../state/draft';
+import { activeRoot, listed } from '../state/draft';
 import { live, nodeStatus } from '../state/live';
 import { clusterName, link } from '../state/router';
 import { type Tree } from '../types';
 import { ask, Dialog } from '../ui/dialog';
 import { Button, Facts, type Parent, State, Time } from '../ui/parts';
-import { Collection, Detail } from './collection';
+import { Collection, Detail, isDrafted } from './collection';
 import { FenceMethods, ProofAge, useProofs } from './fencing';
 import { DeleteClusterButton, FileVersion, Machine, RemovedMachines } from './machine';
 import { BulkNodeActions, effectOfLosing, NodeActions, OperationButton } from './operations';
@@ -43,16 +54,18 @@ export function Nodes() {
         verb={t('Start all')}
         outcome={t('The cluster software starts on these nodes.')}
       />
-      <Button needs="NODE" onClick={() => ask(<StopCluster />)}>
-        {t('Stop all')}…
-      </Button>
+      {canStopAll() && (
+        <Button needs="NODE" onClick={() => ask(<StopCluster />)}>
+          {t('Stop all')}…
+        </Button>
+      )}
     </>
   );
   return (
     <Collection
       title={t('Nodes')}
       lead={t('The machines of the cluster.')}
-      elements={nodesOf(draftRoot())}
+      elements={listed(nodesOf)}
       actions={actions}
       bulk={live.value && ((ticked) => <BulkNodeActions names={ticked.map(nameOf)} />)}
       keywords={(node) => t(stateOf(nameOf(node)) ?? '')}
@@ -60,7 +73,7 @@ export function Nodes() {
       addDialog={<AddNode />}
       detail={(element) => (
         <NodeDetail element={element}>
-          <FenceMethods node={element} proofs={proofs} />
+          {isDrafted(element) && <FenceMethods node={element} proofs={proofs} />}
         </NodeDetail>
       )}
       heads={[
@@ -71,11 +84,11 @@ export function Nodes() {
       ]}
       row={(node) => [
         ...(live.value ? liveCells(nameOf(node)) : []),
-        nodeIdOf(draftRoot(), node),
+        nodeIdOf(rootOf(node), node),
         node.attributes.votes ?? 1,
         methodsOf(node) ? (
           <>
-            {methodsOf(node)} <ProofAge proofs={proofs} uses={fenceUses(node)} />
+            {methodsOf(node)} {isDrafted(node) && <ProofAge proofs={proofs} uses={fenceUses(node)} />}
           </>
         ) : (
           <State word="none" tone="warn" />
@@ -85,6 +98,11 @@ export function Nodes() {
       <RemovedMachines />
     </Collection>
   );
+}
+
+function canStopAll() {
+  const { status, agents } = live.value!;
+  return !!status.node && status.nodes.every((node) => node.state !== 'member' || agents[node.name] === '');
 }
 
 const StopCluster = () => (
@@ -150,7 +168,7 @@ function NodeDetail({ element, children }: Parent & { element: Tree }) {
             ],
             [
               t('Domains'),
-              domainsOf(draftRoot())
+              domainsOf(rootOf(element))
                 .filter((domain) => named(domain.children, name))
                 .map(
                   (domain) =>

@@ -3,6 +3,7 @@ import { effect } from '@preact/signals';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../i18n';
 import { commandOf } from '../model/commands';
+import { canSucceed } from '../model/offers';
 import { shortName } from '../model/tree';
 import { api, atNode, inCluster, may } from '../state/api';
 import { live, nodeStatus, serviceStatus } from '../state/live';
@@ -23,6 +24,8 @@ interface Operation {
   /** The node whose daemon the subject is. */
   machine?: string;
   leavesFirst?: boolean;
+  /** The node about which the user confirms something. */
+  checked?: string;
 }
 
 /** Waits for the result of a task to appear in the live state. */
@@ -40,7 +43,7 @@ async function succeeded(id: string) {
   if (task?.state !== 'succeeded') throw new Error(t('A step did not succeed. The remaining ones were not started.'));
 }
 
-function Confirm({ group, action, subjects, verb, outcome, targets, machine, leavesFirst }: Operation) {
+function Confirm({ group, action, subjects, verb, outcome, targets, machine, leavesFirst, checked }: Operation) {
   const [chosen, choose] = useState(targets?.[0]);
   const cancelled = useRef(false);
   useLayoutEffect(() => () => void (cancelled.current = true), []);
@@ -52,7 +55,7 @@ function Confirm({ group, action, subjects, verb, outcome, targets, machine, lea
       const { id } = await api<Task>(
         'POST',
         machine ? atNode(machine, `${group}-actions`) : inCluster(`/${group}-actions`),
-        { action, subject, target },
+        { action, subject, target: checked ?? target },
       );
       // Nodes must join together to reach quorum. Anything else goes in turn, and ends at the first failure.
       if (action !== 'join' && subject !== subjects.at(-1)) await succeeded(id);
@@ -64,7 +67,7 @@ function Confirm({ group, action, subjects, verb, outcome, targets, machine, lea
       verb={verb}
       onSubmit={start}
       danger={/fence|confirm|leave|reboot|disable|stop/.test(action)}
-      typed={group === 'fence' ? subjects[0] : undefined}
+      typed={group === 'fence' ? checked || shortName(subjects[0]) : undefined}
     >
       <p>{outcome}</p>
       {targets && (
@@ -86,20 +89,27 @@ function Confirm({ group, action, subjects, verb, outcome, targets, machine, lea
   );
 }
 
-export const OperationButton = (operation: Operation) => (
-  <Button
-    needs={PERMISSIONS[operation.group]}
-    kind={operation.group === 'fence' ? 'danger' : undefined}
-    onClick={() => ask(<Confirm {...operation} />)}
-  >
-    {operation.verb}…
-  </Button>
-);
+/** For those of the subjects with which the operation can succeed now; without any, there is no button. */
+export function OperationButton(operation: Operation) {
+  const subjects = operation.subjects.filter((one) => canSucceed(live.value!, operation.action, one));
+  return subjects.length ? (
+    <Button
+      needs={PERMISSIONS[operation.group]}
+      kind={operation.group === 'fence' ? 'danger' : undefined}
+      onClick={() => ask(<Confirm {...operation} subjects={subjects} />)}
+    >
+      {operation.verb}…
+    </Button>
+  ) : null;
+}
 
 export const takesServices = (node: ClusterNode) => node.state === 'member' && node.rgmanager && !node.maintenance;
 
 export const isMovable = (service: Service, state: string) =>
-  /^(started|stopped|disabled)$/.test(state) && !service.frozen && may('SERVICE');
+  /^(started|stopped|disabled)$/.test(state) &&
+  !service.frozen &&
+  may('SERVICE') &&
+  canSucceed(live.value!, 'relocate', service.name);
 
 function placing(service: Service, targets: string[]): Operation {
   const common = { group: 'service' as const, subjects: [service.name], targets };
@@ -124,6 +134,7 @@ export function ServiceActions({ service }: { service: Service }) {
   );
   const started = service.state === 'started';
   if (service.frozen) return offer('unfreeze', t('Unfreeze'), t('It is checked and recovered again.'));
+  if (service.state === 'failed') return <FailedStopActions service={service} />;
   return (
     <>
       {/^(started|stopped|disabled)$/.test(service.state) && <OperationButton {...placing(service, ['', ...others])} />}
@@ -138,6 +149,29 @@ export function ServiceActions({ service }: { service: Service }) {
     </>
   );
 }
+
+const FailedStopActions = ({ service: { name, lastOwner } }: { service: Service }) => (
+  <>
+    <OperationButton
+      group="service"
+      action="disable"
+      subjects={[name]}
+      verb={t('Disable')}
+      outcome={t('The stop is tried again on {0}. If it succeeds, you can enable the service.', lastOwner)}
+    />
+    <OperationButton
+      group="fence"
+      action="confirm-stopped"
+      subjects={[name]}
+      checked={lastOwner}
+      verb={t('It is stopped')}
+      outcome={t(
+        'First make sure that none of its processes, mounts and addresses is left on {0}. It is then disabled, and you can enable it. Whatever is left would run twice, and shared data can be destroyed.',
+        lastOwner,
+      )}
+    />
+  </>
+);
 
 /** Each action applies to those of the services that are in a state for it. */
 export function BulkServiceActions({ names }: { names: string[] }) {
@@ -232,9 +266,7 @@ export function NodeActions({ name }: { name: string }) {
           t('Fence'),
           t('It is cut off at once, without a shutdown.') + (member ? ' ' + loss : ''),
         )}
-      {live.value?.problems.some((one) => one.kind === 'node-lost' && one.subject === name) && (
-        <ConfirmOff name={name} />
-      )}
+      <ConfirmOff name={name} />
     </>
   );
 }

@@ -2,20 +2,23 @@
 import { computed } from '@preact/signals';
 import { formatTime, t } from '../i18n';
 import { isAlarm, type Problem, problemsOf, serviceState, toneOf } from '../model/health';
-import { isStale, live, now } from '../state/live';
+import { isStale, live, now, serviceStatus } from '../state/live';
 import { link } from '../state/router';
 import { type Status } from '../types';
-import { Age, Facts, Icon, Note, Section, useOptional, Waiting } from '../ui/parts';
+import { Age, Facts, Icon, Note, Section, useOptional, usePaging, Waiting } from '../ui/parts';
 import { EventTable } from './activity';
 import { Board } from './board';
 import { LostNodeActions } from './fencing';
 import { loadVersions } from './history';
+import { ServiceActions } from './operations';
+import { AbsentNodesButton } from './override';
 
 const MOST_PROBLEMS = 8;
 
 export const problems = computed(() => (live.value ? problemsOf(live.value) : []));
 
 export function Overview() {
+  const [shown, more] = usePaging(problems.value, MOST_PROBLEMS);
   if (!live.value) return <Waiting />;
   const { status, events } = live.value;
   const [worst] = problems.value;
@@ -23,7 +26,6 @@ export function Overview() {
   const members = status.nodes.filter((node) => node.state === 'member').length;
   const tone = isStale.value ? 'unknown' : (worst?.tone ?? 'ok');
   const alarm = !isStale.value && worst && isAlarm(worst);
-  const notices = problemsOf(live.value, true);
   return (
     <>
       {alarm ? (
@@ -51,11 +53,12 @@ export function Overview() {
         <div class="stack">
           {worst && !alarm && (
             <div class="rows">
-              {problems.value.slice(0, MOST_PROBLEMS).map((problem) => (
+              {shown.map((problem) => (
                 <Note tone={problem.tone}>
                   <Advice {...problem} />
                 </Note>
               ))}
+              {more}
             </div>
           )}
           {status.node && <Board status={status} />}
@@ -69,23 +72,31 @@ export function Overview() {
           <div class="stack">
             <Votes status={status} />
             <ActiveVersion status={status} />
-            {notices.length > 0 && (
-              <Section title={t('Single points of failure')}>
-                <ul class="todo">
-                  {notices.slice(0, MOST_PROBLEMS).map((one) => (
-                    <li>
-                      <a href={link(...one.page)}>{one.title}</a>
-                      <p class="help">{one.remedy}</p>
-                    </li>
-                  ))}
-                </ul>
-              </Section>
-            )}
+            <Notices all={problemsOf(live.value, true)} />
           </div>
         )}
       </div>
     </>
   );
+}
+
+/** The rest of the report of `quorate check`. */
+function Notices({ all }: { all: Problem[] }) {
+  const [shown, more] = usePaging(all, MOST_PROBLEMS);
+  return all.length ? (
+    <Section title={t('Worth knowing')}>
+      <ul class="todo">
+        {shown.map((one) => (
+          <li>
+            <a href={link(...one.page)}>{one.title}</a>
+            {one.cause && <p class="help">{one.cause}</p>}
+            <p class="help">{one.remedy}</p>
+          </li>
+        ))}
+      </ul>
+      {more}
+    </Section>
+  ) : null;
 }
 
 function ActiveVersion({ status }: { status: Status }) {
@@ -146,7 +157,19 @@ function Clock({ sinceMs }: { sinceMs: number }) {
   );
 }
 
+function WayOut({ kind, subject }: Problem) {
+  const service = /^service-(failed|down|given-up)$/.test(kind) && serviceStatus(subject);
+  if (kind === 'node-lost') return <LostNodeActions name={subject} />;
+  return (
+    <div class="actions">
+      {service && <ServiceActions service={service} />}
+      {/^(no-quorum|minority)$/.test(kind) && <AbsentNodesButton minority={kind === 'minority'} />}
+    </div>
+  );
+}
+
 function Alarm({ worst }: { worst: Problem }) {
+  const [shown, more] = usePaging(problems.value, MOST_PROBLEMS);
   const others = problems.value.filter(isAlarm).slice(1, 4);
   return (
     <div class="alarm">
@@ -164,13 +187,14 @@ function Alarm({ worst }: { worst: Problem }) {
         </Section>
         <Section title={t('What you can do')}>
           <ol class="todo">
-            {problems.value.slice(0, MOST_PROBLEMS).map((problem) => (
+            {shown.map((problem) => (
               <li>
                 <Advice {...problem} />
-                {problem.kind === 'node-lost' && <LostNodeActions name={problem.subject} />}
+                <WayOut {...problem} />
               </li>
             ))}
           </ol>
+          {more}
         </Section>
       </div>
     </div>

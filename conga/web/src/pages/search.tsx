@@ -2,7 +2,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import { t } from '../i18n';
 import { bestMatches, type Place, placesIn } from '../model/places';
-import { draftRoot } from '../state/draft';
+import { isFile } from '../state/api';
+import { activeRoot, draft } from '../state/draft';
 import { go, link } from '../state/router';
 import { ask, Dialog, Input } from '../ui/dialog';
 import { Button, Icon } from '../ui/parts';
@@ -16,7 +17,9 @@ const closeFirst = () => shownDialog()?.close();
 
 function Search({ pages }: { pages: Place[] }) {
   const [text, setText] = useState('');
-  const found = bestMatches([...pages, ...placesIn(draftRoot())], text).slice(0, MOST_SHOWN);
+  const running = placesIn(activeRoot()).filter((one) => !isFile() && /nodes|services/.test(one.page[0]));
+  const places = new Map([...placesIn(draft.value?.root[0]), ...running].map((one) => [one.page.join(), one]));
+  const found = bestMatches([...pages, ...places.values()], text).slice(0, MOST_SHOWN);
   function goToFirst() {
     if (!found.length) throw new Error(t('Nothing has this name.'));
     closeFirst();

@@ -20,13 +20,13 @@ import {
   usersOf,
 } from '../model/tree';
 import { api, inCluster } from '../state/api';
-import { activeRoot, catalogue, draftRoot } from '../state/draft';
+import { activeRoot, catalogue, listed } from '../state/draft';
 import { live, pollRound, serviceStatus } from '../state/live';
 import { link } from '../state/router';
 import { type Explanation, type Tree } from '../types';
 import { Facts, Note, Section, State, Table, Time, useResult } from '../ui/parts';
 import { ServiceHistory } from './activity';
-import { Collection, Detail } from './collection';
+import { Collection, Detail, isDrafted } from './collection';
 import { describeDomain } from './domains';
 import { BulkServiceActions, OperationButton, ServiceActions } from './operations';
 import { Explained, problems } from './overview';
@@ -36,6 +36,12 @@ function stateOf(element: Tree) {
   if (service) return serviceState(live.value!.status, service);
   return live.value && (counterpart(element, activeRoot()) ? 'unknown' : 'not applied');
 }
+
+const resourceNames = (service: Tree) =>
+  descendants(service)
+    .filter((part) => part.name !== 'action')
+    .map(nameOf)
+    .join(', ');
 
 export function Services() {
   const actions =
@@ -61,10 +67,14 @@ export function Services() {
     <Collection
       title={t('Services')}
       lead={t('Each service runs on one node at a time.')}
-      elements={servicesOf(draftRoot())}
+      elements={listed(servicesOf)}
       actions={actions}
       bulk={live.value && ((ticked) => <BulkServiceActions names={ticked.map(fullName)} />)}
-      keywords={(one) => [t(stateOf(one) ?? ''), serviceStatus(fullName(one))?.owner, one.attributes.domain].join(' ')}
+      keywords={(one) =>
+        [t(stateOf(one) ?? ''), serviceStatus(fullName(one))?.owner, one.attributes.domain, resourceNames(one)].join(
+          ' ',
+        )
+      }
       addLabel={t('Add service')}
       addDialog={<AddService />}
       detail={(element) => <ServiceDetail element={element} />}
@@ -93,10 +103,7 @@ export function Services() {
         preferredNodes(one).join(', '),
         t(one.attributes.recovery ?? 'restart'),
         /^(0|no)$/.test(one.attributes.autostart) ? t('no') : t('yes'),
-        descendants(one)
-          .filter((part) => part.name !== 'action')
-          .map(nameOf)
-          .join(', '),
+        resourceNames(one),
       ]}
     />
   );
@@ -131,8 +138,13 @@ function ServiceDetail({ element }: { element: Tree }) {
           <Explained {...problem} />
         </Note>
       )}
-      {branchesOf(element).length > 0 && (
+      {isDrafted(element) && branchesOf(element).length > 0 && (
         <ResourceTree top={element} states={state === 'unknown' ? [] : why?.resources} />
+      )}
+      {!isDrafted(element) && why && state !== 'unknown' && (
+        <Section title={t('Resources')}>
+          <Facts rows={why.resources.map((one) => [one.path, <State word={one.state} />])} />
+        </Section>
       )}
       <Dependencies element={element} />
       {result instanceof Error && <Note tone="error">{result.message}</Note>}
@@ -141,10 +153,12 @@ function ServiceDetail({ element }: { element: Tree }) {
       {domain && (
         <Section title={t('Failover domain')}>
           <p>{describeDomain(domain)}</p>
-          <details>
-            <summary>{t('Edit the domain of {0}', usersOf(domain))}</summary>
-            <ElementBox element={domain} />
-          </details>
+          {isDrafted(element) && (
+            <details>
+              <summary>{t('Edit the domain of {0}', usersOf(domain))}</summary>
+              <ElementBox element={domain} />
+            </details>
+          )}
         </Section>
       )}
     </Detail>
@@ -191,7 +205,7 @@ function Dependencies({ element }: { element: Tree }) {
       .map(shortName)
       .includes(shortName(fullName(other)));
   const links = (test: (one: Tree) => boolean) => {
-    const found = servicesOf(draftRoot()).filter(test);
+    const found = listed(servicesOf).filter(test);
     return found.length ? <ServiceLinks elements={found} /> : '';
   };
   return (

@@ -102,7 +102,10 @@ function Editor({ module }: { module: EditorModule }) {
       editor.show(draft.value.text);
       editor.mark(draft.value.findings);
     });
+    const askFirst = (event: Event) => unsaved && event.preventDefault();
+    addEventListener('beforeunload', askFirst);
     return () => {
+      removeEventListener('beforeunload', askFirst);
       stop();
       clearTimeout(timer);
       if (timer) save();

@@ -9,6 +9,10 @@ export const about = signal<LuciAbout>({ mode: '', setup: false, fingerprint: ''
 export const session = signal<Session | undefined>(undefined);
 /** Set while a request waits for the user to enter the password again. */
 export const passwordWanted = signal<((entered: boolean) => void) | undefined>(undefined);
+/** Set from the end of a session until its user has logged in again. The page stays as it is meanwhile. */
+export const interruption = signal<{ resumed: Promise<boolean>; end: (resumed: boolean) => void } | undefined>(
+  undefined,
+);
 /** The outcome of the last action outside a dialog. It stays until it is dismissed. */
 export const banner = signal<{ tone: string; text: string } | undefined>(undefined);
 
@@ -30,11 +34,39 @@ export async function api<T = unknown>(method: string, path: string, body?: unkn
   });
   const answer = await response.json().catch(() => ({ title: 'HTTP ' + response.status }));
   if (response.ok) return answer;
-  if (answer.code === 'login') session.value = undefined;
+  if (answer.code === 'login' && isFile()) session.value = undefined;
+  if (answer.code === 'login' && session.peek()) {
+    const resumed = interrupt();
+    // The log-in may come hours later, when an action is no longer right. Only reads and edits wait for it.
+    if (method !== 'GET' && !(/PUT|PATCH/.test(method) && path.endsWith('/draft')))
+      throw new Error(t('Nothing was done, because your session had ended. Try again.'));
+    if (await resumed) return api(method, path, body);
+  }
+  // Another tab has logged in again.
+  if (answer.code === 'csrf') {
+    await renewSession();
+    if (session.peek()?.csrf !== headers['X-CSRF-Token']) return api(method, path, body);
+  }
   if (answer.code === 'fresh-login' && (await new Promise<boolean>((done) => (passwordWanted.value = done)))) {
     return api(method, path, body);
   }
   throw new Error(t(answer.title));
+}
+
+function interrupt() {
+  if (!interruption.peek()) {
+    let end: (resumed: boolean) => void;
+    const resumed = new Promise<boolean>((done) => (end = done)).finally(() => (interruption.value = undefined));
+    interruption.value = { resumed, end: end! };
+  }
+  return interruption.peek()!.resumed;
+}
+
+/** Reads the session again. This page's work must not go on under another user's name. */
+export async function renewSession() {
+  const next = await api<Session>('GET', '/session');
+  if (next.user === session.peek()?.user) session.value = next;
+  else if (session.peek()) interrupt();
 }
 
 export async function loadSession() {

@@ -1,7 +1,7 @@
 // The state of clusters, from an event stream, or by polling while there is no stream.
 import { computed, signal } from '@preact/signals';
 import { type ClusterState } from '../types';
-import { api, inCluster } from './api';
+import { api, inCluster, interruption } from './api';
 
 const STALE_MS = 10_000;
 
@@ -11,7 +11,8 @@ export const now = signal(Date.now());
 export const heardAt = signal(Date.now());
 export const isStale = computed(() => !!(live.value ?? allClusters.value) && now.value - heardAt.value > STALE_MS);
 
-setInterval(() => (now.value = Date.now()), 1000);
+// The clock drives the polls, which would pile up while they wait for a log-in.
+setInterval(() => interruption.peek() || (now.value = Date.now()), 1000);
 
 /** Changes every 5 s, for data that no event announces. */
 export const pollRound = computed(() => Math.floor(now.value / 5000));
@@ -62,7 +63,7 @@ function follow(path: string, poll: () => Promise<ClusterState[]>, show: (states
     on('alive', () => {});
   };
   const timer = setInterval(() => {
-    if (source.readyState === EventSource.OPEN && !isStale.peek()) return;
+    if (interruption.peek() || (source.readyState === EventSource.OPEN && !isStale.peek())) return;
     source.close();
     connect();
     // A failure shows as stale data.

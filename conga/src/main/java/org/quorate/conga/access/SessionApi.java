@@ -22,7 +22,7 @@ final class SessionApi {
     private record Setup(String token, String user, String password) {}
 
     private record Session(String user, boolean system, LoginPolicy.Method method, String csrf,
-            Map<String, Set<Permission>> permissions) {}
+            Map<String, Set<Permission>> permissions, long idleLeftMs, long totalLeftMs) {}
 
     private record Listed(String id, String address, long beganMs) {}
 
@@ -85,6 +85,7 @@ final class SessionApi {
         var account = guard.account(call);
         var login = guard.login(call);
         return new Session(account.name(), account.hash().isEmpty(), login.proof().method(), login.csrf(),
-                authenticator.users().permissions(account));
+                authenticator.users().permissions(account), sessions.idleLeft(login).toMillis(),
+                sessions.totalLeft(login).toMillis());
     }
 }

@@ -65,8 +65,17 @@ final class Sessions {
         return clock.instant().isBefore(login.proven().plus(FRESH));
     }
 
+    /** The time until a session ends if it is not used. */
+    Duration idleLeft(Login login) {
+        return Duration.between(clock.instant(), login.used().plus(limits.idle()));
+    }
+
+    /** The time until it ends in any case. */
+    Duration totalLeft(Login login) {
+        return Duration.between(clock.instant(), login.began().plus(limits.total()));
+    }
+
     private boolean expired(Login login) {
-        return clock.instant().isAfter(login.used().plus(limits.idle()))
-                || clock.instant().isAfter(login.began().plus(limits.total()));
+        return idleLeft(login).isNegative() || totalLeft(login).isNegative();
     }
 }

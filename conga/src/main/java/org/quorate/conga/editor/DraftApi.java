@@ -35,7 +35,7 @@ public final class DraftApi {
 
     /** The roots are absent where the text is malformed; {@code base} also if nothing is changed. */
     public record View(String revision, String text, List<Tree> root, List<Tree> base, List<Finding> findings,
-            List<String> difference, boolean outdated, boolean canUndo) {}
+            List<String> difference, boolean outdated, boolean canUndo, List<Tree> active) {}
 
     /** An element and its children. */
     public record Tree(String name, int line, Map<String, String> attributes, List<Tree> children) {
@@ -207,9 +207,10 @@ public final class DraftApi {
             step.take(draft, active);
             var text = draft.maskedText();
             var base = draft.maskedBase();
+            boolean outdated = !draft.base().equals(active.config());
             return new View(draft.revision(), text.text(), tree(text), draft.changed() ? tree(base) : List.of(),
-                    target.validate(text), text.differenceFrom(base), !draft.base().equals(active.config()),
-                    draft.canUndo());
+                    target.validate(text), text.differenceFrom(base), outdated, draft.canUndo(),
+                    outdated ? tree(draft.mask().with(active.described()).hide(active.config())) : List.of());
         }
     }
 

@@ -15,6 +15,8 @@ import org.quorate.system.Paths;
 
 /** The routes of the editor's page Management. They reach the daemons of this machine with the user's own rights. */
 final class ManagementApi implements Closeable {
+    private static final String ONLY_SERVICES = "the editor only operates services; use luci for nodes";
+
     private final Path tasks = Files.createTempDirectory("system-config-cluster");
     private final ManagedNode node;
 
@@ -24,8 +26,14 @@ final class ManagementApi implements Closeable {
         router.add("POST", DraftApi.CLUSTER + "/service-actions", Permission.SERVICE, call -> {
             var operation = call.body(Operation.class);
             if (!Operation.SERVICE_ACTIONS.containsKey(operation.action())) {
-                throw ApiException.invalid("the editor only operates services; use luci for nodes");
+                throw ApiException.invalid(ONLY_SERVICES);
             }
+            return node.tasks().start(new Task.Order(Tokens.random(16), operation, call.user()));
+        });
+        router.add("POST", DraftApi.CLUSTER + "/fence-actions", Permission.FENCE, call -> {
+            var operation = call.body(Operation.class);
+            ApiException.require(operation.action(), Operation.CONFIRM_STOPPED, ONLY_SERVICES);
+            operation.requireFailedOnTarget(node.status().read());
             return node.tasks().start(new Task.Order(Tokens.random(16), operation, call.user()));
         });
     }

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.quorate.conga.cli.PortNumber;
 import org.quorate.conga.cli.Program;
@@ -38,13 +37,13 @@ import picocli.CommandLine.Parameters;
 public final class SystemConfigCluster implements Closeable {
     private final Router<Permission> router = new Router<>();
     private final Pages pages = new Pages();
-    private final String ticket = Tokens.secret();
-    private final AtomicBoolean ticketUsed = new AtomicBoolean();
     private final String bearer = Tokens.secret();
     private final CountDownLatch quit = new CountDownLatch(1);
     private final String user = System.getProperty("user.name");
     private final ManagementApi management;
     private final WebServer server;
+    /** The secret of the one address that works now. */
+    private String ticket = Tokens.secret();
 
     private record Ticket(String token) {}
 
@@ -123,15 +122,22 @@ public final class SystemConfigCluster implements Closeable {
         }
     }
 
-    String address() {
+    synchronized String address() {
         return "http://127.0.0.1:" + server.port() + "/#" + ticket;
     }
 
     private Object redeem(Exchange call) throws IOException {
-        if (!Tokens.matches(call.body(Ticket.class).token(), ticket) || ticketUsed.getAndSet(true)) {
+        replaceTicket(call.body(Ticket.class).token());
+        System.out.println("If you close the page, this address opens your draft again:");
+        System.out.println(address());
+        return Map.of("bearer", bearer);
+    }
+
+    private synchronized void replaceTicket(String given) {
+        if (!Tokens.matches(given, ticket)) {
             throw notAdmitted();
         }
-        return Map.of("bearer", bearer);
+        ticket = Tokens.secret();
     }
 
     private Object handle(Exchange call) throws IOException, InterruptedException {
@@ -149,7 +155,7 @@ public final class SystemConfigCluster implements Closeable {
     }
 
     private static ApiException notAdmitted() {
-        return new ApiException(401, "login", "the address works only once; start system-config-cluster again");
+        return new ApiException(401, "login", "an address works only once; open the last one in the terminal");
     }
 
     @Override

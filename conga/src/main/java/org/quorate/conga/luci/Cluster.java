@@ -70,9 +70,15 @@ final class Cluster implements Closeable {
         merge();
     }
 
-    private synchronized void merge() {
+    /** The report of each connected node. */
+    SortedMap<String, AgentLink.Report> reports() {
         var reports = new TreeMap<String, AgentLink.Report>();
-        links.forEach((node, link) -> reports.put(node, link.report()));
+        links.forEach((node, link) -> reports.put(node, link.reportAmong(links.values())));
+        return reports;
+    }
+
+    private synchronized void merge() {
+        var reports = reports();
         var agents = new TreeMap<String, String>();
         var tasks = new ArrayList<ClusterState.NodeTask>();
         reports.forEach((node, report) -> {
@@ -112,8 +118,8 @@ final class Cluster implements Closeable {
     }
 
     private Optional<AgentLink> best(String except) {
-        return links.entrySet().stream().filter(one -> !one.getKey().equals(except)).map(Map.Entry::getValue)
-                .max(Comparator.comparing(AgentLink::report, USEFUL));
+        return reports().entrySet().stream().filter(one -> !one.getKey().equals(except))
+                .max(Map.Entry.comparingByValue(USEFUL)).map(one -> links.get(one.getKey()));
     }
 
     private static boolean hasAllDaemons(NodeStatus status) {
@@ -171,7 +177,7 @@ final class Cluster implements Closeable {
 
     /** The nodes whose ricci answers. */
     List<String> reachable() {
-        return links.entrySet().stream().filter(one -> one.getValue().report().trouble().isEmpty())
+        return reports().entrySet().stream().filter(one -> one.getValue().trouble().isEmpty())
                 .map(Map.Entry::getKey).toList();
     }
 

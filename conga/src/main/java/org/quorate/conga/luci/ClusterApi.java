@@ -25,6 +25,7 @@ final class ClusterApi {
 
     ClusterApi(Router<Permission> router, Clusters clusters, Guard guard) {
         this.clusters = clusters;
+        new QuorumApi(router, clusters);
         var drafts = new DraftApi(router, call -> clusters.of(call).target());
         new HistoryApi(router, clusters, drafts);
         var streams = new StateStreams(clusters, guard);
@@ -63,15 +64,19 @@ final class ClusterApi {
                 call -> start(call, "lock|unlock|maintenance-on|maintenance-off", (cluster, _) -> cluster.any()))
                 .summary("lock, unlock, maintenance-on or maintenance-off").takes(Operation.class).returns(Task.class);
         router.add("POST", CLUSTER + "/fence-actions", Permission.FENCE, this::fence)
-                .summary("fence, or confirm-off, which returns an empty object").takes(Operation.class)
+                .summary("fence, confirm-stopped, or confirm-off, which returns an empty object").takes(Operation.class)
                 .returns(Task.class);
         router.action("POST", CLUSTER + "/stop", Permission.NODE, this::stop)
                 .summary("Stop all services, then all members");
     }
 
     private Object fence(Exchange call) throws IOException {
-        var operation = operation(call, "fence|confirm-off");
+        var operation = operation(call, "fence|confirm-off|" + Operation.CONFIRM_STOPPED);
         new KnownNames(clusters.of(call)).require(operation);
+        if (operation.action().equals(Operation.CONFIRM_STOPPED)) {
+            operation.requireFailedOnTarget(clusters.of(call).state().status());
+            return start(call, operation, clusters.of(call).ownerOf(operation.subject()));
+        }
         var agent = clusters.of(call).otherThan(operation.subject());
         return operation.action().equals("fence") ? start(call, operation, agent) : agent.send("POST", "confirm-off",
                 new ManagedNode.Confirmation(operation.subject(), call.user()), JsonNode.class);

@@ -16,7 +16,8 @@ import org.quorate.health.ClusterStatus;
  */
 record KnownNames(Cluster cluster) {
     void require(Operation operation) throws IOException {
-        if (Operation.SERVICE_ACTIONS.containsKey(operation.action())) {
+        if (Operation.SERVICE_ACTIONS.containsKey(operation.action())
+                || operation.action().equals(Operation.CONFIRM_STOPPED)) {
             requireService(operation.subject());
             requireNode(operation.target());
         } else if (!operation.action().matches("lock|unlock")) {

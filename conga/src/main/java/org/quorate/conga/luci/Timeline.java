@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.conga.http.Json;
 import org.quorate.conga.node.NodeStatus;
+import org.quorate.health.ClusterStatus;
 
 /** The changes that luci has seen in one cluster, newest first. */
 final class Timeline {
@@ -55,7 +56,8 @@ final class Timeline {
             return;
         }
         var seen = new ArrayList<Event>();
-        status.nodes().forEach(node -> seen.add(new Event(now, "node", node.name(), node.state(), "")));
+        status.nodes().forEach(node -> statesOf(node)
+                .forEach(state -> seen.add(new Event(now, "node", node.name(), state, ""))));
         seen.add(new Event(now, "quorum", "", status.quorum().quorate() ? "quorate" : "inquorate", ""));
         if (status.servicesKnown()) {
             status.services().forEach(
@@ -64,6 +66,17 @@ final class Timeline {
             seen.addAll(unknown("service", now));
         }
         record(seen);
+    }
+
+    private List<String> statesOf(ClusterStatus.Node node) {
+        var before = latest.get("node " + node.name());
+        String was = before == null ? "" : before.state();
+        // At a cluster's start, a node that has not joined yet is a victim too, but nobody has lost it.
+        if (node.state().equals("lost") && (was.isEmpty() || was.equals("offline"))) {
+            return List.of("offline");
+        }
+        boolean fenced = was.equals("lost") && node.state().equals("offline") && node.fencedAtMs() > 0;
+        return fenced ? List.of("fenced", "offline") : List.of(node.state());
     }
 
     private List<Event> unknown(String kinds, long now) {

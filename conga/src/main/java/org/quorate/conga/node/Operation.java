@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.conga.host.PackageSet;
 import org.quorate.conga.http.ApiException;
 import org.quorate.system.Paths;
@@ -12,12 +13,14 @@ import org.quorate.system.Paths;
  * The list of commands that ricci runs. Names reach a command as single arguments, never as shell text.
  *
  * @param subject the service, node, init script or package set that the action is about, if any
- * @param target  the node to which a service goes, if any
+ * @param target  the node to which a service goes, or on which it is confirmed to be stopped
  */
 public record Operation(String action, String subject, String target) {
     /** The actions on a service, with their options of clusvcadm. */
     public static final Map<String, String> SERVICE_ACTIONS = Map.of("enable", "-e", "disable", "-d", "stop", "-s",
             "restart", "-R", "relocate", "-r", "migrate", "-M", "freeze", "-Z", "unfreeze", "-U", "convalesce", "-c");
+    /** Disables a failed service whose stop keeps failing. If it still runs, it can then run twice. */
+    public static final String CONFIRM_STOPPED = "confirm-stopped";
     /** The init scripts that may be run, in start order. */
     public static final List<String> SCRIPTS = List.of("ccsd", "cman", "fenced", "rgmanager");
 
@@ -59,6 +62,7 @@ public record Operation(String action, String subject, String target) {
             return command;
         }
         return switch (action) {
+            case CONFIRM_STOPPED -> List.of("clusvcadm", "-d", named(), "--stopped");
             case "lock" -> List.of("clusvcadm", "-l");
             case "unlock" -> List.of("clusvcadm", "-u");
             case "maintenance-on" -> List.of("ccs_tool", "maintenance", named(), "on");
@@ -77,6 +81,18 @@ public record Operation(String action, String subject, String target) {
             case "reboot" -> onMachine(paths, "sh", "-c", "command -v reboot >/dev/null && { (sleep 2; reboot) & }");
             default -> throw ApiException.invalid("unknown action " + action + "; ricci(8) lists them");
         };
+    }
+
+    /** Refuses unless the service has failed on the target: a confirmation holds only for the node that was checked. */
+    public void requireFailedOnTarget(NodeStatus status) {
+        String name = ServiceName.parse(named()).text();
+        var failed = status.services().stream()
+                .filter(one -> one.name().equals(name) && status.stateOf(one).equals("failed")).findFirst()
+                .orElseThrow(() -> ApiException.conflict(subject + " is not known to have failed; check its state"));
+        if (!failed.lastOwner().equals(target)) {
+            throw ApiException.conflict(subject + " has failed on " + failed.lastOwner()
+                    + "; make sure that it is stopped there, and name that node as the target");
+        }
     }
 
     /** The subject, which must be one of {@link #SCRIPTS}. */

@@ -14,6 +14,7 @@ import org.quorate.conga.node.Inventory;
 import org.quorate.conga.node.ManagedNode;
 import org.quorate.conga.node.NodeAgents;
 import org.quorate.conga.node.NodeConfiguration;
+import org.quorate.conga.node.QuorumOverride;
 import org.quorate.conga.node.Task;
 import org.quorate.conga.security.Clients;
 import org.quorate.conga.security.Identity;
@@ -53,6 +54,12 @@ final class AgentApi implements Router.Endpoint {
             var confirmation = call.body(ManagedNode.Confirmation.class);
             call.describe(confirmation.node() + " for " + confirmation.by());
             node.confirmOff(confirmation);
+        });
+        router.add("GET", V1 + "quorum-override", Access.FULL, _ -> QuorumOverride.preview(node.paths()));
+        router.action("POST", V1 + "quorum-override", Access.FULL, call -> {
+            var order = call.body(QuorumOverride.Order.class);
+            call.describe("epoch " + order.epoch() + " for " + order.by());
+            QuorumOverride.run(node.paths(), order);
         });
         configurationRoutes(node.configuration());
         agentRoutes(node.agents());

@@ -27,6 +27,10 @@ class SystemConfigClusterTest {
             assertThat(http.send(draft.build(), text).statusCode()).isEqualTo(401);
             assertThat(http.send(draft.header("Authorization", "Bearer " + bearer).build(), text).body())
                     .contains("new_cluster");
+            var again = HttpRequest.newBuilder(redeem, (_, _) -> true).POST(HttpRequest.BodyPublishers.ofString(
+                    "{\"token\":\"" + URI.create(editor.address()).getFragment() + "\"}")).build();
+            assertThat(http.send(again, text).body()).as("the next address").contains(bearer);
+            assertThat(http.send(again, text).statusCode()).isEqualTo(401);
         }
     }
 }

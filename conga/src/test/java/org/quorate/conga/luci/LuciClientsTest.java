@@ -134,7 +134,8 @@ class LuciClientsTest {
     @CsvSource({"service, relocate, web, n1, 200", "service, enable, vm:mail, N1.example.org, 200",
         "service, relocate, shop, '', 404", "service, relocate, mail, '', 404", "service, relocate, web, n1.x, 404",
         "node, join, n2, '', 404", "cluster, maintenance-on, n2, '', 404", "fence, fence, n2, '', 404",
-        "fence, confirm-off, n2, '', 404"})
+        "fence, confirm-off, n2, '', 404", "fence, confirm-stopped, shop, n1, 404",
+        "fence, confirm-stopped, web, n1, 409", "service, confirm-stopped, web, n1, 400"})
     void actsOnlyOnNamesOfTheCluster(String group, String action, String subject, String target, int status)
             throws Exception {
         console.admin.call("POST", "/session/fresh", Map.of("password", ApiUser.PASSWORD)).ok();

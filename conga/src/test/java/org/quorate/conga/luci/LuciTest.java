@@ -72,6 +72,7 @@ class LuciTest {
             OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/node-actions, POST ~/cluster-actions, GET ~/nodes/{node}/log
             OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/stop
             FENCE_OPERATOR CLUSTER_ADMIN: POST ~/fence-actions, POST ~/fence-test
+            FENCE_OPERATOR CLUSTER_ADMIN: GET ~/quorum-override, POST ~/quorum-override
             CLUSTER_ADMIN: POST ~/agents/probe, POST ~/agents/enrol, PUT ~/nodes/{node}/agent, DELETE ~
             CLUSTER_ADMIN: DELETE ~/nodes/{node}/agent, POST /agents/probe, POST /agents/enrol
             CLUSTER_ADMIN: POST /clusters, POST /import, POST ~/purge, POST ~/nodes/{node}/purge
@@ -236,6 +237,7 @@ class LuciTest {
         var choices = Map.of(changes.at("/conflicts/0/path").asText(), "mine");
         assertThat(ann.call("POST", DRAFT + "/merge",
                 Map.of("revision", revision, "activeVersion", 7, "choices", choices)).code()).isEqualTo("outdated");
+        assertThat(ann.get(DRAFT).ok().get("active").toString()).contains("\"8\"", "hidden:").doesNotContain("s3cret");
         apply(ann.call("POST", DRAFT + "/merge",
                 Map.of("revision", revision, "activeVersion", 8, "choices", choices)).ok()).ok();
         assertThat(node.clusterConf()).content().contains("my-s3cret");
@@ -383,6 +385,8 @@ class LuciTest {
         ann.call("POST", "/session/fresh", Map.of("password", ApiUser.PASSWORD)).ok();
         grantBob("*", Role.VIEWER);
         bob.with("X-Unattended", "1").get("/clusters").ok();
+        assertThat(bob.with("X-Unattended", "1").get("/session").ok().get("idleLeftMs").asLong())
+                .isBetween(1L, Duration.ofMinutes(5).toMillis());
         SECONDS.addAndGet(10 * 60);
         assertThat(bob.get("/clusters").status()).isEqualTo(401);
         for (int minute = 20; minute <= 490; minute += 10, SECONDS.addAndGet(10 * 60)) {

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.Evidence;
@@ -23,8 +25,21 @@ class TimelineTest {
         assertThat(timeline.events()).map(Timeline.Event::state).containsExactly("8", "quorate", "7");
     }
 
-    private static NodeStatus status(String node, int version) {
-        return new NodeStatus("alpha", node, version, new ClusterStatus.Quorum(1, true, 2, 2, 2, 0), List.of(), true,
-                false, List.of(), List.of(), List.of(), Evidence.NONE);
+    @ParameterizedTest
+    @CsvSource({"offline lost member, offline member", "lost member, offline member",
+        "member lost offline, member lost fenced offline", "member offline, member offline"})
+    void losesOnlyANodeThatWasThere(String states, String recorded, @TempDir Path folder) throws IOException {
+        var timeline = new Timeline(folder.resolve("events.json"));
+        for (String state : states.split(" ")) {
+            var seen = status("n1", 1, new ClusterStatus.Node("n2", 2, 1, state, false, false, 0, 0, 1, List.of()));
+            timeline.observe(seen, List.of(seen), 1);
+        }
+        assertThat(timeline.events().reversed()).filteredOn(event -> event.kind().equals("node"))
+                .map(Timeline.Event::state).containsExactly(recorded.split(" "));
+    }
+
+    private static NodeStatus status(String node, int version, ClusterStatus.Node... nodes) {
+        return new NodeStatus("alpha", node, version, new ClusterStatus.Quorum(1, true, 2, 2, 2, 0), List.of(nodes),
+                true, false, List.of(), List.of(), List.of(), Evidence.NONE);
     }
 }

@@ -17,6 +17,7 @@ import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Machines;
 import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Sites;
+import org.quorate.systemtest.kit.TwoOwners;
 
 @Tag("installed")
 @Tag("alone")
@@ -103,6 +104,28 @@ class BrowserTest {
                 machines.sh(machines.machine(1), "systemctl stop luci && ! ls /run/cluster/luci* && ! pgrep -u luci");
             } finally {
                 machines.report(Browser.PICTURES.resolve("tour"));
+            }
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void consoleEndsStandstillsAndKeepsTypedWork() throws Exception {
+        try (var machines = Machines.boot(folder, 3)) {
+            for (var machine : machines.all()) {
+                machines.install(Build.TREE, machine);
+            }
+            machines.configure();
+            try {
+                // With unicast, the scenario can part the nodes and leave them the power switch.
+                machines.everywhere("sed -i 's,<cman>.*</cman>,<cman transport=\"udpu\"/>,' /etc/cluster/cluster.conf;"
+                        + " for s in ccsd cman fenced rgmanager ricci; do /etc/init.d/$s start || exit; done");
+                machines.sh(machines.machine(1), "id luci || useradd -r luci; /etc/init.d/luci start");
+                Browser.run(machines.machine(1).place(), "standstills.mjs",
+                        line -> serve(machines, line.split(" ", 3)));
+                TwoOwners.assertNone(machines.twice());
+            } finally {
+                machines.report(Browser.PICTURES.resolve("standstills"));
             }
         }
     }

@@ -1,0 +1,64 @@
+package org.quorate.conga.node;
+
+import java.io.IOException;
+import java.util.List;
+import org.quorate.api.cman.CmanClient;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.CmanRequest;
+import org.quorate.conga.http.ApiException;
+import org.quorate.system.Paths;
+import org.quorate.wire.RefusedException;
+
+/**
+ * The effect of {@code cman_tool expected} on a node without quorum, as its cmand states it.
+ *
+ * @param epoch       the membership for which it holds
+ * @param votes       the votes to expect
+ * @param switchedOff the nodes that are fenced
+ * @param stayOff     whether they stay off afterwards
+ */
+public record QuorumOverride(long epoch, int votes, List<String> switchedOff, boolean stayOff) {
+    /** An order to override the lack of quorum in one epoch. */
+    public record Order(long epoch, String by) {}
+
+    /** The effect now. Refused if there is nothing to override. */
+    public static QuorumOverride preview(Paths paths) throws IOException {
+        try (var cman = CmanClient.connect(paths, "ricci")) {
+            return of(cman.status());
+        } catch (RefusedException refused) {
+            throw ApiException.conflict(refused.refused().line());
+        }
+    }
+
+    /** Asks cmand at once. A task could start late, and switch off other nodes than those that were confirmed. */
+    public static void run(Paths paths, Order order) throws IOException {
+        try (var cman = CmanClient.connect(paths, "ricci")) {
+            var override = of(cman.status());
+            if (override.epoch() != order.epoch()) {
+                throw outdated();
+            }
+            cman.ask(new CmanRequest.SetExpectedVotes(override.votes()));
+        } catch (RefusedException refused) {
+            throw ApiException.conflict(refused.refused().line());
+        }
+    }
+
+    /** The refusal of an order for another membership. */
+    public static ApiException outdated() {
+        return new ApiException(409, "outdated", "the membership has changed; check the absent nodes again");
+    }
+
+    private static QuorumOverride of(CmanReply.Status status) {
+        var epoch = status.present();
+        if (epoch.quorate() || epoch.members().isEmpty()) {
+            throw outdated();
+        }
+        if (status.formerRules()) {
+            throw ApiException.conflict("a member runs 0.2.0, which would not fence all absent nodes;"
+                    + " switch them off, then run cman_tool expected");
+        }
+        // Members that have lost their voting records may have no votes.
+        return new QuorumOverride(epoch.number(), Math.max(1, epoch.votes()), status.overrideFences(),
+                epoch.takeover().stayOff());
+    }
+}
