@@ -32,8 +32,8 @@ record FencedOptions(Optional<Duration> postJoinDelay, Optional<Duration> postFa
         var line = DaemonOptions.parse("fenced", "j:F:R:O:g:r:Lqcs", arguments);
         if (line.has('c') || line.has('s')) {
             throw DaemonOptions.usage("fenced", line.has('c')
-                    ? "-c is said in cluster.conf now: <fence_daemon clean_start=\"1\"/>"
-                    : "-s is said in cluster.conf now: <fence_daemon skip_undefined=\"1\"/>");
+                    ? "-c is not supported; set <fence_daemon clean_start=\"1\"/> in cluster.conf"
+                    : "-s is not supported; leave it out");
         }
         return new FencedOptions(seconds(line, 'j'), seconds(line, 'F'), seconds(line, 'R'), line.value('O'));
     }

@@ -374,6 +374,7 @@ class FencedTest {
         assertThatThrownBy(() -> start("-z")).isInstanceOf(StartFailure.class)
                 .hasMessage("unknown option -z; try 'fenced -h'");
         assertThatThrownBy(() -> start("-c")).isInstanceOf(StartFailure.class).hasMessageContaining("clean_start");
+        assertThatThrownBy(() -> start("-s")).hasMessageContaining("-s is not supported");
         assertThatThrownBy(() -> start("-j")).isInstanceOf(StartFailure.class).hasMessageContaining("an argument");
     }
 
