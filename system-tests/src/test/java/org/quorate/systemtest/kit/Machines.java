@@ -29,14 +29,16 @@ public final class Machines implements AutoCloseable {
     /** Enough for an installation with start-up caches on a loaded machine. */
     private static final Duration COMMAND = Duration.ofMinutes(8);
     private static final Duration LOOK = Duration.ofMillis(200);
+    private static final Optional<String> WEB = Optional.of("web.service");
 
     private final Site site;
-    private final boolean systemd;
+    /** The unit that is the service; empty without systemd. */
+    private final Optional<String> unit;
     private final OwnerWatch watch;
 
-    private Machines(Site site, boolean systemd) {
+    private Machines(Site site, Optional<String> unit) {
         this.site = site;
-        this.systemd = systemd;
+        this.unit = unit;
         watch = new OwnerWatch(this::running);
         try {
             site.blades().forEach(Blade::powerOn);
@@ -64,7 +66,7 @@ public final class Machines implements AutoCloseable {
         Path worker = Files.copy(Build.HOME.resolve("system-tests/src/test/site/trio/disk/etc/init.d/worker"),
                 Files.createDirectories(plan.disks().resolve("disk/etc/init.d")).resolve("worker-web"));
         assumeTrue(worker.toFile().setExecutable(true), "needs a folder for programs");
-        return new Machines(Sites.build(plan), false);
+        return new Machines(Sites.build(plan), Optional.empty());
     }
 
     /** Boots two machines on which systemd starts a configured cluster. The service is the unit {@code web}. */
@@ -72,14 +74,19 @@ public final class Machines implements AutoCloseable {
         Needs.programs("/usr/lib/systemd/systemd");
         Needs.packagedFenceAgent();
         ControlGroups.require();
-        return new Machines(Sites.installed(folder, Build.HOME.resolve("system-tests/src/test/site/systemd"), 2), true);
+        return new Machines(Sites.installed(folder, Build.HOME.resolve("system-tests/src/test/site/systemd"), 2), WEB);
     }
 
     /** Boots the machines of a plan whose {@code /etc/boot} starts systemd. */
     public static Machines bootWithSystemd(Site.Plan plan) throws IOException {
+        return bootWithSystemd(plan, WEB.orElseThrow());
+    }
+
+    /** Like {@link #bootWithSystemd(Site.Plan)}, with another unit as the service. */
+    public static Machines bootWithSystemd(Site.Plan plan, String unit) throws IOException {
         Needs.programs("/usr/lib/systemd/systemd");
         ControlGroups.require();
-        return new Machines(Sites.build(plan), true);
+        return new Machines(Sites.build(plan), Optional.of(unit));
     }
 
     /** Boots machines from a {@link DebianRoot} and {@code disks/disk}, whose {@code /etc/boot} starts systemd. */
@@ -89,7 +96,7 @@ public final class Machines implements AutoCloseable {
         Files.createSymbolicLink(site.resolve("disk"), disks.resolve("disk"));
         DebianRoot.addTo(site);
         return new Machines(Sites.build(new Site.Plan(Build.HOME, Files.createDirectories(folder.resolve("none")),
-                site, count, folder.resolve("claim"), false)), true);
+                site, count, folder.resolve("claim"), false)), WEB);
     }
 
     /** Puts the packages of a folder into the machine's {@code /usr/src/quorate}, in place of earlier ones. */
@@ -193,8 +200,8 @@ public final class Machines implements AutoCloseable {
 
     /** The process of the service on a machine: its pid there, or under systemd its pid on this host. */
     public Optional<String> process(Blade machine) {
-        if (systemd) {
-            return ControlGroups.process(machine, "web.service");
+        if (unit.isPresent()) {
+            return ControlGroups.process(machine, unit.get());
         }
         Optional<Path> root = machine.root();
         if (root.isEmpty()) {
@@ -261,7 +268,7 @@ public final class Machines implements AutoCloseable {
     public void close() {
         watch.close();
         site.close();
-        if (systemd) {
+        if (unit.isPresent()) {
             ControlGroups.remove();
         }
     }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * The commands of a page of the documentation: the lines of its code blocks that begin with a prompt, such as
  * {@code node1# clustat}, each with the document that it reads up to the word END. Other lines are what is printed.
  */
-public record Page(List<Command> commands) {
+public record Page(String text, List<Command> commands) {
     private static final Pattern PROMPT = Pattern.compile(" {4,6}([a-z0-9]+)# (.*)");
 
     /**
@@ -24,6 +24,19 @@ public record Page(List<Command> commands) {
      * @param where   whose prompt it is
      */
     public record Command(String heading, String where, String line, List<String> printed) {
+        /** The number in a prompt such as {@code node2}. */
+        public int node() {
+            return Integer.parseInt(where.substring("node".length()));
+        }
+
+        /** A command of Getting started without node3, in whose place node2 takes the service. */
+        public Command forTwoNodes() {
+            return new Command(heading, where.replace("node3", "node2"),
+                    line.replace("node2 node3", "node2").replaceFirst(" -o node3:\\S+", ""),
+                    printed.stream().filter(shown -> !shown.startsWith("node3"))
+                            .map(shown -> shown.replace("node3", "node2")).toList());
+        }
+
         /** The page shortens output: the words of each of its lines must appear, in order, in one printed line. */
         public boolean isShownIn(String output) {
             return printed.stream().allMatch(shown -> output.lines().anyMatch(line -> hasInOrder(line, shown)));
@@ -55,7 +68,8 @@ public record Page(List<Command> commands) {
         List<Command> commands = new ArrayList<>();
         String heading = "";
         boolean document = false;
-        for (String line : Files.readAllLines(Build.HOME.resolve("docs").resolve(name))) {
+        String text = Files.readString(Build.HOME.resolve("docs").resolve(name));
+        for (String line : text.replaceAll("(?ms)^```.*?^```", "").lines().toList()) {
             Matcher prompt = PROMPT.matcher(line);
             if (document) {
                 Command last = commands.removeLast();
@@ -71,7 +85,18 @@ public record Page(List<Command> commands) {
                 commands.getLast().printed().add(line.strip());
             }
         }
-        return new Page(List.copyOf(commands));
+        return new Page(text, List.copyOf(commands));
+    }
+
+    /** The contents of the fenced code blocks in a language. */
+    public List<String> blocks(String language) {
+        return Pattern.compile("(?ms)^```" + language + "\n(.*?)^```").matcher(text).results()
+                .map(block -> block.group(1)).toList();
+    }
+
+    /** The first of {@link #blocks}. */
+    public String block(String language) {
+        return blocks(language).getFirst();
     }
 
     /** The commands of one section. */

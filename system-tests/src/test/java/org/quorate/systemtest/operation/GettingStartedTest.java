@@ -1,11 +1,9 @@
 package org.quorate.systemtest.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +16,7 @@ import org.quorate.systemtest.kit.DebianRoot;
 import org.quorate.systemtest.kit.Machines;
 import org.quorate.systemtest.kit.Packages;
 import org.quorate.systemtest.kit.Page;
+import org.quorate.systemtest.kit.Reader;
 import org.quorate.systemtest.kit.TwoOwners;
 
 /**
@@ -27,11 +26,10 @@ import org.quorate.systemtest.kit.TwoOwners;
 @Tag("installed")
 @Tag("nightly")
 class GettingStartedTest {
-    private static final Duration LIMIT = Duration.ofSeconds(120);
-
     @TempDir
     private Path folder;
     private Machines machines;
+    private Reader reader;
 
     @AfterEach
     void close() throws IOException {
@@ -45,6 +43,7 @@ class GettingStartedTest {
     @Test
     void theGuidesWorkAsWritten() throws Exception {
         machines = Machines.bootDebianWithSystemd(folder, Build.HOME.resolve("system-tests/src/test/site/guides"), 3);
+        reader = new Reader(machines, 3);
         for (Blade machine : machines.all()) {
             machines.await("systemd has booted", () -> machine.run("systemctl", "is-system-running").success());
             machines.sh(machine, "rm -r /etc/cluster /usr/lib/quorate && " + Packages.NO_CACHES);
@@ -55,17 +54,17 @@ class GettingStartedTest {
         var guide = Page.of("getting-started.md");
         var install = guide.section("1. Install");
         var firewall = guide.section("2. Open the firewall");
-        follow(install);
+        reader.follow(install);
         unconfiguredNodeStartsNoDaemon();
         setupRefuses("-a none", "node3: 5405/udp 5505/tcp 21064/tcp 50006/tcp cannot be reached from node1, node2");
-        follow(firewall);
+        reader.follow(firewall);
         setupRefuses("-a fence_absent -o node1:plug=1 -o node2:plug=2 -o node3:plug=3", "fence_absent: not found");
-        follow(guide.commands().subList(install.size() + firewall.size(), guide.commands().size()));
+        reader.follow(guide.commands().subList(install.size() + firewall.size(), guide.commands().size()));
         List<String> switched = machines.switched();
         assertThat(switched).startsWith("blade 2 off", "blade 2 on").doesNotContain("blade 1 on");
         assertThat(addressHolders()).containsExactly(machines.machine(3));
 
-        follow(Page.of("administration.md").commands());
+        reader.follow(Page.of("administration.md").commands());
         reportHasAllNodesAndNoSecrets();
         upgradeLeavesTheDaemonsRunning(machines.machine(3));
         purgeHandsOverTheService(machines.machine(3), fresh);
@@ -103,11 +102,11 @@ class GettingStartedTest {
         String before = machines.sh(machine, daemons);
         var commands = Page.of("upgrade.md").section("Node by node");
 
-        run(machine, commands.getFirst());
+        reader.run(machine, commands.getFirst());
         assertThat(machines.sh(machine, daemons)).isEqualTo(before);
         assertThat(addressHolders()).containsExactly(machine);
 
-        commands.stream().skip(1).forEach(command -> run(machine, command));
+        commands.stream().skip(1).forEach(command -> reader.run(machine, command));
         assertThat(machines.sh(machine, "cat /proc/$(cat /run/cluster/cmand.pid)/maps")).contains("aot/daemons.jsa");
         assertThat(machines.sh(machine, "QUORATE_JAVA_OPTS=-Xlog:class+load clustat -v | grep 'Clustat source'"))
                 .contains("shared objects file");
@@ -120,38 +119,6 @@ class GettingStartedTest {
         assertThat(addressHolders()).doesNotContain(machine);
         assertThat(DebianRoot.files(machine)).filteredOn(file -> !fresh.contains(file))
                 .containsExactly("/etc/cluster", "/etc/cluster/authkey", "/etc/cluster/cluster.conf");
-    }
-
-    private void follow(List<Page.Command> commands) {
-        assertThat(commands).isNotEmpty();
-        for (Page.Command command : commands) {
-            if (command.where().equals("node")) {
-                machines.everywhere(machine -> run(machine, command));
-            } else {
-                var machine = machines.machine(Integer.parseInt(command.where().substring("node".length())));
-                if (!machine.isOn()) {
-                    // The guide tells the reader to switch on the node that was turned off.
-                    machine.powerOn();
-                }
-                run(machine, command);
-            }
-        }
-    }
-
-    private void run(Blade machine, Page.Command command) {
-        switch (command.line().split(" ")[0]) {
-            // The machine dies under the command, so there is no exit status to check.
-            case "poweroff" -> machine.run("sh", "-c", command.line());
-            // A reader repeats clustat until the cluster has caught up. All other commands must work the first time.
-            case "clustat" -> await(command.toString()).atMost(LIMIT).pollDelay(Duration.ZERO)
-                    .pollInterval(Duration.ofMillis(500)).ignoreException(IllegalStateException.class)
-                    .untilAsserted(() -> check(machine, command));
-            default -> check(machine, command);
-        }
-    }
-
-    private void check(Blade machine, Page.Command command) {
-        command.assertShownIn(machines.sh(machine, "exec 2>&1; " + command.line()));
     }
 
     private List<Blade> addressHolders() {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.systemtest.kit.Ended;
 import org.quorate.systemtest.kit.Host;
+import org.quorate.systemtest.kit.LoopDevice;
 import org.quorate.systemtest.kit.NamespaceHosts;
 
 /** Bad devices and configurations, and what qdiskd does to its own node. */

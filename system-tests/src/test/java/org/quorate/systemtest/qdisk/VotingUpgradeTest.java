@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.system.Version;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Host;
+import org.quorate.systemtest.kit.LoopDevice;
 import org.quorate.systemtest.kit.NamespaceHosts;
 import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Releases;

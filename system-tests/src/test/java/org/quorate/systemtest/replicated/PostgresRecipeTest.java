@@ -3,14 +3,12 @@ package org.quorate.systemtest.replicated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Page;
 
@@ -46,14 +44,12 @@ class PostgresRecipeTest {
     private static void setUp(Nodes nodes) throws IOException {
         nodes.awaitBoot();
         for (var command : Page.of(PAGE).section("Setting it up")) {
-            var where = command.where().equals("all") ? Nodes.ALL
-                    : List.of(Integer.valueOf(command.where().substring("node".length())));
+            var where = command.where().equals("all") ? Nodes.ALL : List.of(command.node());
             where.forEach(node -> nodes.sh(node, command.line()));
         }
         Nodes.ALL.forEach(node -> nodes.sh(node,
                 "echo 'host all postgres 192.168.100.0/24 trust' >> /etc/postgresql/15/main/pg_hba.conf"));
-        String page = Files.readString(Build.HOME.resolve("docs").resolve(PAGE));
-        nodes.addService(page.split("```xml\n")[1].split("```")[0]);
+        nodes.addService(Page.of(PAGE).block("xml"));
         assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(1);
         nodes.sh(1, "psql -h " + Nodes.ADDRESS + " -U postgres -c 'create table t (i int)'");
     }

@@ -2,6 +2,7 @@ package org.quorate.systemtest.vm;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.quorate.systemtest.kit.Page;
 
 /** A reader of docs/getting-started.md at two virtual machines, who leaves out node3 as the page says. */
@@ -21,27 +22,18 @@ record Guide(VirtualSite site, Page page) {
     /** Boots the machines, and follows the page to its end. */
     void follow() {
         site.everywhere(site::switchOn);
-        for (var command : page.commands().stream().skip(1).map(Guide::forTwoNodes).toList()) {
+        follow(page.commands().stream().skip(1).map(Page.Command::forTwoNodes).toList());
+    }
+
+    /** Runs commands of this or another page. */
+    void follow(List<Page.Command> commands) {
+        for (var command : commands) {
             if (command.where().equals("node")) {
                 site.everywhere(node -> follow(node, command));
             } else {
-                follow(Integer.parseInt(command.where().substring("node".length())), command);
+                follow(command.node(), command);
             }
         }
-    }
-
-    /** node2 takes the service in place of node3. */
-    private static Page.Command forTwoNodes(Page.Command command) {
-        return new Page.Command(command.heading(), command.where().replace("node3", "node2"),
-                command.line().replace("node2 node3", "node2").replaceFirst(" -o node3:\\S+", ""),
-                command.printed().stream().filter(line -> !line.startsWith("node3"))
-                        .map(line -> line.replace("node3", "node2")).toList());
-    }
-
-    /** Opens a further port on all machines, in the way of the page. */
-    void openFirewall(int tcpPort) {
-        site.everywhere(node -> site.sh(node, "nft insert rule inet filter input tcp dport " + tcpPort + " accept && "
-                + page.section("2. Open the firewall").getLast().line()));
     }
 
     private void follow(int node, Page.Command command) {

@@ -18,11 +18,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.systemtest.kit.Build;
+import org.quorate.systemtest.kit.Page;
 import org.quorate.systemtest.kit.TwoOwners;
 
 /**
- * Follows docs/getting-started.md on two virtual machines, puts PostgreSQL on shared LVM, and strikes the node that
- * runs it while a client commits. The logs are in {@code target/vm}.
+ * Follows docs/getting-started.md and recipes/postgresql-lvm.md on two virtual machines, and strikes the node that
+ * runs the database while a client commits. The logs are in {@code target/vm}.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("alone")
@@ -32,19 +33,6 @@ import org.quorate.systemtest.kit.TwoOwners;
 class RealKernelTest {
     private static final String DISK =
             "/dev/disk/by-path/ip-192.168.100.1:3260-iscsi-iqn.2020-01.test.quorate:shared-lun-1";
-    private static final String MAKE_DATABASE = """
-            set -e
-            vgcreate --setautoactivation n shared %s
-            lvcreate -y -n data -L 400M shared
-            mkfs.ext4 -q /dev/shared/data
-            mount /dev/shared/data /srv
-            install -d -o postgres /srv/data
-            cd /
-            runuser -u postgres -- /usr/lib/postgresql/*/bin/initdb -A trust --data-checksums /srv/data
-            echo 'host all postgres 192.168.100.1/32 trust' >> /srv/data/pg_hba.conf
-            umount /srv
-            vgchange -an shared
-            """.formatted(DISK);
     private static final String CONF = """
             <cluster name="shop" config_version="%d">
               <totem token="%d"/>
@@ -55,15 +43,7 @@ class RealKernelTest {
                              cipher="3"/>
                 <fencedevice name="disk" agent="fence_scsi" devices="%s"/>
               </fencedevices>
-              <rm>
-                <service name="web">
-                  <lvm name="data" vg_name="shared"/>
-                  <fs name="data" device="/dev/shared/data" mountpoint="/srv" fstype="ext4" force_unmount="1"/>
-                  <ip address="192.168.100.30"/>
-                  <postgres-8 name="db" config_file="/srv/data/postgresql.conf" postmaster_options="-D /srv/data"
-                              startup_wait="60"/>
-                </service>
-              </rm>
+              <rm>%s</rm>
             </cluster>
             """;
     private static final String PAIR = "<cman transport='udpu' two_node='1' expected_votes='1'/>";
@@ -76,6 +56,7 @@ class RealKernelTest {
     @TempDir
     private static Path folder;
     private static VirtualSite site;
+    private static Page recipe;
     private static Committer client;
     private static int version = 100;
 
@@ -85,10 +66,8 @@ class RealKernelTest {
         site = guide.site();
         guide.follow();
 
-        guide.openFirewall(5432);
-        site.everywhere(node -> site.sh(node,
-                "iscsiadm -m discovery -t sendtargets -p 192.168.100.1 --login && udevadm wait -t 60 " + DISK));
-        site.sh(1, MAKE_DATABASE);
+        recipe = Page.of("recipes/postgresql-lvm.md");
+        guide.follow(recipe.section("Prepare"));
         update(PAIR, BY_BOARD);
         site.await("the database answers", () -> site.ask("sql", "select 1").success());
         client = Committer.start(site);
@@ -126,7 +105,8 @@ class RealKernelTest {
     @Test
     @Order(2)
     void aKernelPanicEndsInARebootByTheBoard() {
-        int victim = strike("kernel panic", node -> site.at(node, "echo c > /proc/sysrq-trigger"));
+        String panic = recipe.section("Test the failover").getFirst().line();
+        int victim = strike("kernel panic", node -> site.at(node, panic));
 
         assertThat(fencingsOf(victim)).contains("fence_ipmilan");
     }
@@ -200,7 +180,7 @@ class RealKernelTest {
         String nodes = NODES.stream().map(node -> ("<clusternode name=\"node#\" nodeid=\"#\">" + fencing
                 + "</clusternode>").replace("#", node.toString())).collect(Collectors.joining());
         site.sh(1, "cat > next.conf <<'END' && ccs_tool update next.conf\n"
-                + CONF.formatted(++version, Guide.TOKEN_MILLIS, sections, nodes, DISK) + "END");
+                + CONF.formatted(++version, Guide.TOKEN_MILLIS, sections, nodes, DISK, recipe.block("xml")) + "END");
     }
 
     /** Waits until all nodes are members and the client commits, and returns the node that runs the database. */

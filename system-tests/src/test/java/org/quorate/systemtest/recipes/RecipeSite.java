@@ -1,0 +1,90 @@
+package org.quorate.systemtest.recipes;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.quorate.demo.site.Output;
+import org.quorate.demo.site.Site;
+import org.quorate.systemtest.kit.Build;
+import org.quorate.systemtest.kit.LoopDevice;
+import org.quorate.systemtest.kit.Machines;
+import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.Page;
+import org.quorate.systemtest.kit.Reader;
+
+/** The machines of Getting started with Quorate installed, this host's servers, and a disk that they share. */
+record RecipeSite(String name, Reader reader, LoopDevice disk) implements AutoCloseable {
+    private static final Path SITES = Build.HOME.resolve("system-tests/src/test/site");
+    private static final Pattern VERSION = Pattern.compile("(?<=config_version=\")\\d+");
+
+    /** Boots machines, of which the first are nodes, and watches that the unit never runs on two. */
+    static RecipeSite boot(Path folder, String name, int machines, int nodes, String unit) throws Exception {
+        Needs.tree();
+        Needs.packagedFenceAgent();
+        Needs.programs("/usr/sbin/sshd", "nft", "curl");
+        var disk = LoopDevice.create(folder.resolve("lun"));
+        Path files = Files.createDirectories(folder.resolve("disks/disk"));
+        copy("guides", files);
+        Files.move(files.resolve("etc/boot"), files.resolve("etc/boot-guides"));
+        copy("recipes", files);
+        Files.writeString(files.resolve("etc/shared-disk"), disk.path().toString());
+        var plan = new Site.Plan(Build.HOME, Build.TREE, files.getParent(), machines, folder.resolve("claim"), false);
+        return new RecipeSite(name, new Reader(Machines.bootWithSystemd(plan, unit), nodes), disk);
+    }
+
+    private static void copy(String site, Path files) {
+        Output.of(Duration.ofSeconds(30), List.of("cp", "-a", SITES + "/" + site + "/disk/.", files.toString())).text();
+    }
+
+    Machines machines() {
+        return reader.machines();
+    }
+
+    void awaitBoot() {
+        machines().await("systemd has booted", () -> machines().all().stream()
+                .allMatch(machine -> machine.run("systemctl", "is-system-running").success()));
+    }
+
+    /** Follows step 2 of Getting started. */
+    void openFirewall() throws IOException {
+        awaitBoot();
+        reader.follow(Page.of("getting-started.md").section("2. Open the firewall"));
+    }
+
+    /** Follows Getting started from after the installation to step 3. */
+    void createCluster() throws IOException {
+        var guide = Page.of("getting-started.md");
+        openFirewall();
+        reader.follow(List.of(guide.section("1. Install").getLast()));
+        reader.follow(guide.section("3. Create the cluster").stream()
+                .map(command -> reader.nodes() == 2 ? command.forTwoNodes() : command).toList());
+    }
+
+    /** Follows a recipe from its preparation to its failover test. */
+    void follow(String recipe) throws IOException {
+        var page = Page.of("recipes/" + recipe);
+        for (var command : page.commands()) {
+            if (command.line().startsWith("ccs_tool update")) {
+                addService(page.block("xml"));
+            }
+            reader.follow(List.of(command));
+        }
+    }
+
+    /** Does what the reader does in an editor. */
+    private void addService(String xml) throws IOException {
+        Path file = machines().machine(1).root().orElseThrow().resolve("etc/cluster/cluster.conf");
+        Files.writeString(file, VERSION.matcher(Files.readString(file).replace("</rm>", xml + "</rm>"))
+                .replaceFirst(version -> Integer.toString(Integer.parseInt(version.group()) + 1)));
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (var _ = disk; var ending = machines()) {
+            ending.report(Path.of("target", "recipes", name));
+        }
+    }
+}
