@@ -57,7 +57,7 @@ done
 doc=$tree/usr/share/doc/quorate
 cp -R "$source/docs/." "$source"/*.md "$source/LICENSE" "$doc"
 sed -i 's,](docs/,](,g; s,](\.\./etc/cluster/,](examples/,g; s,](\.\./,](,g' "$doc"/*.md
-sed -i 's,](\.\./\.\./,](../,g' "$doc"/man/*.md
+sed -i 's,](\.\./\.\./,](../,g' "$doc"/*/*.md
 sed -n '/^```nft/,/^```/{/^```/!p}' "$doc/network.md" > "$doc/examples/nftables.conf"
 # What is only read by others is not run: rgmanager takes every executable file there for an agent.
 for file in "$tree"/usr/share/cluster/* "$tree"/etc/init.d/*-functions; do

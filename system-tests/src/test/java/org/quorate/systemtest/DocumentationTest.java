@@ -10,28 +10,32 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.systemtest.kit.Build;
 
-/** Checks the links of the documentation, and the messages that it quotes. */
+/** Checks the links of the documentation, its translations, and the messages that it quotes. */
 class DocumentationTest {
     private static final Path DOCS = Build.HOME.resolve("docs");
 
     @Test
     void linksLeadToExistingFilesAndHeadings() throws IOException {
         var pages = new ArrayList<>(files(DOCS, ".md"));
-        List.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md")
+        List.of("README.md", "README.zh-CN.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md")
                 .forEach(name -> pages.add(Build.HOME.resolve(name)));
-        for (Path page : pages) {
-            for (String link : matches(page, "\\]\\(([^):]+)\\)")) {
-                String[] parts = link.split("#");
-                Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
-                assertThat(target).as("link in %s", page).exists();
-                if (parts.length > 1) {
-                    assertThat(matches(target, "(?m)^#+ (.*)")).map(DocumentationTest::anchor)
-                            .as("%s in %s", link, page).contains(parts[1]);
-                }
-            }
-        }
+        assertThat(brokenLinks(pages)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"README", "docs/getting-started"})
+    void chinesePagesHaveTheSameCommandsAndOutput(String page) throws IOException {
+        Path english = Build.HOME.resolve(page + ".md");
+        Path chinese = Build.HOME.resolve(page + ".zh-CN.md");
+        String codeWithoutComment = "(?m)^ {4}(.*?)(?: {2,}# .*)?$";
+        String codeInText = "`([^`]+)`";
+
+        assertThat(matches(chinese, codeWithoutComment)).isNotEmpty().isEqualTo(matches(english, codeWithoutComment));
+        assertThat(matches(chinese, codeInText)).hasSameElementsAs(matches(english, codeInText));
     }
 
     @Test
@@ -57,6 +61,24 @@ class DocumentationTest {
         }
     }
 
+    static List<String> brokenLinks(List<Path> pages) throws IOException {
+        var broken = new ArrayList<String>();
+        for (Path page : pages) {
+            for (String link : matches(page, "\\]\\(([^):]+)\\)")) {
+                String[] parts = link.split("#");
+                Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
+                if (!Files.exists(target) || (parts.length > 1 && !anchors(target).contains(parts[1]))) {
+                    broken.add(link + " in " + page);
+                }
+            }
+        }
+        return broken;
+    }
+
+    private static List<String> anchors(Path page) throws IOException {
+        return matches(page, "(?m)^#+ (.*)").stream().map(DocumentationTest::anchor).toList();
+    }
+
     private static String anchor(String heading) {
         return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-');
     }
@@ -65,7 +87,7 @@ class DocumentationTest {
         return Pattern.compile(regex).matcher(Files.readString(file)).results().map(found -> found.group(1)).toList();
     }
 
-    private static List<Path> files(Path directory, String suffix) throws IOException {
+    static List<Path> files(Path directory, String suffix) throws IOException {
         try (var all = Files.walk(directory)) {
             return all.filter(file -> file.toString().endsWith(suffix)).toList();
         }
