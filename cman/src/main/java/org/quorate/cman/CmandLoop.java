@@ -16,6 +16,8 @@ import org.quorate.cman.core.Membership;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.StoredCounters;
+import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.cman.core.voting.VotingText;
 import org.quorate.cman.disk.CounterFile;
 import org.quorate.cman.disk.RejoinMark;
 import org.quorate.cman.disk.StateMark;
@@ -56,6 +58,8 @@ final class CmandLoop implements Closeable {
     private final Map<Long, Session<CmanReply, CmanEvent>> clients = new ConcurrentHashMap<>();
     private final Set<Long> subscribers = ConcurrentHashMap.newKeySet();
     private final SilenceReports quiet = new SilenceReports();
+    /** The voting records that were last given to the disk, for predictions. */
+    private VotingHistory records = VotingHistory.BLANK;
     private final OtherKeyWait otherKey = new OtherKeyWait();
     /** What keeps this node from joining at all, in words; empty when nothing does. */
     private volatile String obstacle = "";
@@ -156,8 +160,10 @@ final class CmandLoop implements Closeable {
             case MembershipEffect.MarkState(var held) -> markState(held);
             case MembershipEffect.OfWatchdog operation -> watchdog.carryOut(operation);
             case MembershipEffect.RememberEpoch(var numbers) -> remember(numbers);
-            case MembershipEffect.StoreRecords(var history, var ticket) ->
+            case MembershipEffect.StoreRecords(var history, var ticket) -> {
+                records = history;
                 votes.store(history, () -> tell(new MembershipEvent.RecordsStored(ticket)));
+            }
             case MembershipEffect.ReadConfiguration read -> {
                 log(read.line());
                 readConfiguration.accept(read.version());
@@ -210,7 +216,8 @@ final class CmandLoop implements Closeable {
         if (session != null && request != 0) {
             session.reply(request, switch (reply) {
                 case CmanReply.Status status -> withObstacle(status);
-                case CmanReply.Nodes nodes -> group.links().addTo(nodes);
+                case CmanReply.Nodes nodes ->
+                    new CmanReply.Nodes(group.links().addTo(nodes).nodes(), VotingText.write(records));
                 default -> reply;
             });
         }

@@ -34,7 +34,7 @@ record Readiness(ClusterConfig config, List<ClusterStatus.Node> nodes, List<Clus
         var problems = new ArrayList<HealthProblem>();
         var dependents = new TreeMap<String, List<String>>();
         for (var node : config.nodes()) {
-            var methods = node.methods().stream().filter(Readiness::isAutomatic)
+            var methods = node.methods().stream().filter(FenceMethod::isAutomatic)
                     .map(method -> method.devices().stream().map(FenceDevice::name).toList()).toList();
             if (methods.isEmpty()) {
                 problems.add(ProblemKind.NO_FENCING.ofNode(node.name()));
@@ -47,11 +47,6 @@ record Readiness(ClusterConfig config, List<ClusterStatus.Node> nodes, List<Clus
         dependents.forEach((device, names) ->
                 problems.add(ProblemKind.SINGLE_FENCE_DEVICE.ofCluster(device, String.join(", ", names))));
         return problems.stream();
-    }
-
-    private static boolean isAutomatic(FenceMethod method) {
-        return !method.devices().isEmpty()
-                && method.devices().stream().noneMatch(device -> device.agentName().equals("fence_manual"));
     }
 
     /** A service that may run anywhere lacks a second node only if the nodes have problems of their own. */

@@ -22,7 +22,6 @@ import org.slf4j.LoggerFactory;
 /** The configuration in force, from ccsd or, where none answers, from the file; and the agents installed here. */
 final class ConfigurationSource {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigurationSource.class);
-    private static final String CACHE = "rgmanager-agents.cache";
 
     private final Paths paths;
     /**
@@ -109,7 +108,7 @@ final class ConfigurationSource {
 
     private ResourceRules agents(Element cluster) {
         try {
-            var cache = MetaDataCache.in(paths.stateFolder().resolve(CACHE));
+            var cache = MetaDataCache.of(paths);
             var reader = new AgentFolder(paths.agentFolder(), cache, LOG::warn).read();
             new OcfAgents(OcfFolder.of(paths), cache, LOG::warn).read(reader, cluster);
             cache.store();

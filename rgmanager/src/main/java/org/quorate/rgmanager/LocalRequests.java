@@ -52,7 +52,7 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
             case RgRequest.Act _, RgRequest.SetLock _, RgRequest.EffectQuery _ -> true;
             case RgRequest.ServicesQuery _, RgRequest.ManagersQuery _, RgRequest.LockQuery _,
                     RgRequest.ExplainQuery _, RgRequest.AgreedQuery _, RgRequest.Subscribe _,
-                    RgRequest.InstancesQuery _ -> false;
+                    RgRequest.InstancesQuery _, RgRequest.SnapshotQuery _ -> false;
         };
         if (changes && !session.caller().root()) {
             session.reply(id, new RgReply.Ended(ServiceResult.PERMISSION, 0, "only root may do that"));

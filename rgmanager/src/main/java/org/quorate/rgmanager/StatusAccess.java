@@ -11,6 +11,7 @@ final class StatusAccess implements ReadOnlyServer.Access<RgRequest, RgReply> {
     public boolean allows(RgRequest request) {
         return request instanceof RgRequest.ServicesQuery || request instanceof RgRequest.ManagersQuery
                 || request instanceof RgRequest.LockQuery || request instanceof RgRequest.InstancesQuery
+                || request instanceof RgRequest.SnapshotQuery
                 || request instanceof RgRequest.ExplainQuery(var service) && service != null;
     }
 

@@ -16,7 +16,8 @@ class StatusAccessTest {
             cman      | cman.CmanRequest    | StatusQuery NodesQuery
             ccsd      | ccs.CcsRequest      | OutlineQuery ReadinessQuery
             fenced    | fence.FenceRequest  | FailuresQuery
-            rgmanager | rgmanager.RgRequest | ServicesQuery ManagersQuery LockQuery InstancesQuery ExplainQuery
+            rgmanager | rgmanager.RgRequest | ServicesQuery ManagersQuery LockQuery InstancesQuery ExplainQuery \
+            SnapshotQuery
             """)
     void refusesEveryOtherRequest(String module, String requests, String expected) throws Exception {
         var constructor = Class.forName("org.quorate." + module + ".StatusAccess").getDeclaredConstructor();

@@ -108,8 +108,21 @@ public sealed interface CmanReply {
         }
     }
 
-    /** What {@code cman_tool nodes} shows, in the order of node ids. */
-    record Nodes(List<Node> nodes) implements CmanReply {}
+    /**
+     * What {@code cman_tool nodes} shows, in the order of node ids.
+     *
+     * @param records this node's voting records, in a form that only cmand's own code reads; empty for none
+     */
+    record Nodes(List<Node> nodes, String records) implements CmanReply {
+        public Nodes {
+            records = records == null ? "" : records;
+        }
+
+        /** Without voting records. */
+        public Nodes(List<Node> nodes) {
+            this(nodes, "");
+        }
+    }
 
     /** A member has been silent for a good part of the token timeout; see {@link CmanRequest.AwaitQuiet}. */
     record Quiet(String node) implements CmanReply {}

@@ -56,7 +56,22 @@ public record Explanation(ServiceRecord record, boolean ready, boolean locked, P
      * @param room   whether what runs there leaves room for it: exclusive services want to be alone
      * @param why    of the score, or what is in the way
      */
-    public record Node(int id, String name, boolean online, String score, boolean room, String why) {}
+    public record Node(int id, String name, boolean online, String score, boolean room, String why) {
+        /** Whether it is online, and the failover domain and the rules allow the service there. */
+        public boolean allowed() {
+            return online && !score.equals("illegal");
+        }
+
+        /** Whether the service could be started or promoted there now. */
+        public boolean canTake() {
+            return allowed() && room;
+        }
+
+        /** {@link #why} without the node attributes that may follow it. */
+        public String reason() {
+            return why.split("; attributes: ", 2)[0];
+        }
+    }
 
     /**
      * What cluster.conf says of a service as a whole.

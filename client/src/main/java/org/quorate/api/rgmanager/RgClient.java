@@ -52,8 +52,8 @@ public final class RgClient implements Closeable {
         return switch (client.call(new RgRequest.EffectQuery(document), ANSWER_LIMIT)) {
             case RgReply.Effect effect -> effect;
             case RgReply.Ended ended -> throw refusal(ended);
-            case RgReply.Services _, RgReply.Managers _, RgReply.Locked _, RgReply.Explained _, RgReply.Instances _ ->
-                    throw another();
+            case RgReply.Services _, RgReply.Managers _, RgReply.Locked _, RgReply.Explained _, RgReply.Instances _,
+                    RgReply.Snapshot _ -> throw another();
         };
     }
 
@@ -67,8 +67,8 @@ public final class RgClient implements Closeable {
         return switch (client.call(new RgRequest.ExplainQuery(service), ANSWER_LIMIT)) {
             case RgReply.Explained(var explanation) -> explanation;
             case RgReply.Ended ended -> throw refusal(ended);
-            case RgReply.Services _, RgReply.Managers _, RgReply.Locked _, RgReply.Effect _, RgReply.Instances _ ->
-                    throw another();
+            case RgReply.Services _, RgReply.Managers _, RgReply.Locked _, RgReply.Effect _, RgReply.Instances _,
+                    RgReply.Snapshot _ -> throw another();
         };
     }
 
@@ -82,8 +82,8 @@ public final class RgClient implements Closeable {
         return switch (client.call(new RgRequest.AgreedQuery(), ANSWER_LIMIT)) {
             case RgReply.Services(var _, var services) -> services;
             case RgReply.Ended ended -> throw refusal(ended);
-            case RgReply.Explained _, RgReply.Managers _, RgReply.Locked _, RgReply.Effect _, RgReply.Instances _ ->
-                    throw another();
+            case RgReply.Explained _, RgReply.Managers _, RgReply.Locked _, RgReply.Effect _, RgReply.Instances _,
+                    RgReply.Snapshot _ -> throw another();
         };
     }
 

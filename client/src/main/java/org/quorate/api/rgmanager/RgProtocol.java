@@ -17,7 +17,8 @@ public final class RgProtocol {
                     .with(7, RgRequest.EffectQuery.class)
                     .with(8, RgRequest.ExplainQuery.class)
                     .with(9, RgRequest.AgreedQuery.class)
-                    .with(10, RgRequest.InstancesQuery.class),
+                    .with(10, RgRequest.InstancesQuery.class)
+                    .with(11, RgRequest.SnapshotQuery.class),
             new Messages<RgReply>()
                     .with(1, RgReply.Services.class)
                     .with(2, RgReply.Managers.class)
@@ -25,7 +26,8 @@ public final class RgProtocol {
                     .with(4, RgReply.Ended.class)
                     .with(5, RgReply.Effect.class)
                     .with(6, RgReply.Explained.class)
-                    .with(7, RgReply.Instances.class),
+                    .with(7, RgReply.Instances.class)
+                    .with(8, RgReply.Snapshot.class),
             new Messages<RgEvent>()
                     .with(1, RgEvent.ServiceChanged.class));
 

@@ -53,6 +53,9 @@ public sealed interface RgReply {
         }
     }
 
+    /** The state from which a prediction starts, in a form that only rgmanager's own code reads. */
+    record Snapshot(int configVersion, byte[] state) implements RgReply {}
+
     /** Whether starts are locked. */
     record Locked(boolean locked) implements RgReply {}
 

@@ -17,6 +17,9 @@ public sealed interface RgRequest {
     /** Asks for {@link RgReply.Instances}. Release 0.2.0 does not know it. */
     record InstancesQuery() implements RgRequest {}
 
+    /** Asks for {@link RgReply.Snapshot}; {@link RgReply.Ended} if the managers do not agree. Not in release 0.2.0. */
+    record SnapshotQuery() implements RgRequest {}
+
     /** Asks for {@link RgReply.Locked}. */
     record LockQuery() implements RgRequest {}
 

@@ -21,7 +21,7 @@ class RgProtocolTest {
     static Stream<RgRequest> requests() {
         return Stream.of(new RgRequest.ServicesQuery(), new RgRequest.ManagersQuery(), new RgRequest.LockQuery(),
                 new RgRequest.AgreedQuery(),
-                new RgRequest.InstancesQuery(),
+                new RgRequest.InstancesQuery(), new RgRequest.SnapshotQuery(),
                 new RgRequest.SetLock(true), new RgRequest.Act(ServiceRequest.RELOCATE, WEB, 2, false),
                 new RgRequest.Subscribe());
     }

@@ -16,6 +16,11 @@ public record FenceMethod(String name, List<FenceDevice> devices) {
         devices = List.copyOf(devices);
     }
 
+    /** Whether it can succeed without a person. */
+    public boolean isAutomatic() {
+        return !devices.isEmpty() && devices.stream().noneMatch(device -> device.agentName().equals("fence_manual"));
+    }
+
     /** Eight hexadecimal digits that change with the devices' settings, passwords aside. Equal in every process. */
     public String fingerprint() {
         var text = devices.stream().map(FenceDevice::plug).distinct()

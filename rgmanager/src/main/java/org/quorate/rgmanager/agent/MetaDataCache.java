@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.system.AtomicFile;
+import org.quorate.system.Paths;
 import org.quorate.wire.Cbor;
 import org.quorate.wire.MalformedFrameException;
 import org.slf4j.Logger;
@@ -52,6 +53,11 @@ public final class MetaDataCache {
     /** What is kept in a file, which need not be there yet. */
     public static MetaDataCache in(Path file) {
         return new MetaDataCache(Optional.of(file));
+    }
+
+    /** rgmanager's own. */
+    public static MetaDataCache of(Paths paths) {
+        return in(paths.stateFolder().resolve("rgmanager-agents.cache"));
     }
 
     /** Nothing is kept: every agent is asked. */

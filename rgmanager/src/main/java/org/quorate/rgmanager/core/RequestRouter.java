@@ -30,12 +30,14 @@ import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
+import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Workers;
+import org.quorate.wire.Cbor;
 
 /** Clients on this node and managers of other members: what they ask for, and their answers. */
 final class RequestRouter {
@@ -72,10 +74,12 @@ final class RequestRouter {
     void clientAsks(long client, RgRequest request) {
         boolean ready = context.agreed() && !context.ending();
         switch (request) {
-            case RgRequest.Act _, RgRequest.SetLock _, RgRequest.AgreedQuery _ when isSyncing() ->
-                    await(client, request, 0);
+            case RgRequest.Act _, RgRequest.SetLock _, RgRequest.AgreedQuery _, RgRequest.SnapshotQuery _
+                    when isSyncing() -> await(client, request, 0);
             case RgRequest.ServicesQuery(), RgRequest.AgreedQuery(), RgRequest.Subscribe() ->
                     answer(client, new RgReply.Services(context.agreed(), context.agreed() ? records() : List.of()));
+            case RgRequest.SnapshotQuery() -> answer(client, !ready ? notReady()
+                    : new RgReply.Snapshot(context.configuration().version(), Cbor.write(ManagerSnapshot.of(context))));
             case RgRequest.InstancesQuery() ->
                     answer(client, new RgReply.Instances(context.agreed() ? replication.instances() : List.of()));
             case RgRequest.ManagersQuery() ->

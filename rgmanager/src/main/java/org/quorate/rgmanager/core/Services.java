@@ -12,6 +12,7 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
@@ -173,6 +174,11 @@ public final class Services {
      */
     public List<String> overlooked() {
         return Stream.concat(context.changes().overlooked().stream(), workers.overlooked().stream()).toList();
+    }
+
+    /** The state that this manager shares with the others, for predictions. */
+    public ManagerSnapshot snapshot() {
+        return ManagerSnapshot.of(context);
     }
 
     private void begin(ServicesEvent.Began began) {

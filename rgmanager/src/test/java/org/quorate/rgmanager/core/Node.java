@@ -35,6 +35,8 @@ public final class Node {
     /** It failed, and nobody is told yet that it is off. */
     boolean victim;
     boolean wantsReboot;
+    /** It does not boot again after its fencing. */
+    boolean staysOff;
     /** The epoch that it was not part of any more. */
     long failedAt;
     /** Each machine and each manager lives once; what was to befall an earlier one does not befall the next. */
@@ -208,7 +210,7 @@ public final class Node {
         }
         time.at(time.soon(3000), () -> {
             // Its power may have been cut more than once.
-            if (!up) {
+            if (!up && !staysOff) {
                 boot();
             }
         });

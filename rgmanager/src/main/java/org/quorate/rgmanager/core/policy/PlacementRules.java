@@ -122,12 +122,17 @@ public final class PlacementRules {
     private Optional<String> failedRequirement(ServiceName service, int node) {
         for (String name : relations.of(service).required) {
             var value = cluster.attribute(node, relations.isCheck(name) ? AttributeNames.check(name) : name);
-            if (value.filter(one -> !one.isEmpty() && !one.equals("0") && !one.equalsIgnoreCase("false")).isEmpty()) {
+            if (value.filter(PlacementRules::meets).isEmpty()) {
                 return Optional.of("requires " + name + ", which " + (value.isEmpty() ? "has no result" : "fails")
                         + " on " + cluster.nameOf(node));
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether the value of an attribute meets a {@code require}. */
+    public static boolean meets(String value) {
+        return !value.isEmpty() && !value.equals("0") && !value.equalsIgnoreCase("false");
     }
 
     /** The other members that maintenance and its failover domain leave it. */

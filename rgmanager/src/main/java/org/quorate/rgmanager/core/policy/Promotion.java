@@ -15,6 +15,11 @@ public record Promotion(ClusterState cluster, ServiceName service) {
     private static final long INFINITY = 1_000_000;
     private static final Pattern SCORE = Pattern.compile("([+-]?)(?:([0-9]{1,18})|INFINITY)");
 
+    /** Whether the value of an attribute is a score. */
+    public static boolean isScore(String value) {
+        return SCORE.matcher(value.strip()).matches();
+    }
+
     /** Why a node is no candidate; to be read behind its name. */
     public Optional<String> against(int node) {
         var instance = cluster.expected(ReplicatedServices.instance(service, node));

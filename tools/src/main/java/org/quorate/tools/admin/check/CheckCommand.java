@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.whatif.WhatIfOptions;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,6 +28,9 @@ public final class CheckCommand implements Callable<Integer> {
             description = "How long each daemon may take to answer; ${DEFAULT-VALUE} by default.")
     private int seconds;
 
+    @CommandLine.Mixin
+    private WhatIfOptions whatIf;
+
     /** For picocli. */
     public CheckCommand() {}
 
@@ -34,6 +38,9 @@ public final class CheckCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         if (seconds < 1) {
             throw new CommandLine.ParameterException(spec.commandLine(), "the timeout must be at least 1 second");
+        }
+        if (whatIf.isAsked()) {
+            return whatIf.run(spec.commandLine().getOut(), json, verbose, Duration.ofSeconds(seconds));
         }
         var report = HealthReport.of(Paths.ofSystem(), Duration.ofSeconds(seconds), System.currentTimeMillis());
         spec.commandLine().getOut().println(json ? report.json() : report.text(verbose));

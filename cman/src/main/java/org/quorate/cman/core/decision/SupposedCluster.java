@@ -1,0 +1,72 @@
+package org.quorate.cman.core.decision;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.quorum.Admission;
+import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.voting.Holder;
+import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
+import org.quorate.whatif.Prediction;
+import org.quorate.whatif.model.Voters;
+
+/** A supposed cluster, each of whose steps is a {@link Decision}. */
+record SupposedCluster(SupposedReports reports, Prediction.Votes votes, boolean takingOver) implements Voters {
+    static SupposedCluster decided(SupposedReports reports) {
+        var agreement = (RecordAgreement) Decision.of(Admission.of(reports.all()),
+                Settings.of(reports.config(), reports.members().getFirst()));
+        var quorum = agreement.tally().quorum();
+        return new SupposedCluster(agreement.record().map(reports::keeping).orElse(reports),
+                new Prediction.Votes(agreement.quorate(), quorum.present(), quorum.needed()),
+                agreement.progress().underWay());
+    }
+
+    @Override
+    public List<String> members() {
+        var table = reports.history().last().map(VotingRecord::votes);
+        return reports.members().stream().map(NodeConfig::name)
+                .sorted(Comparator.comparingInt(name -> -table.map(one -> one.of(new NodeName(name))).orElse(0)))
+                .toList();
+    }
+
+    @Override
+    public List<String> withoutWatchdog() {
+        return members().stream().filter(name -> !reports.history().watchdogOf(new NodeName(name)).isPromised())
+                .toList();
+    }
+
+    @Override
+    public Voters updated(ClusterConfig next) {
+        // ccsd refuses an update without quorum.
+        return votes.quorate() ? then(reports.updated(next)).withoutVictims(victim ->
+                next.node(victim.name().name()).isEmpty()) : this;
+    }
+
+    @Override
+    public Voters without(List<String> nodes, boolean disk) {
+        return then(reports.without(nodes, disk));
+    }
+
+    @Override
+    public Voters fenced() {
+        return withoutVictims(_ -> true);
+    }
+
+    private SupposedCluster withoutVictims(Predicate<Holder> gone) {
+        return reports.history().last().map(last -> then(reports.keeping(new VotingRecord(last.number(), last.votes(),
+                last.members(), last.victims().stream().filter(gone.negate()).toList())))).orElse(this);
+    }
+
+    /** Members may have enough votes and still wait, as for nodes that may be running. No failure ends that. */
+    private SupposedCluster then(SupposedReports next) {
+        if (next.members().isEmpty()) {
+            return new SupposedCluster(next, new Prediction.Votes(false, 0, votes.needed()), false);
+        }
+        var decided = decided(next);
+        return votes.quorate() ? decided : new SupposedCluster(next,
+                new Prediction.Votes(false, decided.votes.present(), votes.needed()), false);
+    }
+}

@@ -1,0 +1,64 @@
+package org.quorate.cman.core.decision;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.message.CommandedVotes;
+import org.quorate.cman.core.message.NodeReport;
+import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.message.TakeoverState;
+import org.quorate.cman.core.message.VotingReport;
+import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.voting.SelfFencing;
+import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
+
+/**
+ * The reports of members that have been running together, and have no news.
+ *
+ * @param version  grows with each supposed update, since a draft may keep its config_version
+ * @param withDisk the nodes that could be the master of a quorum disk
+ */
+record SupposedReports(ClusterConfig config, int version, List<NodeConfig> members, List<String> withDisk,
+        VotingHistory history) {
+    SupposedReports keeping(VotingRecord formed) {
+        return new SupposedReports(config, version, members, withDisk, VotingHistory.of(formed));
+    }
+
+    SupposedReports without(List<String> nodes, boolean disk) {
+        return new SupposedReports(config, version,
+                members.stream().filter(node -> !nodes.contains(node.name())).toList(),
+                disk ? List.of() : withDisk, history);
+    }
+
+    SupposedReports updated(ClusterConfig next) {
+        var present = next.nodes().stream().filter(node -> config.node(node.name()).isEmpty()
+                || members.stream().anyMatch(member -> member.name().equals(node.name()))).toList();
+        boolean newDisk = Settings.Disk.of(config).votes() == 0;
+        return new SupposedReports(next, version + 1, present, present.stream().map(NodeConfig::name).filter(name ->
+                newDisk || withDisk.contains(name) || !withDisk.isEmpty() && config.node(name).isEmpty()).toList(),
+                history);
+    }
+
+    /** In the order of their ids. */
+    List<NodeReport> all() {
+        return members.stream().sorted(Comparator.comparingInt(NodeConfig::id)).map(this::of).toList();
+    }
+
+    private NodeReport of(NodeConfig node) {
+        var settings = Settings.of(config, node);
+        boolean disk = settings.disk().votes() > 0 && withDisk.contains(node.name());
+        boolean formed = !history.isBlank();
+        var voting = new VotingReport(history, disk, history, settings.forVoting(), List.of(), List.of(),
+                TakeoverState.NONE, List.of(), formed ? 1 : 0, 0, 0, SelfFencing.NONE);
+        return new NodeReport(new Peer(node.name()), new NodeId(node.id()), new NodeName(node.name()), 1, config.name(),
+                version, version, node.votes(), settings.expectedVotes(), settings.twoNode(),
+                disk ? settings.disk().votes() : -1, 0, List.of(), formed, false, formed, 1, 0, 0, 1, List.of(),
+                List.of(), 1, new TreeMap<>(), List.of(), 1, List.of(), NodeReport.RULES, formed,
+                settings.waitForAll(), node.votes(), List.of(), List.of(), CommandedVotes.NONE, voting);
+    }
+}

@@ -1,0 +1,102 @@
+package org.quorate.cman.core;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.cman.NodeId;
+import org.quorate.cman.core.decision.SupposedClusters;
+import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.StoredCounters;
+import org.quorate.cman.core.voting.VotingText;
+import org.quorate.config.ClusterConfig;
+import org.quorate.time.Chance;
+import org.quorate.whatif.Prediction;
+
+/** The predicted votes are those that whole memberships come to, after any failures, fencings and commands. */
+class PredictedQuorumTest {
+    private final SimulatedCluster cluster = new SimulatedCluster();
+
+    static LongStream seeds() {
+        return LongStream.range(0, Long.getLong("quorate.seeds", 200));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void predictsEachFailureUntilQuorumIsLost(long seed) throws IOException {
+        var chance = Chance.of(seed);
+        var config = config(chance);
+        config.nodes().forEach(node ->
+                cluster.start(node.id(), node.id(), "c", Settings.of(config, node), StoredCounters.NOTHING));
+        notice();
+        assertThat(new SupposedClusters().started(config).votes()).isEqualTo(votes());
+        while (votes().quorate() && members().size() > 1) {
+            if (chance.permille(300)) {
+                ask(chance.permille(500) ? new CmanRequest.SetExpectedVotes(chance.between(1, 7))
+                        : new CmanRequest.SetVotes("node" + chance.oneOf(members()), chance.between(1, 3)));
+            }
+            var lost = Stream.generate(() -> chance.oneOf(members())).limit(chance.between(1, members().size() / 2))
+                    .distinct().toList();
+            var before = status();
+            var predicted = new SupposedClusters()
+                    .running(config, before, VotingText.write(cluster.file(members().getFirst())))
+                    .without(lost.stream().map(id -> "node" + id).toList(), false);
+            lost.forEach(cluster::crash);
+            notice();
+            assertThat(predicted.votes()).as("%s of %s", lost, before).isEqualTo(votes());
+            if (chance.permille(800)) {
+                lost.forEach(id -> ask(new CmanRequest.ReportFenced(new NodeId(id), status().epoch(), "agent")));
+            }
+        }
+    }
+
+    private static ClusterConfig config(Chance chance) throws IOException {
+        int count = chance.between(2, 7);
+        String cman = count == 2 && chance.permille(600) ? "two_node='1' expected_votes='1'"
+                : chance.oneOf(List.of("", "last_node_standing='1'", "expected_votes='" + (count + 1) + "'"));
+        boolean weighted = count > 2 && chance.permille(400);
+        String nodes = IntStream.rangeClosed(1, count).mapToObj(id -> "<clusternode name='node" + id + "' nodeid='" + id
+                + "' votes='" + (weighted ? chance.between(1, 3) : 1) + "'/>").collect(Collectors.joining());
+        return ClusterConfig.read(("<cluster name='c' config_version='1'><cman " + cman + "/><clusternodes>" + nodes
+                + "</clusternodes></cluster>").getBytes(UTF_8)).orRefuse("test");
+    }
+
+    private List<Integer> members() {
+        return List.copyOf(cluster.nodes().keySet());
+    }
+
+    private void notice() {
+        cluster.view(members());
+        cluster.settle();
+        cluster.pass(Duration.ofSeconds(30));
+    }
+
+    private void ask(CmanRequest request) {
+        cluster.ask(members().getFirst(), 1, request);
+        cluster.settle();
+    }
+
+    private CmanReply.Status status() {
+        cluster.told();
+        ask(new CmanRequest.StatusQuery());
+        return cluster.told().stream().flatMap(told ->
+                told.effect() instanceof MembershipEffect.Reply(_, _, CmanReply.Status status) ? Stream.of(status)
+                        : Stream.empty()).findFirst().orElseThrow();
+    }
+
+    private Prediction.Votes votes() {
+        var epoch = status().present();
+        return new Prediction.Votes(epoch.quorate(), epoch.votes(), epoch.quorum());
+    }
+}

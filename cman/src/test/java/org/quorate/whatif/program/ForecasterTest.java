@@ -1,0 +1,155 @@
+package org.quorate.whatif.program;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.voting.SelfFencing;
+import org.quorate.cman.core.voting.VoteTable;
+import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.cman.core.voting.VotingText;
+import org.quorate.config.ClusterConfig;
+import org.quorate.health.HealthProblem;
+import org.quorate.whatif.Remark;
+import org.quorate.whatif.Scenario;
+import org.quorate.whatif.model.QuorumModel;
+import org.quorate.whatif.model.ServiceModel;
+
+/** Quorum and fencing in predictions, by cmand's rules. */
+class ForecasterTest {
+    /** A digit for each node's votes. A node with a digit has the device pdu; with m, fence_manual; with -, none. */
+    private static ClusterConfig config(String nodes, String sections) throws IOException {
+        var text = new StringBuilder("<cluster name='c' config_version='1'>" + sections + "<clusternodes>");
+        for (int id = 1; id <= nodes.length(); id++) {
+            char node = nodes.charAt(id - 1);
+            text.append("<clusternode name='n%d' nodeid='%d' votes='%s'><fence>%s</fence></clusternode>".formatted(id,
+                    id, Character.isDigit(node) ? node : '1', node == '-' ? "" : "<method name='1'><device name='"
+                            + (node == 'm' ? "hand" : "pdu") + "' port='" + id + node + "'/></method>"));
+        }
+        return ClusterConfig.read((text + "</clusternodes><fencedevices><fencedevice name='pdu' agent='fence_apc'/>"
+                + "<fencedevice name='hand' agent='fence_manual'/></fencedevices></cluster>").getBytes(UTF_8))
+                .orRefuse("test");
+    }
+
+    private static Forecaster forecaster(Observation seen) {
+        return new Forecaster(seen, ServiceLoader.load(QuorumModel.class).findFirst().orElseThrow());
+    }
+
+    /** Digits are nodes, d is the disk, and c makes it a clean leave. */
+    private static List<Scenario> scenario(String down) {
+        return List.of(new Scenario(down.chars().filter(Character::isDigit).mapToObj(id -> "n" + (char) id).toList(),
+                down.contains("d"), down.contains("c")));
+    }
+
+    private static String predict(Observation seen, String down) {
+        var prediction = forecaster(seen).forecast(scenario(down), Optional.of(_ -> List.of())).predictions()
+                .getFirst();
+        return prediction.verdict() + " " + prediction.votes().present() + "/" + prediction.votes().needed()
+                + Stream.of(Remark.values()).filter(one -> one != Remark.OFFLINE)
+                        .filter(one -> prediction.toString().contains(one.text())).map(one -> " " + one)
+                        .collect(Collectors.joining());
+    }
+
+    /** The first nodes are members with one vote each. Only n1 has a watchdog, and pdu fails for n2. */
+    private static Observation running(ClusterConfig config, int members, int disk, Optional<ClusterConfig> draft) {
+        int expected = config.cman().expectedVotes();
+        var epoch = new Epoch(1, IntStream.rangeClosed(1, members).mapToObj(id -> new Member(new NodeId(id),
+                new NodeName("n" + id), 7, 1, 1, new TreeMap<>(Map.of("fence", 1L, "qdisk", 1L)), List.of(), 0))
+                .toList(), members + disk > expected / 2, expected / 2 + 1, members + disk, null, null, null);
+        var votes = new TreeMap<String, Integer>();
+        config.nodeNames().forEach(name -> votes.put(name, 1));
+        var record = new VotingRecord(1, new VoteTable(votes, expected - votes.size(), 0, "", 0), List.of(), List.of(),
+                new TreeMap<>(Map.of("n1", new SelfFencing(1, 1))));
+        return new Observation(new ServiceModel.Origin(config, Optional.empty(), draft, Map.of()),
+                Optional.of(new CmanReply.Status("", 1, "c", 1, 1, expected, disk, 1, List.of(), 0, List.of(), "n1", 1,
+                        List.of(), List.of(), epoch)), VotingText.write(VotingHistory.of(record)),
+                List.of(new HealthProblem("fence-device-fails", "", "n2", List.of("n2", "pdu"), "", "", "", 0, "")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            111   | ""                                        | 1    | ok 2/2
+            111   | ""                                        | 12   | critical 1/2
+            111   | ""                                        | 123  | critical 0/2
+            11    | <cman two_node='1' expected_votes='1'/>   | 1    | ok 1/1 LAST_TWO
+            1-    | <cman two_node='1' expected_votes='1'/>   | 2    | warning 1/1 NO_METHOD LAST_TWO
+            1-    | <cman two_node='1' expected_votes='1'/>   | 2c   | ok 1/1
+            11m   | ""                                        | 3    | warning 2/2 NO_METHOD
+            ---   | <fence_daemon watchdog='/dev/watchdog'/>  | 3    | ok 2/2
+            111   | <quorumd label='q'/>                      | 12   | ok 3/3
+            111   | <quorumd label='q'/>                      | 1d   | critical 2/3
+            11    | <quorumd arbiter='third'/>                | 2    | ok 2/2
+            11    | <quorumd arbiter='third'/>                | 2d   | critical 1/2
+            1111  | <cman last_node_standing='1'/>            | 34   | ok 3/3
+            1111  | <cman last_node_standing='1'/>            | 12   | critical 2/3 IN_TURN
+            11111 | <cman last_node_standing='1'/>            | 123c | ok 2/2
+            """)
+    void predictsFromTheFile(String nodes, String sections, String down, String expected) throws IOException {
+        assertThat(predict(Observation.offline(config(nodes, sections)), down)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            # nodes | sections           | members | disk | draft | down | prediction
+            111     | ""                   | 2     | 0    |       | 1    | critical 1/2
+            111     | ""                   | 2     | 0    |       | 3    | ok 2/2
+            111     | ""                   | 1     | 0    |       | ""   | critical 1/2 INQUORATE_NOW
+            111     | ""                   | 3     | 0    |       | 2    | warning 2/2 BROKEN_DEVICE
+            111     | ""                   | 3     | 0    | 222   | 2    | ok 4/4
+            111     | ""                   | 3     | 0    | 311   | 1    | critical 2/3
+            111     | ""                   | 3     | 0    | 11    | 1    | critical 1/2
+            ---     | <fence_daemon watchdog='/dev/w'/> | 3 | 0 | | 1    | ok 2/2
+            ---     | <fence_daemon watchdog='/dev/w'/> | 3 | 0 | | 3    | warning 2/2 NO_METHOD
+            11      | ""                   | 2     | 0    | 111   | 1    | ok 2/2 NEW_NODES
+            11      | <quorumd label='q'/> | 2     | 1    |       | 1    | ok 2/2
+            11      | <quorumd label='q'/> | 2     | 0    |       | 1    | critical 1/2
+            """)
+    void predictsFromWhatRuns(String nodes, String sections, int members, int disk, String draft, String down,
+            String expected) throws IOException {
+        var next = draft == null ? Optional.<ClusterConfig>empty() : Optional.of(config(draft, sections));
+        assertThat(predict(running(config(nodes, sections), members, disk, next), down)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            1111 | ""                                      | 1  | 1
+            113  | ""                                      | 0  | 0
+            11   | <cman two_node='1' expected_votes='1'/> | 1  | 1
+            111  | <quorumd label='q'/>                    | 2  | 0
+            11   | <quorumd device='/q' votes='3'/>        | 1  | -1
+            111  | <cman expected_votes='1'/>              | 1  | 1
+            111  | <cman expected_votes='5'/>              | 0  | 0
+            """)
+    void countsTheNodesThatMayFail(String nodes, String sections, int spare, int withoutDisk) throws IOException {
+        var forecast = forecaster(Observation.offline(config(nodes, sections))).forecast(List.of(), Optional.empty());
+        assertThat(List.of(forecast.spareNodes(), forecast.spareNodesWithoutDisk()))
+                .containsExactly(spare, withoutDisk);
+    }
+
+    @Test
+    void refusesWhatTheClusterLacksAndKnowsNothingWithoutRgmanager() throws IOException {
+        var forecaster = forecaster(running(config("111", ""), 3, 0, Optional.empty()));
+        assertThatThrownBy(() -> forecaster.requireKnownNames(scenario("4"))).hasMessageContaining("no node");
+        assertThatThrownBy(() -> forecaster.requireKnownNames(scenario("d"))).hasMessageContaining("no quorum disk");
+        assertThat(forecaster.forecast(scenario("1"), Optional.empty()).predictions().getFirst().verdict())
+                .isEqualTo("unknown");
+    }
+}

@@ -1,0 +1,26 @@
+package org.quorate.whatif;
+
+import java.util.List;
+
+/**
+ * One service in a prediction.
+ *
+ * @param fate      the text of a {@link Fate}
+ * @param from      its owner or primary before; empty for none
+ * @param to        its owner or primary afterwards; several if that depends on how long agents take
+ * @param instances the nodes on which an instance of it runs afterwards
+ * @param reason    the text of a {@link Remark}; empty if it runs
+ * @param detail    rgmanager's own words; may be empty
+ */
+public record Outcome(String service, String fate, String from, List<String> to, List<String> instances,
+        String reason, String detail) {
+    /** Whether this is its fate. */
+    public boolean is(Fate one) {
+        return fate.equals(one.text());
+    }
+
+    /** Whether the failure ends it. */
+    public boolean goesDown() {
+        return is(Fate.STOPS) || is(Fate.WAITS);
+    }
+}

@@ -1,0 +1,41 @@
+package org.quorate.whatif;
+
+/** The reasons and notes of predictions. They contain no names, so each text is the key of its translation. */
+public enum Remark {
+    NO_QUORUM("The cluster has no quorum."),
+    NOT_FENCED("A failed node must be fenced first."),
+    FROZEN("It is frozen."),
+    LOCKED("Starts are locked."),
+    NOT_STOPPED("It could not be stopped, and may still be running."),
+    DEPENDENCY("A service that it depends on does not run."),
+    NO_NODE("No node can take it."),
+    NO_PRIMARY("No replica can be promoted."),
+    NOT_STARTED("It does not start."),
+    ELECTION("Its agents must elect a primary."),
+    SCRIPT("An event script decides."),
+    RACE("It competes with other services, and may stay down."),
+
+    NO_METHOD("It has no automatic fence method."),
+    BROKEN_DEVICE("Each of its fence methods has a device that failed its latest check."),
+    NO_FENCE_DOMAIN("No remaining node is in the fence domain."),
+    STILL_VICTIM("It has failed already, and is not fenced yet."),
+
+    OFFLINE("This supposes that all nodes have just started with this configuration."),
+    NEW_NODES("This supposes that the new nodes have joined."),
+    INQUORATE_NOW("This node has no quorum even now. Other nodes may be running the services."),
+    NO_RGMANAGER("rgmanager on this node does not tell where the services are. Start or restart it."),
+    IN_TURN("Quorum would hold if they failed one at a time, each fenced before the next."),
+    LAST_TWO("If the two nodes only lose contact, fencing decides which one goes on."),
+    SCORES("Primaries are chosen by the present scores, which agents may change.");
+
+    private final String text;
+
+    Remark(String text) {
+        this.text = text;
+    }
+
+    /** The sentence. */
+    public String text() {
+        return text;
+    }
+}

@@ -1,0 +1,30 @@
+package org.quorate.whatif.model;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.config.ClusterConfig;
+import org.quorate.system.Paths;
+import org.quorate.whatif.Outcome;
+
+/** rgmanager's decisions, applied to clusters that are only supposed. */
+public interface ServiceModel {
+    /**
+     * The state before the failure.
+     *
+     * @param snapshot from a running rgmanager; without one, all nodes start
+     * @param draft    is applied first
+     * @param lacking  by service, the nodes that lack something that it needs
+     */
+    record Origin(ClusterConfig config, Optional<RgReply.Snapshot> snapshot, Optional<ClusterConfig> draft,
+            Map<String, List<String>> lacking) {}
+
+    /** A failure or a clean leave of nodes, with what cmand and fenced make of it. */
+    record Loss(List<String> nodes, List<String> unfenced, boolean quorate, boolean clean) {}
+
+    /** The outcomes of any loss, by the agents that are installed below these paths. */
+    Function<Loss, List<Outcome>> from(Origin origin, Paths paths) throws IOException, InterruptedException;
+}

@@ -1,0 +1,52 @@
+package org.quorate.whatif.program;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.WatchdogConfig;
+import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.fence.FenceMethod;
+import org.quorate.health.ProblemKind;
+import org.quorate.whatif.Prediction;
+import org.quorate.whatif.Remark;
+import org.quorate.whatif.model.Voters;
+
+/** The nodes that nothing would fence, by cluster.conf, the watchdogs that are not armed, and fenced's checks. */
+record FencingOutlook(Observation seen, List<String> unarmed) {
+    /** The present victims, and those of the lost nodes that the remaining ones could not fence. */
+    List<Prediction.Unfenced> unfenced(List<String> lost, Voters remaining) {
+        var victims = seen.epoch().victims().stream()
+                .map(victim -> new Prediction.Unfenced(victim.name().name(), Remark.STILL_VICTIM.text()));
+        return Stream.concat(victims, lost.stream().flatMap(node -> obstacle(node, remaining).stream()
+                .map(why -> new Prediction.Unfenced(node, why.text())))).toList();
+    }
+
+    private Optional<Remark> obstacle(String node, Voters remaining) {
+        if (WatchdogConfig.of(seen.config()).isPresent() && !unarmed.contains(node) && !remaining.takingOver()) {
+            return Optional.empty();
+        }
+        var methods = methods(seen.config(), node).filter(FenceMethod::isAutomatic).toList();
+        if (methods.isEmpty()) {
+            return Optional.of(Remark.NO_METHOD);
+        }
+        if (methods.stream().allMatch(method -> method.devices().stream().anyMatch(one -> isBroken(node, one)))) {
+            return Optional.of(Remark.BROKEN_DEVICE);
+        }
+        var outside = seen.epoch().members().stream().filter(member -> !member.isIn("fence"))
+                .map(member -> member.name().name()).toList();
+        return Optional.of(Remark.NO_FENCE_DOMAIN).filter(_ -> outside.containsAll(remaining.members()));
+    }
+
+    /** A check says nothing about settings that a draft has changed. */
+    private boolean isBroken(String node, FenceDevice device) {
+        var kinds = List.of(ProblemKind.FENCE_DEVICE_FAILS.text(), ProblemKind.WRONG_PLUG.text());
+        return seen.findings().stream()
+                .anyMatch(one -> kinds.contains(one.kind()) && one.names().equals(List.of(node, device.name())))
+                && methods(seen.origin().config(), node).anyMatch(method -> method.devices().contains(device));
+    }
+
+    private static Stream<FenceMethod> methods(ClusterConfig config, String node) {
+        return config.node(node).stream().flatMap(one -> one.methods().stream());
+    }
+}

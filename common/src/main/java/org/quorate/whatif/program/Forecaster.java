@@ -1,0 +1,113 @@
+package org.quorate.whatif.program;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.cli.ShortList;
+import org.quorate.config.QuorumDiskConfig;
+import org.quorate.config.WatchdogConfig;
+import org.quorate.config.xml.Problem;
+import org.quorate.whatif.Fate;
+import org.quorate.whatif.Forecast;
+import org.quorate.whatif.Outcome;
+import org.quorate.whatif.Prediction;
+import org.quorate.whatif.Remark;
+import org.quorate.whatif.Scenario;
+import org.quorate.whatif.model.QuorumModel;
+import org.quorate.whatif.model.ServiceModel;
+import org.quorate.whatif.model.Voters;
+
+/** Follows each scenario in the order of a real failure: quorum, fencing, services. */
+final class Forecaster {
+    private final Observation seen;
+    private final Voters before;
+    private final FencingOutlook fencing;
+
+    Forecaster(Observation seen, QuorumModel quorum) {
+        this.seen = seen;
+        var config = seen.origin().config();
+        var now = seen.status().map(status -> quorum.running(config, status, seen.records()))
+                .orElseGet(() -> quorum.started(config));
+        before = seen.origin().draft().map(now::updated).orElse(now);
+        fencing = new FencingOutlook(seen, seen.status().isPresent() && WatchdogConfig.of(config).isPresent()
+                ? now.withoutWatchdog() : List.of());
+    }
+
+    void requireKnownNames(List<Scenario> scenarios) throws IOException {
+        var names = seen.config().nodeNames();
+        for (var scenario : scenarios) {
+            for (String node : scenario.nodes()) {
+                if (!names.contains(node) && !before.members().contains(node)) {
+                    throw new IOException("there is no node " + Problem.quoted(node) + "; choose from "
+                            + ShortList.ofNodes(List.copyOf(names)));
+                }
+            }
+            if (scenario.disk() && QuorumDiskConfig.of(seen.config()).isEmpty()) {
+                throw new IOException("the cluster has no quorum disk or arbiter; name only nodes");
+            }
+        }
+    }
+
+    /** The predictions; {@code services} is empty if nothing is known of them. */
+    Forecast forecast(List<Scenario> scenarios, Optional<Function<ServiceModel.Loss, List<Outcome>>> services) {
+        return new Forecast(seen.status().map(CmanReply.Status::nodeName).orElse(""),
+                before.votes(), spareNodes(false), spareNodes(true),
+                scenarios.stream().map(scenario -> predict(scenario, services)).toList());
+    }
+
+    private int spareNodes(boolean diskFails) {
+        var members = before.members();
+        return (int) IntStream.range(0, members.size()).takeWhile(count ->
+                before.without(members.subList(0, count), diskFails).votes().quorate()).count() - 1;
+    }
+
+    private Prediction predict(Scenario scenario, Optional<Function<ServiceModel.Loss, List<Outcome>>> services) {
+        var after = scenario.clean() ? inTurn(scenario) : before.without(scenario.nodes(), scenario.disk());
+        boolean quorate = after.votes().quorate();
+        var lost = scenario.nodes().stream().filter(before.members()::contains).toList();
+        var unfenced = quorate ? fencing.unfenced(scenario.clean() ? List.of() : lost, after)
+                : List.<Prediction.Unfenced>of();
+        var loss = new ServiceModel.Loss(lost, unfenced.stream().map(Prediction.Unfenced::node).toList(), quorate,
+                scenario.clean());
+        var outcomes = services.map(model -> model.apply(loss)).orElse(List.of());
+        var notes = notesOnOrigin();
+        if (services.isEmpty() && before.votes().quorate()) {
+            notes.add(Remark.NO_RGMANAGER);
+        }
+        if (!quorate && inTurn(scenario).votes().quorate()) {
+            notes.add(Remark.IN_TURN);
+        }
+        if (quorate && after.takingOver() && !scenario.clean()) {
+            notes.add(Remark.LAST_TWO);
+        }
+        if (outcomes.stream().filter(one -> !one.instances().isEmpty())
+                .anyMatch(one -> one.is(Fate.MOVES) || one.is(Fate.STOPS))) {
+            notes.add(Remark.SCORES);
+        }
+        return Prediction.of(scenario, after.votes(), unfenced, outcomes, notes);
+    }
+
+    private List<Remark> notesOnOrigin() {
+        var notes = new ArrayList<Remark>();
+        if (seen.status().isEmpty()) {
+            notes.add(Remark.OFFLINE);
+        } else if (!seen.epoch().quorate()) {
+            notes.add(Remark.INQUORATE_NOW);
+        } else if (!seen.origin().config().nodeNames().containsAll(seen.config().nodeNames())) {
+            notes.add(Remark.NEW_NODES);
+        }
+        return notes;
+    }
+
+    private Voters inTurn(Scenario scenario) {
+        var voters = before.without(List.of(), scenario.disk());
+        for (String node : scenario.nodes()) {
+            voters = voters.without(List.of(node), false).fenced();
+        }
+        return voters;
+    }
+}

@@ -1,0 +1,57 @@
+package org.quorate.rgmanager.core.state;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.attribute.AttributeNames;
+import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.policy.PlacementRules;
+import org.quorate.rgmanager.core.policy.Promotion;
+
+/**
+ * The shared state from which a prediction starts. Any user may read it, so it has no text of an agent.
+ *
+ * @param managers the node ids of the managers, in the order in which they would become coordinator
+ * @param silent   the members without one
+ * @param complete whether no absent node can have newer attributes
+ */
+public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List<Integer> victims, boolean locked,
+        List<VersionedRecord> records, List<NodeAttribute> attributes, boolean complete) {
+    /** A cluster of which no node has started. */
+    public static final ManagerSnapshot NONE =
+            new ManagerSnapshot(List.of(), List.of(), List.of(), false, List.of(), List.of(), true);
+
+    /** The state of a manager that agrees with the others. */
+    public static ManagerSnapshot of(CoreContext context) {
+        var joinings = context.members().managers();
+        return new ManagerSnapshot(joinings.keySet().stream().sorted(Comparator.comparing(joinings::get)).toList(),
+                context.silent(), context.victims(), context.records().locked(), context.records().all(),
+                attributesOf(context), context.attributes().isComplete());
+    }
+
+    /** The scores, and 1 or 0 for each other attribute that bears on placement. */
+    private static List<NodeAttribute> attributesOf(CoreContext context) {
+        var relations = context.configuration().relations();
+        var replicated = context.configuration().replicated();
+        var switches = new TreeSet<String>();
+        var scores = new TreeSet<String>();
+        relations.requiring().forEach(service -> switches.addAll(relations.required(service)));
+        for (var service : replicated.all()) {
+            switches.add(AttributeNames.ban(service));
+            replicated.promoted(service).forEach(resource -> scores.add(AttributeNames.score(resource)));
+        }
+        var kept = new ArrayList<NodeAttribute>();
+        for (var one : context.attributes().all()) {
+            if (scores.contains(one.name()) && Promotion.isScore(one.value())) {
+                kept.add(one);
+            } else if (switches.contains(one.name()) || AttributeNames.isOwn(one.name())) {
+                kept.add(NodeAttribute.of(one.node(), one.name(), one.forever(),
+                        Optional.of(PlacementRules.meets(one.value()) ? "1" : "0")));
+            }
+        }
+        return kept;
+    }
+}

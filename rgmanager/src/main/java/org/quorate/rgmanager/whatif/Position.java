@@ -1,0 +1,102 @@
+package org.quorate.rgmanager.whatif;
+
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.quorate.api.rgmanager.Explanation;
+import org.quorate.api.rgmanager.Instance;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.whatif.Remark;
+
+/**
+ * A service at the end of a rehearsal.
+ *
+ * @param owner    empty unless it runs, and for instances without a primary
+ * @param obstacle empty if it runs or is disabled
+ */
+record Position(boolean runs, String owner, List<String> instances, Optional<Remark> obstacle, String detail) {
+    static Position down(Remark why) {
+        return new Position(false, "", List.of(), Optional.of(why), "");
+    }
+
+    /** The positions of all services, by the queries that clustat uses. */
+    static SortedMap<ServiceName, Position> allIn(Rehearsal cluster) {
+        var all = new TreeMap<ServiceName, Position>();
+        if (cluster.membership().managers().isEmpty()) {
+            cluster.configuration().declared().forEach(service -> all.put(service, down(Remark.NO_NODE)));
+            return all;
+        }
+        var instances = cluster.ask(new RgRequest.InstancesQuery(), RgReply.Instances.class).instances().stream()
+                .filter(Instance::runs).collect(Collectors.groupingBy(Instance::service));
+        cluster.ask(new RgRequest.ServicesQuery(), RgReply.Services.class).services().forEach(record ->
+                all.put(record.name(), of(record, instances.getOrDefault(record.name(), List.of()), cluster)));
+        return all;
+    }
+
+    boolean isDisabled() {
+        return !runs && obstacle.isEmpty();
+    }
+
+    private static Position of(ServiceRecord record, List<Instance> instances, Rehearsal cluster) {
+        var configuration = cluster.configuration();
+        var nodes = instances.stream().map(one -> configuration.nameOf(one.node())).toList();
+        boolean ownerless = configuration.replicated().isOwnerless(record.name());
+        boolean runs = ownerless ? !nodes.isEmpty()
+                : record.is(STARTED) && cluster.membership().isMember(record.owner());
+        if (runs || record.is(DISABLED)) {
+            return new Position(runs, runs && !ownerless ? configuration.nameOf(record.owner()) : "", nodes,
+                    Optional.empty(), "");
+        }
+        var why = cluster.ask(new RgRequest.ExplainQuery(record.name()), RgReply.Explained.class).explanation();
+        var obstacle = obstacle(why, instances, cluster);
+        return new Position(false, "", nodes, Optional.of(obstacle), detail(obstacle, why));
+    }
+
+    private static Remark obstacle(Explanation why, List<Instance> instances, Rehearsal cluster) {
+        var record = why.record();
+        var allowed = why.nodes().stream().filter(Explanation.Node::allowed).map(Explanation.Node::id).toList();
+        if (record.is(FAILED)) {
+            return Remark.NOT_STOPPED;
+        } else if (record.frozen()) {
+            return Remark.FROZEN;
+        } else if (why.locked()) {
+            return Remark.LOCKED;
+        } else if (record.owner() != 0 && cluster.membership().hasVictims()) {
+            return Remark.NOT_FENCED;
+        } else if (lacksDependency(why)) {
+            return Remark.DEPENDENCY;
+        } else if (why.nodes().stream().anyMatch(Explanation.Node::canTake)) {
+            return cluster.membership().hasVictims() ? Remark.NOT_FENCED : Remark.NOT_STARTED;
+        } else if (instances.isEmpty()) {
+            return Remark.NO_NODE;
+        }
+        // Some agents give a replica its score only when the primary is gone.
+        return instances.stream().anyMatch(one -> allowed.contains(one.node()) && one.score().isEmpty())
+                ? Remark.ELECTION : Remark.NO_PRIMARY;
+    }
+
+    private static boolean lacksDependency(Explanation why) {
+        return !why.policy().depend().isEmpty() && !why.policy().dependState().equals(STARTED.text());
+    }
+
+    private static String detail(Remark obstacle, Explanation why) {
+        if (obstacle == Remark.NO_NODE) {
+            return why.nodes().stream().filter(Explanation.Node::online).map(node -> node.name() + ": "
+                    + node.reason()).collect(Collectors.joining("; "));
+        }
+        if (obstacle == Remark.DEPENDENCY) {
+            return why.policy().depend() + " is " + why.policy().dependState();
+        }
+        return List.of(Remark.NOT_STARTED, Remark.NO_PRIMARY, Remark.ELECTION).contains(obstacle)
+                && !why.waitsFor().isEmpty() ? "it waits for " + why.waitsFor() : "";
+    }
+}

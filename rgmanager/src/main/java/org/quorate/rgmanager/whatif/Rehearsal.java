@@ -1,0 +1,257 @@
+package org.quorate.rgmanager.whatif;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.config.placement.CheckConfig;
+import org.quorate.rgmanager.core.Services;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.attribute.AttributeNames;
+import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.ManagerSnapshot;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.time.Timeline;
+
+/** One real core for each manager, on virtual time. Each method returns when they have come to rest. */
+final class Rehearsal {
+    /** Longer than the pauses of a recovery that succeeds. */
+    private static final Duration REST = Duration.ofSeconds(8);
+    private static final Duration MESSAGE = Duration.ofMillis(1);
+    private static final int MOST_RESTS = 10_000;
+
+    private final Timeline time = new Timeline();
+    private final SortedMap<Integer, Services> cores = new TreeMap<>();
+    private final SortedSet<String> scripts = new TreeSet<>();
+    private final Timing timing;
+    private final StartingState start;
+    private final StandInMembership membership;
+    private final StandInLocks locks;
+    private final StandInAgents agents;
+    private ServiceConfiguration configuration;
+    /** Replaces the managers' reports until they have agreed on {@link #start}. */
+    private UnaryOperator<GroupMessage.Report> seed = UnaryOperator.identity();
+    /** The number of records written so far. */
+    private long writes;
+    private Optional<RgReply> reply = Optional.empty();
+
+    Rehearsal(ServiceConfiguration configuration, ManagerSnapshot state, int variation) {
+        this.configuration = configuration;
+        timing = new Timing(variation);
+        start = new StartingState(state);
+        membership = new StandInMembership(state);
+        locks = new StandInLocks(() -> membership.hasVictims() && timing.isMasteredByVictim());
+        agents = new StandInAgents(state);
+        start.records().stream().map(VersionedRecord::record).filter(record -> record.holder() != 0)
+                .filter(record -> membership.isMember(record.holder()) || state.victims().contains(record.holder()))
+                .forEach(this::hold);
+        for (int node : state.managers()) {
+            boot(node);
+            checks(configuration).forEach(check -> start.passes(node, check)
+                    .ifPresent(passes -> tell(node, new ServicesEvent.CheckEnded(check, passes))));
+        }
+        agreeOn(own -> start.heldBack(configuration).instead(own, membership.managers(), configuration));
+        agreeOn(start::released);
+    }
+
+    private void agreeOn(UnaryOperator<GroupMessage.Report> reports) {
+        seed = reports;
+        installEpoch();
+        seed = UnaryOperator.identity();
+        settle();
+    }
+
+    private void hold(ServiceRecord record) {
+        locks.hold(record.name(), record.holder());
+        configuration.parts(record.name()).stream().filter(part -> !configuration.isShared(part))
+                .forEach(part -> locks.hold(part, record.holder()));
+        configuration.root(record.name()).ifPresent(root -> agents.adopt(record.holder(), root));
+    }
+
+    private void boot(int node) {
+        cores.put(node, new Services(node, configuration.again(), time.now(), 1));
+        tell(node, start.began(node, configuration));
+        // A core asks to join only once it has seen a quorate epoch.
+        tell(node, new ServicesEvent.EpochInstalled(StandInMembership.beforeJoining(node, configuration)));
+    }
+
+    /** These nodes start together. Their checks pass, and their replicas get the lowest score that can be promoted. */
+    void join(Collection<Integer> nodes) {
+        for (int node : nodes) {
+            membership.join(node);
+            boot(node);
+            suppose(node, checks(configuration), promotables(configuration));
+        }
+        installEpoch();
+        settle();
+    }
+
+    /** The nodes that a configuration removes leave, then it comes into force, and then its new nodes join. */
+    void update(ServiceConfiguration next) {
+        var old = configuration;
+        old.nodes().keySet().stream().filter(node -> !next.nodes().containsKey(node)).forEach(this::leave);
+        configuration = next;
+        for (int node : cores.keySet()) {
+            suppose(node, checks(next).filter(check -> !old.relations().isCheck(check)),
+                    promotables(next).filter(resource -> promotables(old).noneMatch(resource::equals)));
+            tell(node, new ServicesEvent.Configured(next.again()));
+        }
+        settle();
+        join(next.nodes().keySet().stream().filter(node -> !old.nodes().containsKey(node)).toList());
+    }
+
+    private void suppose(int node, Stream<String> checks, Stream<String> promotables) {
+        checks.forEach(check -> tell(node, new ServicesEvent.CheckEnded(check, true)));
+        promotables.forEach(resource -> tell(node, new ServicesEvent.AgentAsked(0,
+                Optional.of(NodeAttribute.of(node, AttributeNames.score(resource), false, Optional.of("0"))))));
+    }
+
+    private static Stream<String> checks(ServiceConfiguration of) {
+        return of.relations().checks().stream().map(CheckConfig::name);
+    }
+
+    private static Stream<String> promotables(ServiceConfiguration of) {
+        return of.replicated().all().stream().flatMap(service -> of.replicated().promoted(service).stream());
+    }
+
+    /** A node stops its services and leaves. */
+    void leave(int node) {
+        tell(node, new ServicesEvent.EndAsked());
+        settle();
+        cores.remove(node);
+        membership.remove(node);
+        locks.dropAll(node);
+        installEpoch();
+        settle();
+    }
+
+    /** Nodes fail at once, and some of them are then fenced in turn. */
+    void lose(List<Integer> nodes, List<Integer> fenced) {
+        nodes.forEach(cores::remove);
+        nodes.forEach(membership::fail);
+        installEpoch();
+        for (int node : fenced) {
+            time.runUntil(time.now().plus(timing.fencing()));
+            membership.remove(node);
+            installEpoch();
+            tellAll(new ServicesEvent.NodeFenced(node, Long.MAX_VALUE));
+            locks.dropAll(node);
+            locks.thaw();
+        }
+        settle();
+    }
+
+    /** The answer of a manager to a query; there must be one. */
+    <T extends RgReply> T ask(RgRequest query, Class<T> type) {
+        reply = Optional.empty();
+        tell(cores.firstKey(), new ServicesEvent.Asked(0, query));
+        return type.cast(reply.orElseThrow());
+    }
+
+    ManagerSnapshot snapshot() {
+        return cores.isEmpty() ? ManagerSnapshot.NONE : cores.firstEntry().getValue().snapshot();
+    }
+
+    /** The names of the event scripts that would have run. They were taken to do nothing. */
+    SortedSet<String> scripts() {
+        return scripts;
+    }
+
+    ServiceConfiguration configuration() {
+        return configuration;
+    }
+
+    StandInAgents agents() {
+        return agents;
+    }
+
+    StandInMembership membership() {
+        return membership;
+    }
+
+    private void installEpoch() {
+        tellAll(new ServicesEvent.EpochInstalled(membership.nextEpoch(configuration)));
+    }
+
+    private void settle() {
+        for (int rests = 0; rests < MOST_RESTS; rests++) {
+            long before = writes;
+            time.runUntil(time.now().plus(REST));
+            if (writes == before) {
+                return;
+            }
+        }
+        throw new IllegalStateException("the services do not come to rest");
+    }
+
+    private void tellAll(ServicesEvent event) {
+        cores.keySet().forEach(node -> tell(node, event));
+    }
+
+    private void tell(int node, ServicesEvent event) {
+        if (cores.containsKey(node)) {
+            cores.get(node).on(event, time.now()).forEach(effect -> carryOut(node, effect));
+        }
+    }
+
+    private void soon(int node, ServicesEvent event) {
+        time.after(timing.lock(), () -> tell(node, event));
+    }
+
+    private void carryOut(int node, ServicesEffect effect) {
+        switch (effect) {
+            case ServicesEffect.Tell(long epoch, var message) -> broadcast(epoch, node, message);
+            case ServicesEffect.TakeLock(var service, long number) ->
+                locks.take(service, node, () -> soon(node, new ServicesEvent.LockGranted(service, number)));
+            case ServicesEffect.DropLock(var service, _) -> locks.drop(service, node);
+            case ServicesEffect.TakePart(var part, boolean shared, long number) when shared ->
+                soon(node, new ServicesEvent.PartGranted(part, number));
+            case ServicesEffect.TakePart(var part, _, long number) ->
+                locks.take(part, node, () -> soon(node, new ServicesEvent.PartGranted(part, number)));
+            case ServicesEffect.SharePart(var part) -> locks.drop(part, node);
+            case ServicesEffect.DropPart(var part, _) -> locks.drop(part, node);
+            case ServicesEffect.TakeArrival(var vm, long number) ->
+                soon(node, new ServicesEvent.ArrivalAnswered(vm, number, true, ""));
+            case ServicesEffect.TryArrival(var vm, long number) ->
+                soon(node, new ServicesEvent.ArrivalAnswered(vm, number, true, ""));
+            case ServicesEffect.RunTheAgent call -> time.after(timing.agent(), () -> tell(node,
+                    new ServicesEvent.AgentEnded(call.service(), call.agent().node(),
+                            agents.run(node, call, configuration))));
+            case ServicesEffect.RunScript(long number, var name, _, _) -> {
+                scripts.add(name);
+                soon(node, new ServicesEvent.ScriptEnded(number, 0));
+            }
+            case ServicesEffect.StoreAttributes(var copy) ->
+                soon(node, new ServicesEvent.AttributesWritten(copy.stamp()));
+            case ServicesEffect.WakeAt(_, ServicesEvent.CheckDue _),
+                    ServicesEffect.WakeAt(_, ServicesEvent.WatchDue _) -> { /* routine checks would all pass */ }
+            case ServicesEffect.WakeAt(var when, var event) -> time.at(when, () -> tell(node, event));
+            case ServicesEffect.Answer(_, var answer) -> reply = Optional.of(answer);
+            case ServicesEffect.KillNode _, ServicesEffect.Reboot _ -> throw new IllegalStateException(effect.line());
+            case ServicesEffect.JoinGroup _, ServicesEffect.LeaveGroup _, ServicesEffect.DropArrival _,
+                    ServicesEffect.EndTheAgent _, ServicesEffect.TellScript _, ServicesEffect.EndScript _,
+                    ServicesEffect.Remember _, ServicesEffect.AnswerAgent _, ServicesEffect.Publish _,
+                    ServicesEffect.Notify _, ServicesEffect.Say _, ServicesEffect.WriteDump _,
+                    ServicesEffect.End _ -> { /* no core waits for these */ }
+        }
+    }
+
+    private void broadcast(long epoch, int from, GroupMessage message) {
+        writes += message instanceof GroupMessage.Write ? 1 : 0;
+        var told = new ServicesEvent.Told(epoch, from,
+                message instanceof GroupMessage.Report own ? seed.apply(own) : message);
+        time.after(MESSAGE, () -> tellAll(told));
+    }
+}

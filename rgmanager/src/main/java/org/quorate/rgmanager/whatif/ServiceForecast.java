@@ -1,0 +1,140 @@
+package org.quorate.rgmanager.whatif;
+
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.quorate.api.rgmanager.ServiceChange;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.change.ChangePreview;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.ManagerSnapshot;
+import org.quorate.whatif.Fate;
+import org.quorate.whatif.Outcome;
+import org.quorate.whatif.Remark;
+import org.quorate.whatif.model.ServiceModel;
+
+/** The outcomes of losses, all from one state. Each is rehearsed with several timings, since starts can race. */
+public final class ServiceForecast {
+    private static final int MOST_VARIATIONS = 12;
+    /** Bounds the product of services, nodes and variations. */
+    private static final int WORK = 2_000;
+
+    private final ServiceConfiguration configuration;
+    private final ManagerSnapshot state;
+    private final SortedMap<ServiceName, Position> before;
+    private final SortedSet<String> earlierScripts;
+    private final Map<String, List<String>> lacking;
+
+    /**
+     * Prepares the state before the losses.
+     *
+     * @param now   {@link ManagerSnapshot#NONE} to let all nodes start
+     * @param draft is applied first; its version must be higher
+     * @param lacking by service, the nodes on which its start fails
+     */
+    public ServiceForecast(ServiceConfiguration running, ManagerSnapshot now, Optional<ServiceConfiguration> draft,
+            Map<String, List<String>> lacking) {
+        var cluster = new Rehearsal(running, now, 0);
+        if (now.managers().isEmpty()) {
+            cluster.join(running.nodes().keySet());
+        }
+        var present = Position.allIn(cluster);
+        draft.ifPresent(cluster::update);
+        before = draft.isEmpty() ? present : Position.allIn(cluster);
+        // A service that the draft itself stops is lost too.
+        before.replaceAll((service, then) -> then.obstacle().isPresent() && present.containsKey(service)
+                && present.get(service).runs() ? present.get(service) : then);
+        configuration = cluster.configuration();
+        state = cluster.snapshot();
+        earlierScripts = cluster.scripts();
+        this.lacking = new TreeMap<>(lacking);
+        // A draft may be the repair.
+        draft.filter(_ -> !lacking.isEmpty()).ifPresent(next -> ChangePreview.ifAllRan(running, next).stream()
+                .filter(ServiceChange::interrupts).forEach(change -> this.lacking.remove(change.service().text())));
+    }
+
+    /** The outcome for each service, in the order of their names. */
+    public List<Outcome> after(ServiceModel.Loss loss) {
+        var scripts = new TreeSet<String>();
+        var runs = new ArrayList<Function<ServiceName, Position>>();
+        if (loss.quorate()) {
+            scripts.addAll(earlierScripts);
+            var lost = ids(loss.nodes());
+            var fenced = lost.stream().filter(node -> !loss.unfenced().contains(configuration.nameOf(node))).toList();
+            for (int variation = 0; variation < variations(loss); variation++) {
+                var cluster = new Rehearsal(configuration, state, variation);
+                lacking.forEach((service, nodes) -> ids(nodes).forEach(id -> cluster.agents().fail(id, service)));
+                if (loss.clean()) {
+                    lost.forEach(cluster::leave);
+                } else {
+                    cluster.lose(lost, variation % 2 == 0 ? fenced : fenced.reversed());
+                }
+                runs.add(Position.allIn(cluster)::get);
+                scripts.addAll(cluster.scripts());
+            }
+        } else {
+            runs.add(_ -> Position.down(Remark.NO_QUORUM));
+        }
+        return before.keySet().stream()
+                .map(service -> outcome(service, runs.stream().map(run -> run.apply(service)).toList(), scripts))
+                .toList();
+    }
+
+    /** The unrelated services of one failed node are all placed at one moment, whatever the timing. */
+    private int variations(ServiceModel.Loss loss) {
+        boolean related = configuration.services().stream().anyMatch(service ->
+                configuration.relations().concern(service) || configuration.replicated().isUnit(service)
+                        || configuration.policy(service).exclusive() || !configuration.dependents(service).isEmpty());
+        return related || !lacking.isEmpty() || loss.clean() || loss.nodes().size() > 1
+                || state.records().stream().anyMatch(one -> one.record().is(STOPPED, FAILED))
+                ? Math.clamp(WORK / (1 + configuration.services().size() * state.managers().size()), 2, MOST_VARIATIONS)
+                : 1;
+    }
+
+    private List<Integer> ids(List<String> names) {
+        return names.stream().flatMap(name -> configuration.nodes().keySet().stream()
+                .filter(id -> configuration.nameOf(id).equals(name))).toList();
+    }
+
+    private Outcome outcome(ServiceName service, List<Position> ends, SortedSet<String> scripts) {
+        var was = before.get(service);
+        var worst = ends.stream().filter(end -> !end.runs()).findFirst().orElse(ends.getFirst());
+        var owners = ends.stream().map(Position::owner).filter(name -> !name.isEmpty()).distinct().toList();
+        var reason = worst.obstacle();
+        String detail = worst.detail();
+        if (reason.equals(Optional.of(Remark.NOT_STARTED)) && lacking.containsKey(service.text())) {
+            detail = "something that it needs is missing on " + String.join(", ", lacking.get(service.text()))
+                    + "; quorate check says what";
+        }
+        boolean waits = reason.equals(Optional.of(Remark.NOT_FENCED));
+        Fate fate;
+        if (!worst.runs() && !was.runs() && (was.isDisabled() || worst.isDisabled())) {
+            return new Outcome(service.text(), Fate.DISABLED.text(), "", List.of(), List.of(), "", "");
+        } else if (waits) {
+            fate = was.runs() ? Fate.WAITS : Fate.DOWN;
+        } else if (!scripts.isEmpty()) {
+            fate = Fate.UNKNOWN;
+            reason = Optional.of(Remark.SCRIPT);
+            detail = String.join(", ", scripts);
+        } else if (worst.runs()) {
+            fate = !was.runs() ? Fate.STARTS : owners.stream().allMatch(was.owner()::equals) ? Fate.STAYS : Fate.MOVES;
+        } else if (ends.stream().anyMatch(Position::runs)) {
+            // One of the rivals does stay down, so the verdict must not be milder for not knowing which.
+            fate = was.runs() ? Fate.STOPS : Fate.DOWN;
+            reason = Optional.of(Remark.RACE);
+        } else {
+            fate = !was.runs() ? Fate.DOWN : reason.equals(Optional.of(Remark.ELECTION)) ? Fate.UNKNOWN : Fate.STOPS;
+        }
+        return new Outcome(service.text(), fate.text(), was.owner(), owners, worst.instances(),
+                reason.map(Remark::text).orElse(""), detail);
+    }
+}

@@ -1,0 +1,116 @@
+package org.quorate.rgmanager.whatif;
+
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+import static org.quorate.api.rgmanager.ServiceState.STOPPING;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.Intent;
+import org.quorate.rgmanager.core.agreement.RecoveryNote;
+import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.attribute.AttributeNames;
+import org.quorate.rgmanager.core.attribute.AttributeReport;
+import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.attribute.Stamp;
+import org.quorate.rgmanager.core.attribute.StoredAttributes;
+import org.quorate.rgmanager.core.part.Part;
+import org.quorate.rgmanager.core.policy.PlacementRules;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.ManagerSnapshot;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+
+/**
+ * A snapshot in the form in which new cores take it up. Each adopts what runs on its node, as after a restart of
+ * rgmanager. Their first reports are then replaced, so that they see nobody join and move nothing.
+ */
+record StartingState(ManagerSnapshot state) {
+    /** The incarnation of every node. */
+    static final long START = 1;
+
+    /** The records, with the operations that are under way taken as done. */
+    List<VersionedRecord> records() {
+        return state.records().stream().map(one -> new VersionedRecord(atRest(one), one.version(), 0, one.note()))
+                .toList();
+    }
+
+    /**
+     * The same with nothing to start. To a new core, every node that the rules allow has just become free, so it would
+     * start services that the running ones leave stopped.
+     */
+    StartingState heldBack(ServiceConfiguration configuration) {
+        var stopped = new RecoveryNote(Intent.STOP, false, null, 0);
+        var all = new TreeMap<ServiceName, VersionedRecord>();
+        configuration.services()
+                .forEach(name -> all.put(name, new VersionedRecord(ServiceRecord.unwritten(name), 0, 0)));
+        records().forEach(one -> all.put(one.record().name(), one));
+        all.replaceAll((_, one) -> one.record().is(STOPPED)
+                ? new VersionedRecord(one.record(), one.version(), 0, stopped) : one);
+        return new StartingState(new ManagerSnapshot(state.managers(), state.silent(), state.victims(), state.locked(),
+                List.copyOf(all.values()), state.attributes(), state.complete()));
+    }
+
+    private ServiceRecord atRest(VersionedRecord written) {
+        var record = written.record();
+        if (record.owner() == 0 && !record.is(DISABLED, FAILED)) {
+            return record.in(STOPPED, record.transition());
+        }
+        if (!state.managers().contains(record.owner()) || record.is(FAILED)) {
+            return record;
+        }
+        var intent = record.is(STOPPING) ? written.note().intent() : Intent.RUN;
+        return switch (intent) {
+            case STOP -> record.released().in(STOPPED, record.transition());
+            case DISABLE -> record.released().in(DISABLED, record.transition());
+            case RUN, FENCE, UNKNOWN -> record.in(STARTED, record.transition());
+        };
+    }
+
+    ServicesEvent.Began began(int node, ServiceConfiguration configuration) {
+        var own = records().stream().filter(one -> one.record().owner() == node && one.record().is(STARTED)
+                && configuration.has(one.record().name())).toList();
+        var services = own.stream().map(one -> one.record().name()).toList();
+        var parts = new TreeMap<Part, Boolean>();
+        services.forEach(service -> configuration.parts(service)
+                .forEach(part -> parts.put(part, configuration.isShared(part))));
+        return new ServicesEvent.Began(own, Map.of(), services, List.of(), parts, false);
+    }
+
+    /** The report of a manager that has long been among these. */
+    GroupMessage.Report instead(GroupMessage.Report first, SortedMap<Integer, Long> managers,
+            ServiceConfiguration configuration) {
+        var values = state.attributes().stream().map(one -> new NodeAttribute(one.node(), one.name(), one.forever(),
+                one.value(), false, START)).collect(Collectors.partitioningBy(NodeAttribute::forever));
+        var absent = configuration.nodes().keySet().stream().filter(node -> !managers.containsKey(node)).toList();
+        return new GroupMessage.Report(false, managers, records(), List.of(), List.of(), state.locked(), 1,
+                first.wallSeconds(), List.of(), List.of(), first.rules(), first.maintained(),
+                new AttributeReport(true, state.complete(), new StoredAttributes(Stamp.NONE, absent, values.get(true)),
+                        Stamp.NONE, values.get(false)));
+    }
+
+    /** A later report, without the marks of {@link #heldBack}. */
+    GroupMessage.Report released(GroupMessage.Report own) {
+        var real = records().stream().collect(Collectors.toMap(one -> one.record().name(), one -> one));
+        var records = own.records().stream().filter(one -> one.version() > 0).map(one -> Optional
+                .ofNullable(real.get(one.record().name())).filter(was -> was.version() == one.version()).orElse(one));
+        return new GroupMessage.Report(false, own.known(), records.toList(), own.running(), own.busy(), own.locked(),
+                own.lockings(), own.wallSeconds(), own.unhandled(), own.decided(), own.rules(), own.maintained(),
+                own.attributes());
+    }
+
+    /** Whether a check passes on a node; empty if it has no result. */
+    Optional<Boolean> passes(int node, String check) {
+        return state.attributes().stream()
+                .filter(one -> one.node() == node && one.name().equals(AttributeNames.check(check)))
+                .map(one -> PlacementRules.meets(one.value())).findFirst();
+    }
+}

@@ -1,0 +1,31 @@
+package org.quorate.rgmanager.whatif;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.quorate.time.Chance;
+
+/** The durations of one rehearsal. In variation 0, all calls take equally long; the others draw from their number. */
+final class Timing {
+    private final Optional<Chance> chance;
+
+    Timing(int variation) {
+        chance = Optional.of(Chance.of(variation)).filter(_ -> variation != 0);
+    }
+
+    Duration agent() {
+        return Duration.ofMillis(chance.map(one -> 1 << one.between(2, 7)).orElse(20));
+    }
+
+    Duration fencing() {
+        return Duration.ofMillis(chance.map(one -> 1 << one.between(2, 10)).orElse(1000));
+    }
+
+    Duration lock() {
+        return Duration.ofMillis(chance.map(one -> one.between(1, 8)).orElse(1));
+    }
+
+    /** Whether a free lock is mastered by a victim, and so waits for its fencing. */
+    boolean isMasteredByVictim() {
+        return chance.map(one -> one.permille(500)).orElse(true);
+    }
+}

@@ -1,0 +1,71 @@
+package org.quorate.tools.admin.whatif;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.system.Paths;
+import org.quorate.tools.cli.Errno;
+import org.quorate.whatif.Prediction;
+import org.quorate.whatif.PredictorProcess;
+import org.quorate.whatif.Question;
+import org.quorate.whatif.Scenario;
+import picocli.CommandLine.Option;
+
+/** The options with which {@code quorate check} predicts a failure. */
+public final class WhatIfOptions {
+    @Option(names = "--if-down", paramLabel = "NODE", split = ",",
+            description = "Predict what happens if these nodes fail at once.")
+    private List<String> nodes;
+
+    @Option(names = "--without-disk", description = "Predict the loss of the quorum disk or arbiter, with any nodes.")
+    private boolean disk;
+
+    @Option(names = "--clean", description = "The nodes do not fail, but leave one after the other.")
+    private boolean clean;
+
+    @Option(names = "--draft", paramLabel = "FILE", description = "Predict as if this cluster.conf were applied first.")
+    private Path draft;
+
+    @Option(names = "--offline", description = "Predict as if all nodes had just started.")
+    private boolean offline;
+
+    /** For picocli. */
+    public WhatIfOptions() {}
+
+    /** Whether any of them is given. */
+    public boolean isAsked() {
+        return nodes != null || disk || clean || draft != null || offline;
+    }
+
+    /** Prints the prediction, and returns the exit status. */
+    public int run(PrintWriter out, boolean json, boolean verbose, Duration daemonLimit) throws IOException {
+        try {
+            var forecast = new PredictorProcess(Paths.ofSystem(), daemonLimit).ask(question());
+            var report = new PredictionReport(forecast.predictions().getFirst());
+            out.println(json ? report.json() : report.text(verbose));
+            return report.exitStatus();
+        } catch (IOException failed) {
+            out.println(PredictionReport.failure(Errno.inWords(failed), json));
+            return Prediction.VERDICTS.indexOf("unknown");
+        } finally {
+            out.flush();
+        }
+    }
+
+    private Question question() throws IOException {
+        if (nodes == null ? clean : nodes.isEmpty()) {
+            throw new IOException("no node is named; use --if-down NODE");
+        }
+        byte[] document = new byte[0];
+        if (draft != null) {
+            document = ClusterFile.bytes(draft);
+            ClusterConfig.read(document).orRefuse(draft.toString());
+        }
+        return new Question(List.of(new Scenario(nodes == null ? List.of() : nodes, disk, clean)), document, offline,
+                false);
+    }
+}

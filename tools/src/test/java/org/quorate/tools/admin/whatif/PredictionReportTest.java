@@ -1,0 +1,54 @@
+package org.quorate.tools.admin.whatif;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.whatif.Fate;
+import org.quorate.whatif.Outcome;
+import org.quorate.whatif.Prediction;
+import org.quorate.whatif.Remark;
+import org.quorate.whatif.Scenario;
+
+class PredictionReportTest {
+    private static PredictionReport report(Outcome... services) {
+        return new PredictionReport(Prediction.of(new Scenario(List.of("n1"), false, false),
+                new Prediction.Votes(true, 2, 2), List.of(), List.of(services), List.of()));
+    }
+
+    private static Outcome outcome(String name, Fate fate, String... to) {
+        return new Outcome("service:" + name, fate.text(), "n1", List.of(to), List.of(),
+                fate == Fate.STOPS ? Remark.NO_NODE.text() : "", fate == Fate.STOPS ? "n2: in maintenance" : "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STAYS, 0", "MOVES, 0", "STARTS, 0", "DISABLED, 0", "DOWN, 1", "STOPS, 2", "WAITS, 2", "UNKNOWN, 3"})
+    void exitsAsANagiosPlugin(Fate fate, int status) {
+        assertThat(report(outcome("a", fate)).exitStatus()).isEqualTo(status);
+    }
+
+    @Test
+    void listsWhatGoesDownFirst() {
+        var report = report(outcome("a", Fate.MOVES, "n2", "n3"), outcome("b|\nc", Fate.STOPS),
+                outcome("d", Fate.STAYS, "n2"));
+        assertThat(report.text(false)).isEqualTo("""
+                CRITICAL: without n1, quorum holds; going down: service:b  c; services moving: 1, staying: 1
+                Quorum holds. Votes: 2 present, 2 needed.
+                service:b  c goes down. No node can take it.
+                    n2: in maintenance
+                service:a moves from n1 to n2 or n3.""");
+        assertThat(report.text(true)).endsWith("service:d stays on n2.");
+    }
+
+    @Test
+    void writesAllFieldsAsJson() throws IOException {
+        assertThat(report(outcome("网\"", Fate.MOVES, "n2")).json()).isEqualTo("""
+                {"scenario":{"nodes":["n1"],"disk":false,"clean":false},"verdict":"ok",\
+                "votes":{"quorate":true,"present":2,"needed":2},"unfenced":[],"services":[{"service":"service:网\\"",\
+                "fate":"moves","from":"n1","to":["n2"],"instances":[],"reason":"","detail":""}],"notes":[]}""");
+        assertThat(PredictionReport.failure("no\nmore", true)).isEqualTo("{\"verdict\":\"unknown\",\"error\":\"no\"}");
+    }
+}
