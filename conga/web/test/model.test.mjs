@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { buildSync } from 'esbuild';
 
-const contents = ['tree', 'votes', 'conversions', 'moves', 'resources', 'diff', 'events', 'places', 'offers', 'listing']
+const contents = ['tree', 'conversions', 'moves', 'resources', 'diff', 'events', 'places', 'offers', 'listing']
   .map((name) => `export * from './${name}';`)
   .join('');
 const [bundle] = buildSync({
@@ -45,26 +45,6 @@ function edited(children, editsOf) {
 }
 
 // The result is the quorum, then the nodes that may fail with and without the disk.
-for (const [why, votes, settings, disk, result] of [
-  ['two of three are a majority', '111', {}, {}, [2, 1, 1]],
-  ['half is no majority', '1111', {}, {}, [3, 1, 1]],
-  ['the heaviest node may be the one that fails', '113', {}, {}, [3, 0, 0]],
-  ['two-node mode ignores the disk', '11', { two_node: '1' }, { label: 'q' }, [1, 1, 1]],
-  ['a disk keeps the last node quorate', '111', {}, { label: 'q' }, [3, 2, 0]],
-  ['a heavy disk must not fail', '11', {}, { device: '/q', votes: '3' }, [3, 1, -1]],
-  ['low expected votes rise', '111', { expected_votes: '1' }, {}, [2, 1, 1]],
-  ['high expected votes stay', '111', { expected_votes: '5' }, {}, [3, 0, 0]],
-]) {
-  test(why, () => {
-    const all = [...votes].map((each, index) => node({ name: 'n' + index, votes: each }));
-    const voting = model.votingOf(cluster(nodes(...all), cman(settings), element('quorumd', disk)));
-    assert.deepEqual(
-      [voting.needed, model.toleratedFailures(voting, true), model.toleratedFailures(voting, false)],
-      result,
-    );
-  });
-}
-
 const addr = '239.1.1.1';
 for (const [why, before, transport, after] of [
   ['multicast adds one cman', [], '', [cman({}, multicast({ addr }))]],

@@ -1,20 +1,33 @@
 // The matrix of services and nodes on the overview.
 import { type ComponentChildren } from 'preact';
+import { type PredictionsPlaces } from '../api-types';
 import { t } from '../i18n';
 import { serviceState, toneOf, worstFirst } from '../model/health';
-import { domainOf, fullName, preferredNodes, rankIn, servicesOf, shortName } from '../model/tree';
+import { domainOf, fullName, preferredNodes, servicesOf, shortName } from '../model/tree';
 import { activeRoot, draft } from '../state/draft';
 import { link } from '../state/router';
+import { useForecast, usePlaces } from '../state/what-if';
 import { type ClusterNode, type Instance, type Service, type Status } from '../types';
 import { ask, Dialog } from '../ui/dialog';
 import { Button, NodeGrid, State, usePaging } from '../ui/parts';
 import { FencingCells } from './fencing';
-import { askToPlace, effectOfLosing, isMovable, NodeActions, ServiceActions, takesServices } from './operations';
+import { askToPlace, isMovable, NodeActions, ServiceActions } from './operations';
+import { Verdict, WhatIf } from './what-if';
+
+/** Each node's failure is rehearsed on every node. Beyond this many steps, that is done only on request. */
+const MOST_WORK = 10_000;
+const QUIET_MS = 2000;
+
+const shade = (node: ClusterNode) => (node.state === 'member' ? undefined : 'lost');
+
+/** A configured service of which rgmanager says nothing, as without quorum. */
+const unreported = (name: string) => ({ name, state: 'unknown', owner: '', lastOwner: '' }) as Service;
 
 export function Board({ status }: { status: Status }) {
   const configured = new Map(servicesOf(activeRoot()).map((service) => [fullName(service), service]));
-  const [services, more] = usePaging(worstFirst(status, status.services));
-  const shade = (node: ClusterNode) => (node.state === 'member' ? undefined : 'lost');
+  const listed = status.servicesKnown ? status.services : [...configured.keys()].map(unreported);
+  const [services, more] = usePaging(worstFirst(status, listed));
+  const { places } = usePlaces();
   function row(service: Service) {
     const element = configured.get(service.name);
     const domain = element && domainOf(element);
@@ -22,20 +35,20 @@ export function Board({ status }: { status: Status }) {
     const state = serviceState(status, service);
     const instances = status.instances.filter((one) => one.service === service.name);
     return (
-      <tr key={service.name}>
+      <tr key={service.name} class={service.owner && 'owned'}>
         <th scope="row">
           <a href={link('services', service.name)}>{shortName(service.name)}</a>
           {/* The owner's column may be scrolled out of sight. */}
           {service.owner ? <small class="owner muted">{service.owner}</small> : <State word={state} />}
         </th>
         {status.nodes.map((node) => (
-          <td class={shade(node)}>
+          <td class={shade(node)} data-node={node.name}>
             {instances.length
               ? instanceSeat(
                   service,
                   instances.find((one) => one.node === node.name),
                 )
-              : seat(service, state, node, rankIn(domain, node.name) < Infinity)}
+              : seat(service, state, node, places?.get(service.name))}
             {preferred.includes(node.name) && (
               <span class="star" role="img" title={t('Preferred')}>
                 ★
@@ -70,12 +83,7 @@ export function Board({ status }: { status: Status }) {
         </thead>
         <tbody>{services.map(row)}</tbody>
         <tbody class="about">
-          <tr>
-            <th scope="row">{t('If it fails')}</th>
-            {status.nodes.map((node) => (
-              <td class={shade(node)}>{node.state === 'member' && effectOfLosing(node)}</td>
-            ))}
-          </tr>
+          {status.quorum.quorate && <FailureRow status={status} places={places && [...places.values()]} />}
           <tr>
             <th scope="row">{t('Fencing')}</th>
             {draft.value ? <FencingCells nodes={status.nodes} shade={shade} /> : status.nodes.map(() => <td />)}
@@ -87,6 +95,40 @@ export function Board({ status }: { status: Status }) {
   );
 }
 
+function FailureRow({ status, places }: { status: Status; places?: PredictionsPlaces[] }) {
+  const down = status.nodes.filter((node) => node.state === 'member').map((node) => node.name);
+  // A recovery has better use for the node's processor.
+  const atRest =
+    status.nodes.every((node) => node.state !== 'lost') && !status.services.some((one) => /ing$/.test(one.state));
+  const wanted = atRest && status.servicesKnown && down.length ** 2 * status.services.length <= MOST_WORK;
+  const { forecast } = useForecast(
+    wanted ? { down, each: true } : undefined,
+    QUIET_MS,
+    JSON.stringify(places?.map((one) => one.nodes)),
+  );
+  return (
+    <tr>
+      <th scope="row">{t('If it fails')}</th>
+      {status.nodes.map((node) => (
+        <td class={shade(node)} data-node={node.name}>
+          {down.includes(node.name) && (
+            <div class="loss">
+              <Button
+                kind="inline"
+                label={`${t('What if')}… ${node.name}`}
+                onClick={() => ask(<WhatIf nodes={[node.name]} />)}
+              >
+                {t('What if')}…
+              </Button>
+              <p>{forecast && <Verdict of={forecast.predictions[down.indexOf(node.name)]} />}</p>
+            </div>
+          )}
+        </td>
+      ))}
+    </tr>
+  );
+}
+
 const showMenu = (subject: string, actions: ComponentChildren) =>
   ask(
     <Dialog title={t('Actions for {0}', subject)}>
@@ -94,9 +136,9 @@ const showMenu = (subject: string, actions: ComponentChildren) =>
     </Dialog>,
   );
 
-const forbiddenSeat = () => (
-  <div class="seat never">
-    <span class="sr">{t('not allowed by its failover domain')}</span>
+const forbiddenSeat = (why = '') => (
+  <div class="seat never" title={why}>
+    <span class="sr">{t('cannot take it')}</span>
   </div>
 );
 
@@ -125,17 +167,18 @@ function instanceSeat(service: Service, instance?: Instance) {
   );
 }
 
-function seat(service: Service, state: string, node: ClusterNode, allowed: boolean) {
+function seat(service: Service, state: string, node: ClusterNode, places?: PredictionsPlaces) {
+  // Nothing stands by for a failed service: it starts nowhere until a person acts.
+  if (state === 'failed')
+    return (service.owner || service.lastOwner) === node.name && takenSeat(service, state, t('may still be running'));
   if (service.owner === node.name) return takenSeat(service, state);
-  if (state === 'failed' && service.lastOwner === node.name)
-    return takenSeat(service, state, t('may still be running'));
-  if (!allowed) return forbiddenSeat();
-  if (!takesServices(node)) return null;
-  if (!isMovable(service, state)) return <div class="seat may">{t('stands by')}</div>;
+  if (!places || node.state !== 'member') return null;
+  if (!places.nodes.includes(node.name)) return forbiddenSeat(places.barred[node.name]);
+  if (!isMovable(service, state)) return <div class="seat may free">{t('stands by')}</div>;
   const verb = service.owner ? t('Move here…') : t('Start here…');
   return (
     <button
-      class="seat may"
+      class="seat may free"
       aria-label={`${verb} ${shortName(service.name)}, ${node.name}`}
       onClick={() => askToPlace(service, node.name)}
     >

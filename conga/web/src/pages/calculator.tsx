@@ -1,62 +1,52 @@
-// Which failures the votes of the draft survive.
-import { useState } from 'preact/hooks';
+// Which failures the votes of the draft survive, starting from the present members.
 import { t } from '../i18n';
-import { toleratedFailures, votesLeft, votingOf } from '../model/votes';
+import { nodesOf } from '../model/tree';
+import { quorumDiskOf } from '../model/votes';
 import { draftRoot } from '../state/draft';
-import { Check } from '../ui/dialog';
-import { Facts, Note, Section, State, useSelection } from '../ui/parts';
+import { useForecast } from '../state/what-if';
+import { ask } from '../ui/dialog';
+import { Button, Facts, Note, Section, State } from '../ui/parts';
+import { NoForecast, Notes, quorumText, useFailures, WhatIf } from './what-if';
+
+const spare = (count: number) => (count < 0 ? <State word="inquorate" /> : count);
 
 export function QuorumCalculator() {
-  const [failed, setFailed] = useSelection();
-  const [diskFails, setDiskFails] = useState(false);
-  const voting = votingOf(draftRoot());
-  if (!voting.nodes.length) return null;
-  const left = votesLeft(voting, failed, !diskFails);
-  const quorate = left >= voting.needed;
-  function spare(diskWorks: boolean) {
-    const count = toleratedFailures(voting, diskWorks);
-    return count < 0 ? <State word="inquorate" /> : count;
-  }
+  const { boxes, down, disk } = useFailures(draftRoot());
+  const hasNodes = nodesOf(draftRoot()).length > 0;
+  const { forecast, ...pending } = useForecast(hasNodes ? { down, disk, draft: true, votesOnly: true } : undefined);
+  if (!hasNodes) return null;
+  const after = forecast?.predictions[0];
   return (
-    <Section title={t('What survives')}>
-      <div class="halves">
+    <Section
+      title={t('What survives')}
+      action={<Button onClick={() => ask(<WhatIf nodes={down} drafted />)}>{t('Predict the services…')}</Button>}
+    >
+      <div class="halves calculator">
         <div class="rows">
-          <Facts
-            rows={[
-              [t('Votes in your draft'), t('{0} ({1} needed)', votesLeft(voting, [], true), voting.needed)],
-              [t('Nodes that may fail'), spare(true)],
-              [t('The same without the disk'), voting.diskVotes ? spare(false) : ''],
-            ]}
-          />
-          {voting.twoNode && (
-            <p class="muted">
-              {t('In two-node mode, each node is quorate alone. If they lose contact, fencing decides.')}
-            </p>
-          )}
-        </div>
-        <div class="rows">
-          <fieldset>
-            <legend class="label">{t('Suppose these fail')}</legend>
-            <div class="choices">
-              {voting.nodes.map(({ name }) => (
-                <Check key={name} name="" label={name} onChange={(on) => setFailed(name, on)} />
-              ))}
-              {voting.diskVotes > 0 && (
-                <Check name="" label={t('Quorum disk')} on={diskFails} onChange={setDiskFails} />
-              )}
-            </div>
-          </fieldset>
-          <div aria-live="polite">
-            <Note tone={quorate ? 'ok' : 'warn'}>
-              <b>
-                {quorate
-                  ? t('The cluster would keep quorum.')
-                  : t('The cluster would lose quorum and stop all services.')}
-              </b>{' '}
-              {t('Votes: {0} present, {1} needed.', left, voting.needed)}
-            </Note>
+          {boxes}
+          <div class="rows" aria-live="polite">
+            {after ? (
+              <>
+                <Note tone={after.votes.quorate ? 'ok' : 'warn'}>
+                  <b>{forecast.votes.quorate ? quorumText(after) : t('The cluster has no quorum.')}</b>{' '}
+                  {t('Votes: {0} present, {1} needed.', after.votes.present, after.votes.needed)}
+                </Note>
+                <Notes of={after} />
+              </>
+            ) : (
+              <NoForecast {...pending} />
+            )}
           </div>
         </div>
+        {forecast && (
+          <Facts
+            rows={[
+              [t('Votes before the failure'), t('{0} ({1} needed)', forecast.votes.present, forecast.votes.needed)],
+              [t('Nodes that may fail'), spare(forecast.spareNodes)],
+              [t('The same without the disk'), quorumDiskOf(draftRoot()) && spare(forecast.spareNodesWithoutDisk)],
+            ]}
+          />
+        )}
       </div>
     </Section>
   );

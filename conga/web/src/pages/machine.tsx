@@ -1,4 +1,5 @@
 // The machine behind a node: its daemons, hardware and file, and purging it.
+import { type ComponentChildren } from 'preact';
 import { type Inventory, type MachineFileState } from '../api-types';
 import { formatTime, t } from '../i18n';
 import { named, nodesOf } from '../model/tree';
@@ -6,10 +7,10 @@ import { api, atNode, inCluster } from '../state/api';
 import { activeRoot } from '../state/draft';
 import { live, nodeStatus } from '../state/live';
 import { clusterName, go, link } from '../state/router';
-import { type Attributes } from '../types';
 import { ask, Choice, Dialog } from '../ui/dialog';
 import { Button, Facts, Loaded, Note, Section, State, Table, Time } from '../ui/parts';
-import { effectOfLosing, OperationButton } from './operations';
+import { OperationButton } from './operations';
+import { Loss } from './what-if';
 
 /** Changes whenever the machine may have. */
 const revisionOf = (name: string) =>
@@ -72,11 +73,10 @@ function Daemons({ name, daemons }: { name: string; daemons: Inventory['daemons'
         outcome: t('After a reboot, it stays out of the cluster until you let it join.'),
       }
     : { action: 'boot-on', verb: t('Start at boot'), outcome: t('After a reboot, it joins by itself.') };
-  const node = nodeStatus(name);
-  const losses: Attributes = {
+  const losses: Record<string, ComponentChildren> = {
     rgmanager: t('Its services move away. It keeps its vote.'),
     fenced: t('This node no longer fences others.'),
-    cman: node?.state === 'member' ? effectOfLosing(node) : '',
+    cman: <Loss nodes={[name]} clean />,
   };
   /** Each daemon needs those before it. */
   function operation(index: number) {
@@ -91,7 +91,11 @@ function Daemons({ name, daemons }: { name: string; daemons: Inventory['daemons'
           {...common}
           action="daemon-stop"
           verb={t('Stop')}
-          outcome={`${name}: ${losses[daemons[index].name] || t('Nothing moves.')}`}
+          outcome={
+            <>
+              {name}: {losses[daemons[index].name] || t('Nothing moves.')}
+            </>
+          }
         />
       );
   }

@@ -23,8 +23,9 @@ import { Button, Facts, type Parent, State, Time } from '../ui/parts';
 import { Collection, Detail, isDrafted } from './collection';
 import { FenceMethods, ProofAge, useProofs } from './fencing';
 import { DeleteClusterButton, FileVersion, Machine, RemovedMachines } from './machine';
-import { BulkNodeActions, effectOfLosing, NodeActions, OperationButton } from './operations';
+import { BulkNodeActions, NodeActions, OperationButton } from './operations';
 import { problems } from './overview';
+import { Loss } from './what-if';
 
 const methodsOf = (node: Tree) =>
   findAll(node, 'fence/method')
@@ -176,7 +177,7 @@ function NodeDetail({ element, children }: Parent & { element: Tree }) {
                 )
                 .join(', '),
             ],
-            [t('If it fails'), node.state === 'member' ? effectOfLosing(node) : ''],
+            [t('If it fails'), node.state === 'member' ? <Loss nodes={[name]} /> : ''],
             [t('Addresses'), node.addresses.join(', ')],
             [t('Joined'), formatTime(node.joinedAtMs)],
             [t('Last fenced'), formatTime(node.fencedAtMs)],

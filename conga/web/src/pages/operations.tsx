@@ -1,5 +1,6 @@
 // Immediate actions on services and nodes. Each says what it will do before it is done.
 import { effect } from '@preact/signals';
+import { type ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../i18n';
 import { commandOf } from '../model/commands';
@@ -7,10 +8,12 @@ import { canSucceed } from '../model/offers';
 import { shortName } from '../model/tree';
 import { api, atNode, inCluster, may } from '../state/api';
 import { live, nodeStatus, serviceStatus } from '../state/live';
+import { usePlaces } from '../state/what-if';
 import { type Attributes, type ClusterNode, type Service, type Task } from '../types';
 import { ask, Choice, Dialog } from '../ui/dialog';
-import { Button } from '../ui/parts';
+import { Button, Note, Waiting } from '../ui/parts';
 import { ConnectNode } from './clusters';
+import { Loss } from './what-if';
 
 const PERMISSIONS = { service: 'SERVICE', node: 'NODE', cluster: 'NODE', fence: 'FENCE', daemon: 'NODE' };
 
@@ -19,8 +22,9 @@ interface Operation {
   action: string;
   subjects: string[];
   verb: string;
-  outcome: string;
-  targets?: string[];
+  outcome: ComponentChildren;
+  /** Asks for a node that can take the service: other than its owner, and this one at first. */
+  placed?: { owner: string; first?: string };
   /** The node whose daemon the subject is. */
   machine?: string;
   leavesFirst?: boolean;
@@ -43,8 +47,14 @@ async function succeeded(id: string) {
   if (task?.state !== 'succeeded') throw new Error(t('A step did not succeed. The remaining ones were not started.'));
 }
 
-function Confirm({ group, action, subjects, verb, outcome, targets, machine, leavesFirst, checked }: Operation) {
-  const [chosen, choose] = useState(targets?.[0]);
+function Confirm({ group, action, subjects, verb, outcome, placed, machine, leavesFirst, checked }: Operation) {
+  const { places, error } = usePlaces(!!placed);
+  const own = places?.get(subjects[0]);
+  const takers = own?.nodes.filter((name) => name !== placed?.owner) ?? [];
+  const targets = action === 'migrate' || (action === 'relocate' && !takers.length) ? takers : ['', ...takers];
+  const [picked, choose] = useState(placed?.first ?? '');
+  const chosen = targets.includes(picked) ? picked : targets[0];
+  const ready = !placed || (!!(places || error) && targets.length > 0);
   const cancelled = useRef(false);
   useLayoutEffect(() => () => void (cancelled.current = true), []);
   async function start({ target }: Attributes) {
@@ -64,20 +74,30 @@ function Confirm({ group, action, subjects, verb, outcome, targets, machine, lea
   return (
     <Dialog
       title={[verb, subjects.map(shortName).join(', ')].filter(Boolean).join(': ')}
-      verb={verb}
+      verb={ready ? verb : undefined}
       onSubmit={start}
       danger={/fence|confirm|leave|reboot|disable|stop/.test(action)}
       typed={group === 'fence' ? checked || shortName(subjects[0]) : undefined}
     >
       <p>{outcome}</p>
-      {targets && (
+      {placed && !places && (error ? <Note tone="error">{error.message}</Note> : <Waiting />)}
+      {placed && places && !targets.length && <Note tone="warn">{t('No other node can take it.')}</Note>}
+      {placed && ready && (
         <Choice
+          key={targets.join()}
+          initial={chosen}
           name="target"
           onChange={choose}
           label={t('Node')}
           options={targets.map((name) => [name, name || t('the best one')])}
         />
       )}
+      {action !== 'enable' &&
+        Object.entries(own?.barred ?? {}).map(([node, why]) => (
+          <p class="help">
+            {node} {t('cannot take it')}: <code>{why}</code>
+          </p>
+        ))}
       <p class="muted">
         {t('In a shell:')}{' '}
         <code>
@@ -111,8 +131,8 @@ export const isMovable = (service: Service, state: string) =>
   may('SERVICE') &&
   canSucceed(live.value!, 'relocate', service.name);
 
-function placing(service: Service, targets: string[]): Operation {
-  const common = { group: 'service' as const, subjects: [service.name], targets };
+function placing(service: Service, first?: string): Operation {
+  const common = { group: 'service' as const, subjects: [service.name], placed: { owner: service.owner, first } };
   return service.owner
     ? {
         ...common,
@@ -123,24 +143,21 @@ function placing(service: Service, targets: string[]): Operation {
     : { ...common, action: 'enable', verb: t('Enable'), outcome: t('It starts, and is recovered if it fails.') };
 }
 
-export const askToPlace = (service: Service, ...nodes: string[]) => ask(<Confirm {...placing(service, nodes)} />);
+export const askToPlace = (service: Service, node?: string) => ask(<Confirm {...placing(service, node)} />);
 
 export function ServiceActions({ service }: { service: Service }) {
-  const others = live
-    .value!.status.nodes.filter((node) => takesServices(node) && node.name !== service.owner)
-    .map((node) => node.name);
-  const offer = (action: string, verb: string, outcome: string, targets?: string[]) => (
-    <OperationButton group="service" subjects={[service.name]} {...{ action, verb, outcome, targets }} />
+  const offer = (action: string, verb: string, outcome: string, placed?: Operation['placed']) => (
+    <OperationButton group="service" subjects={[service.name]} {...{ action, verb, outcome, placed }} />
   );
   const started = service.state === 'started';
   if (service.frozen) return offer('unfreeze', t('Unfreeze'), t('It is checked and recovered again.'));
   if (service.state === 'failed') return <FailedStopActions service={service} />;
   return (
     <>
-      {/^(started|stopped|disabled)$/.test(service.state) && <OperationButton {...placing(service, ['', ...others])} />}
+      {/^(started|stopped|disabled)$/.test(service.state) && <OperationButton {...placing(service)} />}
       {started &&
         service.name.startsWith('vm:') &&
-        offer('migrate', t('Migrate'), t('It keeps running while it moves.'), others)}
+        offer('migrate', t('Migrate'), t('It keeps running while it moves.'), { owner: service.owner })}
       {service.partial && offer('convalesce', t('Repair'), t('Its failed resources are started again.'))}
       {started && offer('restart', t('Restart'), t('It is down while it stops and starts on the same node.'))}
       {started && offer('freeze', t('Freeze'), t('It is not checked or recovered until you unfreeze it.'))}
@@ -192,10 +209,8 @@ export function BulkServiceActions({ names }: { names: string[] }) {
 
 export function BulkNodeActions({ names }: { names: string[] }) {
   const subjects = names.filter((name) => live.value!.agents[name] === '');
-  const loss = effectOfLosing(
-    ...live.value!.status.nodes.filter((node) => subjects.includes(node.name) && node.state === 'member'),
-  );
-  const offer = (group: Operation['group'], action: string, verb: string, outcome: string) => (
+  const loss = <Loss nodes={subjects} clean />;
+  const offer = (group: Operation['group'], action: string, verb: string, outcome: ComponentChildren) => (
     <OperationButton {...{ subjects, group, action, verb, outcome }} />
   );
   return subjects.length ? (
@@ -208,20 +223,16 @@ export function BulkNodeActions({ names }: { names: string[] }) {
   ) : null;
 }
 
-export function effectOfLosing(...nodes: ClusterNode[]) {
-  const { quorum, services } = live.value!.status;
-  const count = services.filter((service) => nodes.some((node) => service.owner === node.name)).length;
-  if (nodes.reduce((left, node) => left - node.votes, quorum.votes) < quorum.needed)
-    return t('Quorum is lost: all services stop.');
-  return count ? t('Services that must move: {0}.', count) : t('Nothing moves.');
-}
-
 /** A real fencing, after the node has handed over its services. */
 export function FenceDrill({ name }: { name: string }) {
   const node = nodeStatus(name);
   if (node?.state !== 'member') return null;
   const verb = t('Test by fencing');
-  const outcome = t('It leaves the cluster, and is then fenced with the applied methods.') + ' ' + effectOfLosing(node);
+  const outcome = (
+    <>
+      {t('It leaves the cluster, and is then fenced with the applied methods.')} <Loss nodes={[name]} clean />
+    </>
+  );
   return <OperationButton group="fence" action="fence" leavesFirst subjects={[name]} {...{ verb, outcome }} />;
 }
 
@@ -239,11 +250,11 @@ export const ConfirmOff = ({ name }: { name: string }) => (
 
 export function NodeActions({ name }: { name: string }) {
   const node = nodeStatus(name);
-  const offer = (group: Operation['group'], action: string, verb: string, outcome: string) => (
+  const offer = (group: Operation['group'], action: string, verb: string, outcome: ComponentChildren) => (
     <OperationButton subjects={[name]} {...{ group, action, verb, outcome }} />
   );
   const member = node?.state === 'member';
-  const loss = member ? effectOfLosing(node) : t('Nothing moves.');
+  const loss = <Loss nodes={[name]} clean />;
   const reachable = live.value!.agents[name] === '';
   return (
     <>
@@ -264,7 +275,9 @@ export function NodeActions({ name }: { name: string }) {
           'fence',
           'fence',
           t('Fence'),
-          t('It is cut off at once, without a shutdown.') + (member ? ' ' + loss : ''),
+          <>
+            {t('It is cut off at once, without a shutdown.')} {member && <Loss nodes={[name]} />}
+          </>,
         )}
       <ConfirmOff name={name} />
     </>

@@ -1,43 +1,31 @@
 // The cluster as a wiring diagram. It is a table, so that screen readers get the same content.
 import { signal } from '@preact/signals';
 import { type ComponentChildren } from 'preact';
+import { type PredictionsPlaces } from '../api-types';
 import { transports } from '../forms/convert';
 import { t } from '../i18n';
 import { transportOf } from '../model/conversions';
 import { serviceState, toneOf, worstFirst } from '../model/health';
-import {
-  devicesOf,
-  domainOf,
-  fenceUses,
-  fullName,
-  named,
-  nameOf,
-  nodesOf,
-  portOf,
-  rankIn,
-  servicesOf,
-  shortName,
-} from '../model/tree';
+import { devicesOf, fenceUses, fullName, named, nameOf, nodesOf, portOf, shortName } from '../model/tree';
 import { quorumDiskOf } from '../model/votes';
 import { activeRoot } from '../state/draft';
 import { live, serviceStatus } from '../state/live';
 import { link } from '../state/router';
+import { usePlaces } from '../state/what-if';
 import { type ClusterNode, type Service, type Tree } from '../types';
 import { download, toPng, toSvg } from '../ui/download';
 import { Button, Head, NodeGrid, Section, State, usePaging, Waiting } from '../ui/parts';
-import { askToPlace, isMovable, takesServices } from './operations';
+import { askToPlace, isMovable } from './operations';
 import { problems } from './overview';
 
 const MOST_CHIPS = 12;
 /** The name of the service that is being dragged. */
 const dragged = signal('');
 
-/** Why a service cannot move to a node; empty if it can. */
-function obstacle(service: Service, node: ClusterNode) {
-  const element = servicesOf(activeRoot()).find((one) => fullName(one) === service.name);
+/** Why a service cannot move to a node; empty if it can. Until the places are known, the dialog checks that. */
+function obstacle(service: Service, node: ClusterNode, places?: Map<string, PredictionsPlaces>) {
   if (service.owner === node.name) return t('runs here already');
-  if (rankIn(element && domainOf(element), node.name) === Infinity) return t('not allowed by its failover domain');
-  return takesServices(node) ? '' : t('takes no services');
+  return !places || places.get(service.name)?.nodes.includes(node.name) ? '' : t('cannot take it');
 }
 
 function picture() {
@@ -48,6 +36,7 @@ function picture() {
 }
 
 export function Topology() {
+  const { places } = usePlaces();
   const { status } = live.value!;
   const root = activeRoot();
   if (!status.node) return <Head title={t('Topology')} lead={problems.value[0]?.title} />;
@@ -82,7 +71,7 @@ export function Topology() {
               </th>
               {status.nodes.map((node) => (
                 <th scope="col">
-                  <Host node={node} />
+                  <Host places={places} node={node} />
                 </th>
               ))}
             </tr>
@@ -152,9 +141,9 @@ function Wire({
   );
 }
 
-function Host({ node }: { node: ClusterNode }) {
+function Host({ node, places }: { node: ClusterNode; places?: Map<string, PredictionsPlaces> }) {
   const moving = serviceStatus(dragged.value);
-  const accepts = moving && !obstacle(moving, node);
+  const accepts = moving && !obstacle(moving, node, places);
   function drop(event: DragEvent) {
     event.preventDefault();
     dragged.value = '';
@@ -169,7 +158,7 @@ function Host({ node }: { node: ClusterNode }) {
       <a href={link('nodes', node.name)}>{node.name}</a>
       <State word={node.state} /> {node.maintenance && <State word={t('Maintenance')} tone="warn" />}
       <Chips services={live.value!.status.services.filter((service) => service.owner === node.name)} />
-      <small>{moving ? obstacle(moving, node) || t('Move here…') : `${t('Votes')}: ${node.votes}`}</small>
+      <small>{moving ? obstacle(moving, node, places) || t('Move here…') : `${t('Votes')}: ${node.votes}`}</small>
     </div>
   );
 }
@@ -190,7 +179,6 @@ function Chip({ service }: { service: Service }) {
   const { status } = live.value!;
   const state = serviceState(status, service);
   const movable = isMovable(service, state);
-  const targets = () => status.nodes.filter((node) => !obstacle(service, node)).map((node) => node.name);
   return (
     <a
       class={'chip ' + toneOf(state)}
@@ -198,7 +186,7 @@ function Chip({ service }: { service: Service }) {
       draggable={movable}
       onDragStart={() => movable && (dragged.value = service.name)}
       onDragEnd={() => (dragged.value = '')}
-      onKeyUp={(event) => movable && event.key.toLowerCase() === 'm' && askToPlace(service, '', ...targets())}
+      onKeyUp={(event) => movable && event.key.toLowerCase() === 'm' && askToPlace(service)}
     >
       {shortName(service.name)} <State word={state} />
     </a>

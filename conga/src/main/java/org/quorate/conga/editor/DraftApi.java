@@ -219,7 +219,7 @@ public final class DraftApi {
     }
 
     /** The draft as it would be applied. */
-    private static ConfigText next(ConfigTarget target, Draft draft) throws IOException {
+    static ConfigText next(ConfigTarget target, Draft draft) throws IOException {
         if (!draft.base().equals(target.current())) {
             throw new ApiException(409, "outdated", "the configuration has changed; update the draft first");
         }

@@ -8,6 +8,7 @@ import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Router;
 import org.quorate.conga.node.ManagedNode;
 import org.quorate.conga.node.Operation;
+import org.quorate.conga.node.Predictions;
 import org.quorate.conga.node.Task;
 import org.quorate.conga.security.Permission;
 import org.quorate.conga.security.Tokens;
@@ -23,6 +24,8 @@ final class ManagementApi implements Closeable {
     ManagementApi(Router<Permission> router, Paths paths) throws IOException {
         node = ManagedNode.open(paths, tasks, false);
         router.add("GET", "/api/v1/status", Permission.VIEW, call -> node.status().poll(call.parameter("tag"), false));
+        router.add("GET", DraftApi.CLUSTER + "/places", Permission.VIEW,
+                _ -> new Predictions(paths).places(node.agents()));
         router.add("POST", DraftApi.CLUSTER + "/service-actions", Permission.SERVICE, call -> {
             var operation = call.body(Operation.class);
             if (!Operation.SERVICE_ACTIONS.containsKey(operation.action())) {

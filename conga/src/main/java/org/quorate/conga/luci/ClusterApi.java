@@ -27,6 +27,7 @@ final class ClusterApi {
         this.clusters = clusters;
         new QuorumApi(router, clusters);
         var drafts = new DraftApi(router, call -> clusters.of(call).target());
+        new ClusterPredictions(router, clusters);
         new HistoryApi(router, clusters, drafts);
         var streams = new StateStreams(clusters, guard);
         router.action("GET", "/api/v1/stream", Permission.SELF, streams::all)

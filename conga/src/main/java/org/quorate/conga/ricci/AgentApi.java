@@ -14,10 +14,12 @@ import org.quorate.conga.node.Inventory;
 import org.quorate.conga.node.ManagedNode;
 import org.quorate.conga.node.NodeAgents;
 import org.quorate.conga.node.NodeConfiguration;
+import org.quorate.conga.node.Predictions;
 import org.quorate.conga.node.QuorumOverride;
 import org.quorate.conga.node.Task;
 import org.quorate.conga.security.Clients;
 import org.quorate.conga.security.Identity;
+import org.quorate.whatif.Question;
 
 /** ricci's JSON routes, and the check of the caller's certificate before each. */
 final class AgentApi implements Router.Endpoint {
@@ -63,6 +65,10 @@ final class AgentApi implements Router.Endpoint {
         });
         configurationRoutes(node.configuration());
         agentRoutes(node.agents());
+        var predictions = new Predictions(node.paths());
+        router.add("GET", V1 + "places", Access.READ, _ -> predictions.places(node.agents()));
+        // FULL, because a draft is compared with the stored secrets.
+        router.add("POST", V1 + "what-if", Access.FULL, call -> predictions.ask(call.document(Question.class)));
     }
 
     private void configurationRoutes(NodeConfiguration config) {
@@ -110,7 +116,7 @@ final class AgentApi implements Router.Endpoint {
             return route.endpoint().handle(call);
         };
         // These change nothing, and follow every edit of a draft.
-        return route.path().matches(V1 + "(validate|secret-parameters)") ? guarded.handle(exchange)
+        return route.path().matches(V1 + "(validate|secret-parameters|what-if)") ? guarded.handle(exchange)
                 : audit.around(exchange, guarded);
     }
 

@@ -1,0 +1,55 @@
+package org.quorate.conga.luci;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.api.rgmanager.Explanation;
+import org.quorate.conga.client.RicciClient;
+import org.quorate.conga.editor.DraftApi;
+import org.quorate.conga.editor.WhatIfApi;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.Router;
+import org.quorate.conga.node.Predictions;
+import org.quorate.conga.security.Permission;
+import org.quorate.whatif.Forecast;
+import org.quorate.whatif.Question;
+
+/** The routes that ask a node of a cluster where services can run, and would. */
+final class ClusterPredictions {
+    ClusterPredictions(Router<Permission> router, Clusters clusters) {
+        new WhatIfApi(router, call -> clusters.of(call).target(), (call, asked) -> ask(clusters.of(call), asked));
+        router.add("GET", DraftApi.CLUSTER + "/places", Permission.VIEW, call -> places(clusters.of(call)))
+                .summary("The nodes that can take each service now").returns(Predictions.Places[].class);
+    }
+
+    private static Forecast ask(Cluster cluster, Question asked) throws IOException {
+        try {
+            return cluster.any().send("POST", "what-if", new Question(asked.scenarios(), asked.draft(),
+                    !cluster.state().status().member(), asked.votesOnly()), Forecast.class);
+        } catch (ApiException refused) {
+            throw refused.status() == 404 ? ApiException.conflict("ricci is too old to predict; upgrade the nodes")
+                    : refused;
+        }
+    }
+
+    private static List<Predictions.Places> places(Cluster cluster) throws IOException {
+        var status = cluster.state().status();
+        try {
+            return status.servicesKnown() ? List.of(cluster.any().get("places", Predictions.Places[].class))
+                    : List.of();
+        } catch (ApiException refused) {
+            if (refused.status() != 404) {
+                throw refused;
+            }
+            // The ricci of an earlier release explains one service at a time. It does not scrub the reasons.
+            var all = new ArrayList<Predictions.Places>();
+            for (var service : status.services()) {
+                all.add(Predictions.Places.of(service.name(), cluster.any()
+                        .get("explain?service=" + RicciClient.encode(service.name()), Nodes.class).nodes(), _ -> ""));
+            }
+            return all;
+        }
+    }
+
+    private record Nodes(List<Explanation.Node> nodes) {}
+}
