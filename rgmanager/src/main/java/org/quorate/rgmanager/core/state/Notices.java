@@ -7,6 +7,7 @@ import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.util.Optional;
+import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
 import org.quorate.rgmanager.core.central.CentralEvent;
@@ -108,6 +109,16 @@ public final class Notices {
             return (wanted.isEmpty() || wanted.equals(clean))
                     && matching.matches(new Subject.Node(id, state, Optional.empty(), local), event);
         }
+        if (subject instanceof Subject.Service(var service, var state, var owner)
+                && service.filter(name -> belongsTo(name, event)).isPresent()) {
+            return matching.matches(new Subject.Service(Optional.empty(), state, owner), event);
+        }
         return matching.matches(subject, event);
+    }
+
+    /** Whether the event is of this service, or of one of its instances. */
+    private boolean belongsTo(String service, CentralEvent event) {
+        return event instanceof CentralEvent.Service(var record, _) && ServiceName.parse(service).text()
+                .equalsIgnoreCase(context.configuration().replicated().serviceOf(record.name()).text());
     }
 }

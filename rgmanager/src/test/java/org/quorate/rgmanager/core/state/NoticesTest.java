@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,5 +85,15 @@ class NoticesTest {
         world.crash(world.node(3));
         pass(3);
         assertThat(String.join(", ", world.notices)).isEqualTo(told.equals("-") ? "" : told);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"proxy, 1 2 3", "service:proxy, 1 2 3", "proxy@2, 2"})
+    void aServiceFilterIncludesItsInstances(String filter, String nodes) {
+        begin("", "<notify program='/bin/told' class='service' service_state='started' service='" + filter + "'/>"
+                + "<service name='proxy' instances='all'><script name='p' file='/etc/init.d/p'/></service>");
+
+        assertThat(world.notices).containsExactlyInAnyOrderElementsOf(Stream.of(nodes.split(" "))
+                .map(node -> "service:proxy@" + node + " is started on n" + node).toList());
     }
 }
