@@ -188,7 +188,8 @@ public final class Simulation {
                 fault.oftener(times).begin(scene);
             }
         }
-        if (!faults.isEmpty() && chance.permille(500)) {
+        boolean ordered = !faults.isEmpty() && chance.permille(500);
+        if (ordered) {
             new Fault("orders", Duration.ofSeconds(15), _ -> administrator.giveOrder())
                     .begin(new FaultContext(site, chance.branch(), end));
         }
@@ -201,6 +202,11 @@ public final class Simulation {
             calm(world, site, eventually);
         }
         if (last.isPresent()) {
+            if (ordered) {
+                // A service that is left frozen runs, but must not fail over.
+                administrator.tidy();
+                calm(world, site, eventually);
+            }
             administrator.goHome();
             last.get().accept(site);
             // What is well at first may become worse, and must not.

@@ -110,7 +110,8 @@ public final class Administrator {
         });
     }
 
-    private void tidy() {
+    /** Unlocks starts, unfreezes all services, and enables those that are down. */
+    public void tidy() {
         scene.site().nodes().stream().flatMap(node -> node.rgmanager().stream()).findFirst().ifPresent(manager -> {
             manager.ask(new RgRequest.SetLock(false), _ -> { });
             manager.ask(new RgRequest.ServicesQuery(), reply -> {
