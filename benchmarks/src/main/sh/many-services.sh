@@ -14,16 +14,6 @@ shift 2
 work=$source/benchmarks/target/many-services
 . "$source/benchmarks/src/main/site/three-nodes.bash"
 
-corosync_conf() {
-    local n
-    printf '%s\n' 'totem {' 'version: 2' 'cluster_name: crowd' 'token: 3000' 'crypto_cipher: aes256' \
-        'crypto_hash: sha256' '}' 'quorum {' 'provider: corosync_votequorum' '}' 'nodelist {'
-    for n in 1 2 3; do
-        printf '%s\n' 'node {' "name: p$n" "nodeid: $n" "ring0_addr: 192.168.110.2$((n + 3))" '}'
-    done
-    echo '}'
-}
-
 # resources COUNT: Pacemaker's section of that name. The checks have the interval of our script agent.
 resources() {
     local n
@@ -37,7 +27,6 @@ resources() {
 }
 
 has_started() { [ "$(wc -l < "$shared/starts")" -ge "$1" ]; }
-pacemaker_is_up() { site enter p1 crm_mon -1 2>/dev/null | grep -q 'Online: \[ p1 p2 p3 \]'; }
 row() { printf '  %-58s %8.2f\n' "$1" "$(awk "BEGIN { print $2 }")"; }
 
 # timed TITLE STARTS COMMAND...: the time from the command until so many starts have happened in all.
@@ -107,15 +96,8 @@ quorate() {
 }
 
 pacemaker() {
-    command -v pacemakerd > /dev/null || fail "there is no pacemakerd: apt-get install corosync pacemaker"
     make_disk "$services"
-    mkdir -p "$disk/etc/corosync" "$disk/var/lib/pacemaker/cib"
-    corosync_conf > "$disk/etc/corosync/corosync.conf"
-    head -c 256 /dev/urandom > "$disk/etc/corosync/authkey"
-    power_on p 4
-    inside sh -c 'chown -R hacluster:haclient /run/quorate-site/ground/p*/disk/var/lib/pacemaker'
-    on_all p 'corosync && { setsid pacemakerd </dev/null >/dev/null 2>&1 & }'
-    await pacemaker_is_up || fail "the cluster does not form"
+    start_pacemaker
     resources "$services" > "$shared/next.xml"
     echo "Pacemaker, $services resources, s"
     timed "from the update until all have started" "$services" \

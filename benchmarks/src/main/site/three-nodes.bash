@@ -1,15 +1,19 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# Three hosts for benchmarks with many services. Sourced; needs $source, $tree and $work.
+# Three hosts with Quorate or Pacemaker. Sourced; needs $source, $tree and $work.
 #
 # Environment: LIMIT in seconds for each step (600).
 . "$source/benchmarks/src/main/site/ground.bash"
 limit=${LIMIT:-600}
 disk=$work/conf/disk
+token=3000
+# shellcheck disable=SC2016
+boot_quorate='for s in ccsd cman fenced rgmanager; do /etc/init.d/$s start || exit 1; done'
+boot_pacemaker='corosync && { setsid pacemakerd </dev/null >/dev/null 2>&1 & }'
 
 # cluster_conf VERSION SERVICES
 cluster_conf() {
     local n
-    echo "<cluster name=\"crowd\" config_version=\"$1\"><cman/><totem token=\"3000\"/><clusternodes>"
+    echo "<cluster name=\"crowd\" config_version=\"$1\"><cman/><totem token=\"$token\"/><clusternodes>"
     for n in 1 2 3; do
         echo "<clusternode name=\"q$n\" nodeid=\"$n\"><fence><method name=\"1\">"
         echo "<device name=\"pulled\" port=\"q$n\"/></method></fence></clusternode>"
@@ -74,7 +78,30 @@ shows() { [ "$(site enter q1 clustat 2>/dev/null | grep -c "$2")" = "$1" ]; }
 # start_quorate: the hosts q1 to q3 form a cluster.
 start_quorate() {
     power_on q 1
-    # shellcheck disable=SC2016
-    on_all q 'for s in ccsd cman fenced rgmanager; do /etc/init.d/$s start || exit 1; done'
+    on_all q "$boot_quorate"
     await shows 3 'Online.*rgmanager' || fail "the cluster does not form"
+}
+
+corosync_conf() {
+    local n
+    printf '%s\n' 'totem {' 'version: 2' 'cluster_name: crowd' "token: $token" 'crypto_cipher: aes256' \
+        'crypto_hash: sha256' '}' 'quorum {' 'provider: corosync_votequorum' '}' 'nodelist {'
+    for n in 1 2 3; do
+        printf '%s\n' 'node {' "name: p$n" "nodeid: $n" "ring0_addr: 192.168.110.2$((n + 3))" '}'
+    done
+    echo '}'
+}
+
+pacemaker_is_up() { site enter p1 crm_mon -1 2>/dev/null | grep -q 'Online: \[ p1 p2 p3 \]'; }
+
+# start_pacemaker: the hosts p1 to p3 form a cluster.
+start_pacemaker() {
+    command -v pacemakerd > /dev/null || fail "there is no pacemakerd: apt-get install corosync pacemaker"
+    mkdir -p "$disk/etc/corosync" "$disk/var/lib/pacemaker/cib"
+    corosync_conf > "$disk/etc/corosync/corosync.conf"
+    head -c 256 /dev/urandom > "$disk/etc/corosync/authkey"
+    power_on p 4
+    inside sh -c 'chown -R hacluster:haclient /run/quorate-site/ground/p*/disk/var/lib/pacemaker'
+    on_all p "$boot_pacemaker"
+    await pacemaker_is_up || fail "the cluster does not form"
 }

@@ -10,7 +10,8 @@ import java.nio.ByteBuffer;
 
 /**
  * A PostgreSQL client that inserts the next number into the table {@code t} every 10 ms. For each acknowledged commit
- * it prints the number and {@link System#nanoTime}. The server must trust it.
+ * it prints the number and {@link System#nanoTime}. The server must trust it. Given several addresses, it tries them
+ * in turn until one accepts writes. The benchmark {@code postgres} runs this file too.
  */
 final class CommitLoop {
     private static final int PROTOCOL_3 = 3 << 16;
@@ -22,9 +23,9 @@ final class CommitLoop {
 
     public static void main(String[] words) throws InterruptedException {
         int next = 0;
-        while (!System.out.checkError()) {
+        for (int attempt = 0; !System.out.checkError(); attempt++) {
             try (var socket = new Socket()) {
-                socket.connect(new InetSocketAddress(words[0], 5432), CONNECT_MILLIS);
+                socket.connect(new InetSocketAddress(words[attempt % words.length], 5432), CONNECT_MILLIS);
                 socket.setSoTimeout(ANSWER_MILLIS);
                 byte[] login = "user\0postgres\0\0".getBytes(UTF_8);
                 exchange(socket, ByteBuffer.allocate(8 + login.length).putInt(8 + login.length).putInt(PROTOCOL_3)

@@ -1,0 +1,128 @@
+#!/bin/bash
+# PostgreSQL with two synchronous replicas, switchover and power cut: quorate, pacemaker (with PAF), patroni
+#
+#   postgres.sh SOURCE-TREE INSTALLED-TREE [SUITE[:ROUNDS]]...      without a word, all three with 20 rounds each
+#
+# A round is one power cut of the primary; the first three begin with a switchover. Fails if Quorate loses an
+# acknowledged commit. Needs root. Environment: TOKEN in ms (each suite's default), LIMIT in seconds for each step (600).
+#
+# Each suite's file in ../postgres sets letter, addresses and returns_by_itself, and defines:
+#   set_up                  starts the cluster and the database
+#   is_ready PRIMARY        whether the suite could fail over now
+#   switch_over FROM TO
+#   boot HOST               starts the suite on the old primary
+# shellcheck disable=SC1090,SC2034,SC2154
+set -eu
+
+source=$1
+tree=$2
+shift 2
+work=$source/benchmarks/target/postgres
+. "$source/benchmarks/src/main/site/three-nodes.bash"
+java=$(sh "$source/dist/src/main/tree/usr/lib/quorate/launcher/which-java")
+suites=$source/benchmarks/src/main/postgres
+bin=/usr/lib/postgresql/15/bin
+address=192.168.100.30
+as_postgres='setpriv --reuid postgres --regid postgres --init-groups env -C / HOME=/var/lib/postgresql'
+directories='install -d -o postgres -m 700 /srv/pg /run/postgresql'
+
+sql() { site enter "$1" $bin/psql -XAtq -h 127.0.0.1 -U postgres -c "$2"; }
+
+create_database() {
+    site enter "$1" sh -ec "$as_postgres $bin/initdb -N -A trust -D /srv/pg
+        echo 'host all postgres 192.168.100.0/24 trust' >> /srv/pg/pg_hba.conf" > /dev/null
+}
+
+# Whether a host streams to both others. Sets primary.
+has_two_replicas() {
+    local query="select count(*) from pg_stat_replication where state = 'streaming'"
+    for primary in "$letter"{1,2,3}; do
+        [ "$(sql "$primary" "$query" 2> /dev/null)" != 2 ] || return 0
+    done
+    return 1
+}
+
+settle() { await has_two_replicas && await is_ready "$primary" || fail "$suite has no primary with two replicas"; }
+commits() { wc -l < "$work/commits"; }
+has_commits() { [ "$(commits)" -ge "$1" ]; }
+is_primary() { [ "$(sql "$1" 'select pg_is_in_recovery()' 2> /dev/null)" = f ]; }
+await_commits() { await has_commits $(($(commits) + 20)) || fail "$suite accepts no commits"; }
+
+# longest_pause COMMAND...: the longest time in ms without a commit, from before it until commits flow again.
+longest_pause() {
+    local first
+    await_commits
+    first=$(commits)
+    "$@" >> "$work/commands.out"
+    await_commits
+    sed -n "$first,$(commits)p" "$work/commits" |
+        awk 'NR > 1 && $2 - last > longest { longest = $2 - last } { last = $2 } END { printf "%d\n", longest / 1e6 }'
+}
+
+cut_power() {
+    site off "$1"
+    touch "$shared/off-$1" "$shared/dark-$1"
+}
+
+# return_time HOST: the time in ms from its power-on until it streams from the new primary.
+return_time() {
+    local began=${EPOCHREALTIME/./}
+    rm "$shared/off-$1" "$shared/dark-$1"
+    site on "$1"
+    site enter "$1" sh -c "$directories"
+    boot "$1" >> "$work/commands.out" 2>&1
+    await has_two_replicas || fail "$1 does not become a replica"
+    echo $(((${EPOCHREALTIME/./} - began) / 1000))
+}
+
+# row TITLE FILE
+row() {
+    sort -n "$work/$2" | awk -v title="$1" '{ ms[NR] = $1 } END { printf "  %-38s %6d (%d to %d), %d rounds\n",
+        title, (ms[int((NR + 1) / 2)] + ms[int(NR / 2) + 1]) / 2, ms[1], ms[NR], NR }'
+}
+
+report() {
+    local lost
+    head -n "$(commits)" "$work/commits" | cut -d' ' -f1 | sort > "$work/acknowledged"
+    lost=$(sql "$primary" 'table t' | sort | comm -23 "$work/acknowledged" - | wc -l)
+    echo "$suite, ms"
+    row 'switchover, without commits' switchovers
+    row 'power cut, without commits' power-cuts
+    [ "$returns_by_itself" = no ] || row 'from its boot until it is a replica' returns
+    echo "  lost: $lost of $(wc -l < "$work/acknowledged") acknowledged commits"
+    [ "$lost" = 0 ] || [ "$suite" != quorate ] || fail "acknowledged commits were lost"
+}
+
+measure() {
+    local round
+    . "$suites/$suite.bash"
+    make_disk 0
+    set_up > "$work/commands.out"
+    settle
+    sql "$primary" 'create table t (i int)'
+    site station client 192.168.100.2 business
+    : > "$work/commits"
+    site at client "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
+        "$source/system-tests/src/test/java/org/quorate/systemtest/replicated/CommitLoop.java" "${addresses[@]}" \
+        >> "$work/commits" 2> "$work/client.err" &
+    for ((round = 1; round <= rounds; round++)); do
+        if [ $round -le 3 ]; then
+            longest_pause switch_over "$primary" "$letter$((${primary#?} % 3 + 1))" >> "$work/switchovers"
+            settle
+        fi
+        longest_pause cut_power "$primary" >> "$work/power-cuts"
+        return_time "$primary" >> "$work/returns"
+        settle
+    done
+    report
+    tear_down
+}
+
+[ -x $bin/postgres ] || fail "there is no PostgreSQL 15: apt-get install postgresql"
+[ $# != 0 ] || set -- quorate pacemaker patroni
+for word; do
+    [[ $word =~ ^(quorate|pacemaker|patroni)(:([1-9][0-9]*))?$ ]] ||
+        fail "unknown suite $word; use quorate, pacemaker or patroni, each with an optional :ROUNDS"
+    suite=${BASH_REMATCH[1]} rounds=${BASH_REMATCH[3]:-20}
+    measure
+done
