@@ -40,7 +40,8 @@ final class MissingOnNodes {
     /** A line for each thing; none where that takes too long. */
     List<String> of(Document document) {
         var found = new CompletableFuture<List<String>>();
-        Thread.ofVirtual().name("lacking").start(() -> {
+        // On a hung mount, a virtual thread would hang together with its carrier.
+        Thread.ofPlatform().daemon().name("lacking").start(() -> {
             try {
                 found.complete(missing.of(document.config().root(), Optional.of(node)));
             } catch (RuntimeException unexpected) {

@@ -61,8 +61,13 @@ public final class StatusQueries {
 
     /** This node's answer to a member. */
     public CcsPeerReply.State answer(CcsPeerRequest.StateQuery query) {
-        return new CcsPeerReply.State(state.get(), query.readinessMillis() <= 0 ? List.of()
-                : List.of(own.within(Duration.ofMillis(query.readinessMillis()), active.get().config())));
+        var first = state.get();
+        if (query.readinessMillis() <= 0) {
+            return new CcsPeerReply.State(first);
+        }
+        var readiness = own.within(Duration.ofMillis(query.readinessMillis()), active.get().config());
+        // An update may have come between the look at the file and that at the active version.
+        return new CcsPeerReply.State(first.onDisk().equals(first.active()) ? first : state.get(), List.of(readiness));
     }
 
     /** As {@link #readiness}, but however often it is called, the members get a rest between two rounds. */
@@ -106,7 +111,8 @@ public final class StatusQueries {
         if (!other.unusable().isEmpty()) {
             return "the file is missing or has errors";
         }
-        return other.onDisk().equals(other.active()) ? "" : "the file has version " + other.onDisk().version()
-                + ", and differs from the active version " + other.active().version();
+        boolean beingActivated = other.onDisk().digest().equals(here.digest());
+        return beingActivated || other.onDisk().equals(other.active()) ? ""
+                : "the file differs from the active version " + other.active().version();
     }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,9 +42,9 @@ class StatusQueriesTest {
 
     private NodeState state(String node) {
         var same = new NodeState.Copy(1, active.candidate().digest());
+        var inUse = Map.of("forked", new NodeState.Copy(1, "x"), "behind", new NodeState.Copy(0, "x"));
         return new NodeState(node, "", true, node.equals("edited") ? new NodeState.Copy(2, "x") : same,
-                node.equals("broken") ? "passwd=4711" : "", node.equals("forked") ? new NodeState.Copy(1, "x") : same,
-                null, null, "", null, null);
+                node.equals("broken") ? "passwd=4711" : "", inUse.getOrDefault(node, same), null, null, "", null, null);
     }
 
     private CcsPeerReply answer(String node, CcsPeerRequest request) throws IOException {
@@ -63,7 +64,8 @@ class StatusQueriesTest {
             a      | 30000 | ''
             old    | 30000 | it runs release 0.2.0, which cannot tell
             hung   | -1    | its ccsd does not answer
-            edited | 30000 | the file has version 2, and differs from the active version 1
+            edited | 30000 | the file differs from the active version 1
+            behind | 30000 | ''
             broken | 30000 | the file is missing or has errors
             forked | 30000 | its version 1 has other contents than that of a
             """)
