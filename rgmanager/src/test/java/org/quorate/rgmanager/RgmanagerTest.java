@@ -31,6 +31,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.StartFailure;
+import org.quorate.health.DecisionKind;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.system.Paths;
 import org.quorate.system.ProcessSession;
@@ -51,6 +52,7 @@ class RgmanagerTest {
             case "$1" in
             meta-data) cat <<END
             <resource-agent name="service"><parameters><parameter name="name" primary="1" required="1" unique="1"/>
+            <parameter name="recovery"/>
             </parameters><actions><action name="start" timeout="5"/><action name="stop" timeout="5"/>
             <action name="status" timeout="5" interval="1"/></actions></resource-agent>
             END
@@ -301,5 +303,24 @@ class RgmanagerTest {
         await().atMost(SOON).until(() -> calls().contains("status"));
         assertThat(calls()).doesNotContain("stop", "start");
         assertThat(runs()).isTrue();
+    }
+
+    @Test
+    void otherUsersLearnTheKindsOfDecisionsButNotTheirCauses() throws Exception {
+        configure(1, "<service name='web' recovery='disable'/>");
+        start();
+        awaitState(ServiceState.STARTED);
+        try (var user = RgClient.at(paths.readOnlySocket("rgmanager"), "test")) {
+            assertThatThrownBy(() -> user.explain(null)).hasMessageContaining("Permission denied");
+            Files.delete(root.resolve("running"));
+            awaitState(ServiceState.DISABLED);
+            for (var request : List.of(ServiceRequest.ENABLE, ServiceRequest.FREEZE, ServiceRequest.UNFREEZE,
+                    ServiceRequest.DISABLE)) {
+                ask(new RgRequest.Act(request, WEB, 0, false));
+            }
+            assertThat(user.explain(WEB).decisions()).noneMatch(one -> one.why().contains("n1")).map(DecisionKind::of)
+                    .containsSubsequence(DecisionKind.RECOVERY, DecisionKind.DISABLED_BY_POLICY, DecisionKind.START,
+                            DecisionKind.UNFREEZE, DecisionKind.DISABLED_BY_PERSON);
+        }
     }
 }

@@ -1,12 +1,16 @@
 package org.quorate.systemtest.ordinary;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
@@ -29,6 +33,7 @@ final class Cluster implements AutoCloseable {
     private final Layout layout;
     private final Site site;
     private final ServiceWatch service;
+    private final VerdictWatch verdicts;
     private final Arbiter arbiter;
 
     private Cluster(Layout layout, Site site, Arbiter arbiter) {
@@ -36,6 +41,7 @@ final class Cluster implements AutoCloseable {
         this.layout = layout;
         this.site = site;
         service = new ServiceWatch(site.blades());
+        verdicts = new VerdictWatch(site.blades());
     }
 
     /** Builds the nodes in an empty folder; they are off. */
@@ -63,6 +69,7 @@ final class Cluster implements AutoCloseable {
             await("the daemons", this::allDaemonsRun);
         }
         awaitHealth();
+        awaitWell();
     }
 
     void startArbiter() {
@@ -115,6 +122,32 @@ final class Cluster implements AutoCloseable {
         waiting("a healthy cluster").pollInterval(Duration.ofSeconds(1)).until(this::defect, String::isEmpty);
     }
 
+    VerdictWatch verdicts() {
+        return verdicts;
+    }
+
+    /** Waits until some node reports a problem of one of these kinds. */
+    void awaitProblem(String... kinds) {
+        waiting("a problem of " + List.of(kinds))
+                .until(verdicts::now, found -> !Collections.disjoint(found, List.of(kinds)));
+    }
+
+    /** Waits for the verdict "well" on all nodes. It acknowledges a recovery, whose warning would last 10 minutes. */
+    void awaitWell() {
+        Blade first = nodes().getFirst();
+        waiting("the verdict well").pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
+            if (verdicts.now().equals(Set.of("service-recovered"))) {
+                first.run("sh", "-c", "clusvcadm -Z shop && clusvcadm -U shop").text();
+            }
+            assertThat(verdicts.now()).isEmpty();
+            assertThat(asNobody(first, "quorate check -t 20").out()).startsWith("OK: ordinary is well");
+        });
+    }
+
+    static Output asNobody(Blade node, String command) {
+        return node.run("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "sh", "-c", command);
+    }
+
     /** Gives late consequences of a fault the time to show. */
     void awaitQuiet() {
         waiting("a quiet cluster").during(QUIET).until(() -> allDaemonsRun() && owner().isPresent());
@@ -165,6 +198,7 @@ final class Cluster implements AutoCloseable {
     @Override
     public void close() {
         service.close();
+        verdicts.close();
         site.close();
     }
 }

@@ -27,7 +27,8 @@ import org.quorate.systemtest.kit.Needs;
 
 /**
  * In each cell the service has one owner at all times and is back within the stated time without a person, and no
- * healthy node is fenced. {@code -Dquorate.trouble} {@linkplain Cell#select selects} cells of the whole table.
+ * healthy node is fenced. The verdict is not "well" while the trouble lasts, and is again afterwards.
+ * {@code -Dquorate.trouble} {@linkplain Cell#select selects} cells of the whole table.
  *
  * <p>The cells mostly wait, so the columns run side by side. The cells of a column share a cluster until one fails.
  * Times and logs are in {@code target/ordinary-trouble}.
@@ -111,6 +112,7 @@ class OrdinaryTroubleTest {
     private static void run(Cell cell, Fault fault, Cluster cluster, boolean last) throws IOException {
         Blade owner = cluster.owner().orElseThrow();
         var bootsBefore = cluster.boots();
+        cluster.verdicts().forget();
         long start = System.nanoTime();
 
         fault.inject().accept(cluster, owner);
@@ -132,6 +134,9 @@ class OrdinaryTroubleTest {
         assertThat(cluster.fencedSince(start)).as("%s: fencings", fault.title()).doesNotHaveDuplicates();
         assertThat(back).as("%s: time until the service ran again", fault.title())
                 .isLessThanOrEqualTo(TimeLimits.read().of(fault));
+        cluster.await(fault.title() + ": a verdict other than well", () -> !cluster.verdicts().seen().isEmpty());
+        log("    problems of " + cell + ": " + cluster.verdicts().seen());
+        cluster.awaitWell();
     }
 
     private static Path logs(Cell cell) {

@@ -79,13 +79,15 @@ enum Trouble {
     private static void switchOutage(Cluster cluster, Links passing) {
         cluster.nodes().forEach(node -> node.links(passing));
         lasts(SWITCH_OUTAGE);
+        cluster.awaitProblem("minority", "node-lost", "node-absent", "link-down");
         cluster.nodes().forEach(node -> node.links(Links.BOTH));
     }
 
     private static Fault linkOutage(String network) {
-        return new Fault("One of two links is down for 25 s", Reboots.NONE, (_, owner) -> {
+        return new Fault("One of two links is down for 25 s", Reboots.NONE, (cluster, owner) -> {
             owner.links(Links.NONE, network);
             lasts(SWITCH_OUTAGE);
+            cluster.awaitProblem("link-down");
             owner.links(Links.BOTH, network);
         });
     }
@@ -93,6 +95,7 @@ enum Trouble {
     private static void arbiterOutage(Cluster cluster, Blade owner) {
         cluster.killArbiter();
         lasts(SWITCH_OUTAGE);
+        cluster.awaitProblem("disk-without-votes");
         cluster.startArbiter();
     }
 
@@ -108,6 +111,7 @@ enum Trouble {
         cluster.nodes().forEach(node -> node.signal("san", "STOP"));
         lasts(STORAGE_OUTAGE);
         cluster.await("a check waits for the storage", () -> NodeFiles.exists(owner, "run/job.asked"));
+        cluster.awaitProblem("check-hangs");
         cluster.others(owner).forEach(node -> node.signal("san", "CONT"));
         lasts(LAST_PATH_DELAY);
         owner.signal("san", "CONT");
@@ -135,6 +139,7 @@ enum Trouble {
     private static void hangServer(Cluster cluster, Blade owner) {
         var server = NodeFiles.server(owner).orElseThrow();
         owner.signal("job", "STOP");
+        cluster.awaitProblem("check-hangs");
         cluster.await("the end of the hung server", () -> !server.lives());
     }
 
@@ -143,6 +148,7 @@ enum Trouble {
         owner.run("mv", "/etc/init.d/job", "/etc/job.removed").text();
         cluster.await("the service on another node", () -> cluster.owner().filter(node -> node != owner).isPresent());
         cluster.awaitHealth();
+        cluster.awaitProblem("node-lacks");
         owner.run("mv", "/etc/job.removed", "/etc/init.d/job").text();
     }
 
@@ -158,6 +164,7 @@ enum Trouble {
             node.powerOn();
         }
         cluster.await("the service, without its old owner", () -> cluster.owner().isPresent());
+        cluster.awaitProblem("node-absent");
         owner.powerOn();
     }
 

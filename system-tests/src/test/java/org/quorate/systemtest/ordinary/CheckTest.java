@@ -1,0 +1,166 @@
+package org.quorate.systemtest.ordinary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.demo.site.Blade;
+import org.quorate.demo.site.Links;
+import org.quorate.demo.site.Output;
+import org.quorate.systemtest.kit.Needs;
+
+/** {@code quorate check} and the status commands on three nodes, as root and as another user. */
+@Tag("installed")
+@Tag("alone")
+@Tag("nightly")
+class CheckTest {
+    @TempDir
+    private static Path folder;
+    private static Cluster cluster;
+    private static int version = 1;
+
+    @BeforeAll
+    static void boot() throws IOException {
+        Needs.packagedFenceAgent();
+        Needs.programs("bindfs", "arping");
+        Needs.namespaces(false);
+        cluster = Cluster.build(Layout.THREE, folder);
+        cluster.boot();
+    }
+
+    @AfterEach
+    void isWellAgain() {
+        cluster.awaitWell();
+    }
+
+    @AfterAll
+    static void close() throws IOException {
+        try (var closing = cluster) {
+            if (closing != null) {
+                closing.report(Path.of("target", "check"));
+            }
+        }
+    }
+
+    private static Blade owner() {
+        return cluster.owner().orElseThrow();
+    }
+
+    private static Blade spare() {
+        return cluster.others(owner()).getLast();
+    }
+
+    private static String sh(Blade node, String command) {
+        return node.run("sh", "-ec", command).text();
+    }
+
+    private static void update(String from, String to) {
+        sh(cluster.nodes().getFirst(), "cat > /tmp/new.conf <<'END'\n" + Layout.THREE.configuration().replace(from, to)
+                .replace("config_version=\"1", "config_version=\"" + ++version) + "END\nccs_tool update /tmp/new.conf");
+    }
+
+    private static void restore() {
+        update("", "");
+    }
+
+    /** Both users get the problem, and root this cause. */
+    private static void reports(Blade node, int status, String title, String cause) {
+        await().atMost(Duration.ofSeconds(40)).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
+            var root = node.run("quorate", "check");
+            assertThat(root.out()).contains(title, cause);
+            var user = Cluster.asNobody(node, "quorate check");
+            assertThat(user.out()).contains(title);
+            assertThat(List.of(root.status(), user.status())).as(user.out()).containsOnly(status);
+        });
+    }
+
+    private static void checksInTime(Blade node) {
+        long start = System.nanoTime();
+        String verdict = Cluster.asNobody(node, "quorate check").out().lines().findFirst().orElseThrow();
+        var taken = Duration.ofNanos(System.nanoTime() - start);
+        System.out.println("quorate check took " + taken.toMillis() + " ms: " + verdict);
+        assertThat(taken).isLessThan(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void anyUserSeesTheStatusAndChangesNothing() {
+        for (String command : List.of("clustat -x", "clustat -Q", "cman_tool status", "cman_tool nodes -a -f",
+                "quorate check -v")) {
+            assertThat(Cluster.asNobody(owner(), command)).isEqualTo(new Output(0,
+                    owner().run("sh", "-c", command).out(), ""));
+        }
+        for (String command : List.of("clusvcadm -d shop", "cman_tool expected -e 2", "cman_tool leave force",
+                "fence_tool leave", "ccs_config_dump")) {
+            assertThat(Cluster.asNobody(owner(), command).status()).as(command).isNotZero();
+        }
+        cluster.nodes().forEach(CheckTest::checksInTime);
+    }
+
+    @Test
+    void findsWhatIsWrongOnOtherNodes() {
+        cluster.others(owner()).forEach(node -> sh(node, "mv /etc/init.d/job /etc/job"));
+        sh(spare(), "mkdir -p /etc/rc3.d; ln -s ../init.d/job /etc/rc3.d/S50job; echo >> /etc/cluster/cluster.conf");
+        reports(owner(), 1, "No other node has what shop needs", "it has no /etc/init.d/job");
+        reports(owner(), 1, "A part of shop starts at boot on node" + spare().number(), "/etc/rc3.d/S50job");
+        reports(owner(), 1, "is not the active one", "differs from the active version");
+        sh(spare(), "rm /etc/rc3.d/S50job; truncate -s -1 /etc/cluster/cluster.conf");
+        cluster.others(owner()).forEach(node -> sh(node, "mv /etc/job /etc/init.d/job"));
+    }
+
+    @Test
+    void aHungMountIsUnknown() {
+        sh(spare(), "mv /etc/init.d/job /san/job; ln -s /san/job /etc/init.d/job");
+        spare().signal("san", "STOP");
+        try {
+            reports(owner(), 3, "whether node" + spare().number() + " could take over", "a mount or an agent may hang");
+            checksInTime(spare());
+            assertThat(sh(spare(), "cat /proc/$(cat /run/cluster/ccsd.pid)/task/*/comm || :"))
+                    .containsOnlyOnce("inspect");
+        } finally {
+            spare().signal("san", "CONT");
+            sh(spare(), "rm /etc/init.d/job; mv /san/job /etc/init.d/job");
+        }
+    }
+
+    @Test
+    void twoNodesOnOneOutletAreAWarning() {
+        update("blade='2'", "blade='1'");
+        reports(owner(), 1, "The fence settings have a mistake", "node2");
+        restore();
+    }
+
+    @Test
+    void aServiceThatTheClusterDisabledIsCritical() {
+        cluster.nodes().forEach(node -> sh(node, """
+                printf '#!/bin/sh\\n[ $1 != status ] || { echo login hunter2 >&2; exit 1; }\\n' > /etc/once
+                chmod +x /etc/once"""));
+        update("</rm>", "<service name='once' recovery='disable'><script name='once' file='/etc/once'>"
+                + "<action name='status' interval='1'/></script></service></rm>");
+        reports(spare(), 2, "once failed, and the cluster disabled it", "hunter2");
+        assertThat(Cluster.asNobody(spare(), "quorate check --json; clustat --why once").out())
+                .contains("Recent decisions").doesNotContain("hunter2");
+        restore();
+    }
+
+    /** The wrong password keeps the node that is cut off alive. */
+    @Test
+    void everyMemberSaysWhyFencingFailsAndAMinorityKnowsNothing() {
+        update("PASSW0RD\"", "wrong\" login_timeout=\"1\" shell_timeout=\"1\"");
+        Blade lost = cluster.nodes().getLast();
+        reports(lost, 1, "Fence device switch could not fence node3", "Cause: ");
+        lost.links(Links.NONE);
+        reports(lost, 3, "node3 sees no quorum", "Switch nothing off");
+        cluster.others(lost).forEach(node -> reports(node, 2, "node3 is silent and not fenced yet", "method 1 failed"));
+        lost.links(Links.BOTH);
+        restore();
+    }
+}
