@@ -94,7 +94,7 @@ class CheckTest {
     @Test
     void anyUserSeesTheStatusAndChangesNothing() {
         for (String command : List.of("clustat -x", "clustat -Q", "cman_tool status", "cman_tool nodes -a -f",
-                "quorate check -v")) {
+                "quorate check -v", "quorate check --if-down node" + owner().number())) {
             assertThat(Cluster.asNobody(owner(), command)).isEqualTo(new Output(0,
                     owner().run("sh", "-c", command).out(), ""));
         }
