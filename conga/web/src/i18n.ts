@@ -1,5 +1,6 @@
 // Language and theme. The English text is the key of its translation.
 import { computed, signal } from '@preact/signals';
+import { recognise } from './model/messages';
 
 export const language = signal('en');
 const dictionary = signal<Record<string, string>>({});
@@ -18,6 +19,17 @@ export const translate = (key: string, values: (string | number)[]) =>
 
 /** Translates a text and fills in {0}, {1}, ... */
 export const t = (text: string, ...values: (string | number)[]) => translate(text, values) ?? fill(text, values);
+
+const messageTemplates = computed(() =>
+  Object.keys(dictionary.value).flatMap((key) => /^message\.(.*)/.exec(key)?.[1] ?? []),
+);
+
+/** Translates a sentence of the server and its remedy. One without a template stays as it is. */
+export function translateMessage(message: string, remedy = ''): string {
+  const known = recognise(message, messageTemplates.value);
+  const text = known ? translate('message.' + known.template, known.values)! : message;
+  return remedy ? t('{0}; {1}', text, translateMessage(remedy)) : text;
+}
 
 const timeFormat = computed(
   () =>

@@ -2,6 +2,7 @@
 import { effect } from '@preact/signals';
 import { render } from 'preact';
 import { setLanguage } from './i18n';
+import { startIfEmpty } from './pages/start-offer';
 import { App } from './shell';
 import { about, api, isFile, loadSession, passwordWanted, session } from './state/api';
 import { clusterName, go } from './state/router';
@@ -13,12 +14,14 @@ await setLanguage(localStorage.language ?? (navigator.language.startsWith('zh') 
 
 try {
   about.value = await api('GET', '/about');
-  if (isFile() && !clusterName.value) {
+  const opensFile = isFile() && !clusterName.value;
+  if (opensFile) {
     const token = location.hash.slice(1);
     go('/c/file/nodes', true);
     if (token) sessionStorage.bearer = (await api<Attributes>('POST', '/session', { token })).bearer;
   }
   await loadSession();
+  if (opensFile) await startIfEmpty();
 } catch {
   // Without a session, the log-in page is shown.
 }

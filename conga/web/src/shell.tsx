@@ -19,6 +19,7 @@ import { RunningNodes, RunningServices } from './pages/running';
 import { SearchButton } from './pages/search';
 import { Services } from './pages/services';
 import { LogInAgain, SessionWarning } from './pages/session-end';
+import { offersStart } from './pages/start-offer';
 import { about, api, banner, interruption, isFile, may, session } from './state/api';
 import { draft, pendingEdits } from './state/draft';
 import { heardAt, isStale, live } from './state/live';
@@ -47,6 +48,7 @@ const ON_DEMAND = {
   Certificate: onDemand('Certificate'),
   Logs: onDemand('Logs'),
   Source: onDemand('Source'),
+  Start: onDemand('Start'),
   Topology: onDemand('Topology'),
   Users: onDemand('Users'),
 };
@@ -72,6 +74,7 @@ function navigation(): Page[][] {
       page('logs', t('Logs'), 'search', ON_DEMAND.Logs),
     ],
     [
+      ...(offersStart() ? [page('start', t('Get started'), 'ok', ON_DEMAND.Start, 'tree')] : []),
       { ...page('nodes', t('Nodes'), 'node', Nodes, 'tree'), StateOnly: RunningNodes },
       { ...page('services', t('Services'), 'service', Services, 'tree'), StateOnly: RunningServices },
       page('resources', t('Resources'), 'resource', Resources, 'tree'),

@@ -8,6 +8,7 @@ import { openSearchPanel, search, searchKeymap } from '@codemirror/search';
 import { EditorState } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
+import { translateMessage } from './i18n';
 import type { Catalogue, Finding, Form } from './types';
 
 function completions({ cluster, resources, anyResource }: Catalogue) {
@@ -66,7 +67,7 @@ export function createEditor(
       from: line.from + column,
       to: line.from + column + /^\S*/.exec(line.text.slice(column))![0].length,
       severity: finding.severity === 'notice' ? 'info' : (finding.severity as 'error' | 'warning'),
-      message: `${finding.what}; ${finding.remedy}`,
+      message: translateMessage(finding.what, finding.remedy),
     };
   }
 

@@ -1,6 +1,6 @@
 // Steps that the scenarios with luci share.
 import { request } from './browser.mjs';
-import { add, answer, dialog, fill, open, press, see } from './controls.mjs';
+import { answer, dialog, fill, open, press, see } from './controls.mjs';
 
 export const PASSWORD = 'correct horse battery';
 export const sh = (machine, line) => request('sh', machine, line);
@@ -40,12 +40,18 @@ export async function apply(version, reason) {
   await press('Dismiss');
 }
 
+/** By the start page. It ends on the page of the last node. */
 export async function addFencing(...numbers) {
-  await open('Fencing');
-  await add('Add fence device…', { name: 'AMM', agent: 'fence_bladecenter' });
-  await fill({ ip: '192.168.110.47', username: 'USERID', password: 'PASSW0RD' });
-  for (const number of numbers) {
-    await open('Nodes', 'amcluster' + number);
-    await add('Add fence method…', { Port: number });
-  }
+  await open('Overview', 'Get started');
+  await fill({
+    agent: 'fence_bladecenter',
+    ip: '192.168.110.47',
+    name: 'AMM',
+    username: 'USERID',
+    password: 'PASSW0RD',
+  });
+  for (const number of numbers) await fill({ ['Plug of amcluster' + number]: number });
+  await press('Next: service');
+  await see('Service name');
+  await open('Nodes', 'amcluster' + numbers.at(-1));
 }

@@ -15,11 +15,17 @@ export async function open(name, item) {
   await settled();
 }
 
+/** A field is named by its label, or by its attribute in the XML. */
 export async function fill(values, within = page) {
   for (const [label, value] of Object.entries(values)) {
-    const field = within.getByLabel(label, { exact: true }).first();
+    const field = within
+      .getByLabel(label, { exact: true })
+      .or(within.locator(`[name=${JSON.stringify(label)}]`))
+      .first();
+    const tag = await field.evaluate((element) => element.tagName);
     if (typeof value === 'boolean') await field.setChecked(value);
-    else if (await field.evaluate((element) => element.tagName === 'SELECT')) await field.selectOption(value);
+    else if (tag === 'FIELDSET') await field.locator(`[value="${value}"]`).check();
+    else if (tag === 'SELECT') await field.selectOption(value);
     else await field.fill(value);
     await field.blur();
     await settled();

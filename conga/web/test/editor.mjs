@@ -1,11 +1,63 @@
-// system-config-cluster: the demo's AMHA configuration, built from nothing by clicks.
+// system-config-cluster: the demo's AMHA configuration, built from nothing in the forms of each page.
 import assert from 'node:assert/strict';
 import { inspect, page, request, scenario } from './browser.mjs';
-import { add, answer, box, fill, heading, open, press, row, see } from './controls.mjs';
+import { add, answer, box, dialog, fill, heading, open, press, row, see } from './controls.mjs';
+
+async function correctsMistakesOnTheStartPage() {
+  await page.goto(await request('address'));
+  await fill({ 'Cluster name': 'shop', 'Node 1': 'a', 'Node 2': 'b', 'Node 3': 'a' });
+  await press('Next: fencing');
+  await see('second clusternode "a"', page.getByRole('alert'));
+  await inspect('start-cluster', true);
+  await fill({ 'Node 3': '' });
+  await press('Next: fencing');
+  await press('Skip for now');
+  await press('Set it up');
+  await page.getByRole('searchbox').fill('dell board');
+  await page.keyboard.press('Enter');
+  await fill({ 'Address of a': '127.0.0.2', 'Address of b': '127.0.0.2', 'Device name': 'bmc' });
+  await press('Next: service');
+  await see('has the same target', page.getByRole('alert'));
+  await inspect('start-fencing', true);
+  await fill({ 'Address of b': '127.0.0.3' });
+  await press('Next: service');
+  await see(/<fencedevice name="bmc-b" agent="fence_idrac".* ip="127.0.0.3"/);
+  await fill({ 'Service name': 'web', 'IP address': '10.0.0.256', 'Monitor the link': false });
+  await press('Next: review');
+  await see('is not an IP address', page.getByRole('alert'));
+  await page.setViewportSize({ width: 375, height: 800 });
+  await inspect('start-phone', true);
+  await page.setViewportSize({ width: 1360, height: 800 });
+  await fill({ 'IP address': '10.0.0.25' });
+  await press('Next: review');
+  await heading('Review');
+  await see('<ip address="10.0.0.25" monitor_link="0"/>');
+}
+
+async function buildsAListOfDependencies() {
+  for (const Name of ['my db', 'shop']) {
+    await open('Services');
+    await add('Add service…', { Name });
+  }
+  await fill({ 'service:my db': true, 'service:web': true, 'Start automatically': false });
+  await inspect('form-service', true);
+  await press('Add resource below shop…');
+  await see('database on shared storage', dialog);
+  assert.doesNotMatch(await dialog.innerText(), /oracledb/);
+  await fill({ Search: 'database' }, dialog);
+  await see('Oracle database Its agent is not installed here.', dialog);
+  await inspect('form-types');
+  await press('Cancel');
+  await open('Review');
+  await see('<service name="shop" autostart="0" depend="service:my db service:web"/>');
+  await press('Discard…');
+  await answer({}, 'Discard');
+}
 
 async function namesTheCluster() {
-  await page.goto(await request('address'));
   await open('Settings');
+  await see('Add logging');
+  assert.doesNotMatch(await page.getByRole('main').innerText(), /gfs_controld|clvmd/);
   await fill({ name: 'AMHA', alias: 'AMHA', post_fail_delay: '0', post_join_delay: '3' });
   await inspect('settings');
   await open('Quorum');
@@ -18,12 +70,16 @@ async function addsFencingAndNodes() {
   await add('Add fence device…', { name: 'chassis', agent: 'fence_bladecenter' });
   await fill({ ip: '192.168.110.47', username: 'USERID', password: 'PASSW0RD' });
   await inspect('device');
+  await press('Test connection');
+  await row('none answered chassis');
+  await press('Close');
   for (const number of ['1', '2']) {
     await open('Nodes');
     await add('Add node…', { Name: 'amcluster' + number });
     await press('Add multicast');
     await press('More settings (1)', box('multicast'));
     await fill({ addr: '225.0.0.1', interface: 'bond0' }, box('multicast'));
+    assert.equal(await page.getByRole('button', { name: /^Add fenc/ }).count(), 1);
     await add('Add fence method…', { Port: number });
   }
 }
@@ -44,7 +100,7 @@ async function addsTheService() {
   await inspect('domain');
   await open('Resources');
   await add('Add resource…', { address: '192.168.100.18' });
-  await fill({ monitor_link: '1' });
+  for (const on of [false, true]) await fill({ 'Monitor the link': on });
   await open('Resources');
   await add('Add resource…', { Type: 'script', name: 'tomcat', file: '/etc/init.d/tomcat' });
   await open('Services');
@@ -127,8 +183,10 @@ async function convertsAGulmFileAndItsTransport() {
   await fill({ b: true });
   await see('would lose quorum');
   await inspect('calculator');
-  await press('Convert transport…');
-  await answer({ Transport: 'udpu' }, 'Convert');
+  await press('Transport and multicast address…');
+  await answer({ Transport: 'udpu' }, 'Change the draft');
+  await heading('Quorum');
+  await open('Review');
   await see('<cman transport="udpu"/>');
   await see('<clusternode name="c" nodeid="3" votes="1"/>');
   await see('Zürich');
@@ -142,7 +200,7 @@ async function indentsTheXmlAndListsItsSettings() {
   await see(/^ {4}<clusternode name="b"/);
   await open('Settings');
   await fill({ 'Only values other than the default': true });
-  assert.deepEqual(await page.locator('.fields label').allInnerTexts(), ['name', 'config_version', 'transport']);
+  assert.deepEqual(await page.locator('.caption code').allInnerTexts(), ['name', 'config_version', 'transport']);
 }
 
 async function quitsWithoutSaving() {
@@ -152,6 +210,8 @@ async function quitsWithoutSaving() {
 }
 
 await scenario(
+  correctsMistakesOnTheStartPage,
+  buildsAListOfDependencies,
   namesTheCluster,
   addsFencingAndNodes,
   renamesTheDeviceWithItsUses,

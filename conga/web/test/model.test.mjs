@@ -1,50 +1,15 @@
 // The rules of src/model that need no browser.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { buildSync } from 'esbuild';
+import { cluster, edited, element, load } from './trees.mjs';
 
-const contents = ['tree', 'conversions', 'moves', 'resources', 'diff', 'events', 'places', 'offers', 'listing']
-  .map((name) => `export * from './${name}';`)
-  .join('');
-const [bundle] = buildSync({
-  stdin: { contents, resolveDir: 'src/model' },
-  bundle: true,
-  format: 'esm',
-  write: false,
-}).outputFiles;
-const model = await import('data:text/javascript,' + encodeURIComponent(bundle.text));
+const model = await load('tree', 'conversions', 'moves', 'resources', 'diff', 'events', 'places', 'offers', 'listing');
 
-const element = (name, attributes = {}, ...children) => ({ name, attributes: { ...attributes }, children });
 const cman = (...rest) => element('cman', ...rest);
 const multicast = (attributes) => element('multicast', attributes);
 const node = (...rest) => element('clusternode', ...rest);
 const nodes = (...all) => element('clusternodes', {}, ...all);
 
-function cluster(...children) {
-  const root = element('cluster', {}, ...structuredClone(children));
-  model.connectTree(root, []);
-  return root;
-}
-
-/** Applies edits as the server does. */
-function edited(children, editsOf) {
-  const root = { children: structuredClone(children) };
-  const at = (path) => path.reduce((one, index) => one.children[index], root);
-  const filled = (attributes) => Object.fromEntries(Object.entries(attributes).filter(([, value]) => value));
-  for (const { op, path, name, attributes, to } of editsOf(cluster(...children))) {
-    if (op === 'set') at(path).attributes = filled({ ...at(path).attributes, ...attributes });
-    if (op === 'add') at(path).children.push(element(name, filled(attributes)));
-    if (op === 'move') {
-      const [moved, siblings] = [at(path), at(path.slice(0, -1)).children];
-      at(to.slice(0, -1)).children.splice(to.at(-1), 0, { ...moved });
-      siblings.splice(siblings.indexOf(moved), 1);
-    }
-    if (op === 'remove') at(path.slice(0, -1)).children.splice(path.at(-1), 1);
-  }
-  return root.children;
-}
-
-// The result is the quorum, then the nodes that may fail with and without the disk.
 const addr = '239.1.1.1';
 for (const [why, before, transport, after] of [
   ['multicast adds one cman', [], '', [cman({}, multicast({ addr }))]],

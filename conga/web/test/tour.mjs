@@ -141,7 +141,7 @@ async function addsAQuorumDisk() {
     'truncate -s 1M /srv/shared/qdisk; echo y | QUORATE_ROOT=/var/empty mkqdisk -c /srv/shared/qdisk -l tour',
   );
   await open('Quorum');
-  await press('Add quorumd');
+  await press('Add quorum disk');
   await fill({ device: '/srv/shared/qdisk', votes: '1' }, box('quorumd'));
   await add('Add heuristic…', { program: '/bin/true' });
   await open('Review');

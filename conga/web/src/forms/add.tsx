@@ -1,6 +1,7 @@
 // The dialogs that add an element to the draft. They ask for what is required; its form has the rest.
 import { useState } from 'preact/hooks';
 import { t } from '../i18n';
+import { programResource } from '../model/start';
 import {
   addElement,
   devicesOf,
@@ -10,6 +11,7 @@ import {
   keepNodeIds,
   named,
   nameOf,
+  nextMethodName,
   nodeIdOf,
   nodesOf,
   resourcesOf,
@@ -22,33 +24,34 @@ import { go, link, pageName } from '../state/router';
 import { type Attributes, type Edit, type Form, type Tree } from '../types';
 import { ask, Check, Choice, Dialog, Input } from '../ui/dialog';
 import { Button } from '../ui/parts';
-import { isRequired, resourceForm, withChoices } from './schema';
+import { AgentPicker, DeviceFields } from './agents';
+import { Entry } from './control';
+import { helpOf, labelOf, titleOf, usualFirst } from './labels';
+import { Picker } from './picker';
+import { fenceFields, isRequired, resourceForm, withChoices } from './schema';
 
 const RequiredFields = ({ form }: { form: Form }) => (
   <>
-    {form.fields
-      .filter(isRequired)
-      .map((field) => withChoices(form.name, field))
-      .map(({ name, choices, help, traits }) =>
-        choices.length ? (
-          <Choice key={form.name + name} name={name} label={name} options={choices} />
-        ) : (
-          <Input key={form.name + name} name={name} label={name} help={help} secret={traits.includes('secret')} />
-        ),
-      )}
+    {form.fields.filter(isRequired).map((field) => (
+      <Entry key={form.name + field.name} type={form.name} field={withChoices(form.name, field)} />
+    ))}
   </>
 );
 
-export function AddButton({ parent, form }: { parent: Tree; form: Form }) {
-  const add = (values: Attributes) => applyEdits(addElement(parent, form.name, values).edits);
-  const title = t('Add {0}', form.name);
-  return form.fields.some(isRequired) ? (
+export function AddButton({ parent, form, kind }: { parent: Tree; form: Form; kind?: string }) {
+  // An unfence section does nothing without a device that it switches on.
+  const [names, asked, fixed]: [string, Form, Attributes] =
+    form.name === 'unfence' ? ['unfence/device', form.children[0], { action: 'on' }] : [form.name, form, {}];
+  const add = (values: Attributes) => applyEdits(addElement(parent, names, { ...values, ...fixed }).edits);
+  const title = t('Add {0}', labelOf(form.name));
+  return asked.fields.some(isRequired) ? (
     <Button
+      kind={kind}
       needs="EDIT"
       onClick={() =>
         ask(
           <Dialog title={title} verb={t('Add')} onSubmit={add}>
-            <RequiredFields form={form} />
+            <RequiredFields form={asked} />
           </Dialog>,
         )
       }
@@ -56,7 +59,7 @@ export function AddButton({ parent, form }: { parent: Tree; form: Form }) {
       {title}…
     </Button>
   ) : (
-    <Button needs="EDIT" onClick={() => add({})}>
+    <Button kind={kind} needs="EDIT" onClick={() => add({})}>
       {title}
     </Button>
   );
@@ -88,22 +91,51 @@ export function AddResource({ parent }: { parent?: Tree }) {
   const [choice, setChoice] = useState('ip');
   const shared = parent ? resourcesOf(draftRoot()) : [];
   const used = shared.find((one) => fullName(one) === choice);
-  const types = catalogue.value!.resources.map((form) => form.name).filter((name) => name !== 'service');
+  const { resources, withoutAgent } = catalogue.value!;
+  const forbidden = ['service', ...(parent ? (resourceForm(parent.name)?.forbidden ?? []) : ['primary'])];
+  const options = [
+    ...shared
+      .filter((one) => !forbidden.includes(one.name))
+      .map((one) => ({
+        value: fullName(one),
+        title: t('shared: {0}', nameOf(one)),
+        description: titleOf(one.name),
+      })),
+    ...usualFirst(resources.map((form) => form.name).filter((type) => !forbidden.includes(type))).map((type) => {
+      const rare = withoutAgent.includes(type);
+      return {
+        value: type,
+        title: titleOf(type),
+        description: rare ? t('Its agent is not installed here.') : helpOf(type),
+        keywords: helpOf(type),
+        rare,
+      };
+    }),
+  ];
   const add = (values: Attributes) =>
     parent
       ? applyEdits(addElement(parent, used?.name ?? choice, used ? { ref: nameOf(used) } : values).edits)
       : create('rm/resources/' + choice, values);
   return (
     <Dialog title={t('Add resource')} verb={t('Add')} onSubmit={add}>
-      <Choice
-        name=""
-        label={t('Type')}
-        initial={choice}
-        onChange={setChoice}
-        options={[...shared.map((one) => [fullName(one), t('shared: {0}', fullName(one))]), ...types]}
-      />
+      <Picker label={t('Type')} options={options} value={choice} onChange={setChoice} />
       {!used && parent?.name !== 'resource-defaults' && <RequiredFields form={resourceForm(choice)!} />}
     </Dialog>
+  );
+}
+
+/** A short button is for a row of the resource tree. */
+export function AddResourceButton({ parent, short }: { parent: Tree; short?: boolean }) {
+  const label = t('Add resource below {0}…', nameOf(parent) || parent.name);
+  return (
+    <Button
+      kind={short ? 'inline' : undefined}
+      label={label}
+      needs="EDIT"
+      onClick={() => ask(<AddResource parent={parent} />)}
+    >
+      {short ? t('Add resource below') + '…' : label}
+    </Button>
   );
 }
 
@@ -123,25 +155,23 @@ export function AddNode() {
   );
 }
 
-export const AddDevice = () => (
-  <Dialog
-    title={t('Add fence device')}
-    verb={t('Add')}
-    onSubmit={(values) => create('fencedevices/fencedevice', values)}
-  >
-    <RequiredFields
-      form={catalogue.value!.cluster.children.find((form) => form.name === 'fencedevices')!.children[0]}
-    />
-  </Dialog>
-);
+export function AddDevice() {
+  const [agent, setAgent] = useState('');
+  const add = (values: Attributes) => create('fencedevices/fencedevice', { name: '', agent, ...values });
+  return (
+    <Dialog title={t('Add fence device')} verb={t('Add')} onSubmit={add}>
+      <AgentPicker value={agent} onChange={setAgent} />
+      <DeviceFields fields={fenceFields(agent, false)} />
+    </Dialog>
+  );
+}
 
 /** A method with one device, or with two power feeds that are both cut before either is restored. */
 export function AddMethod({ node }: { node: Tree }) {
   const devices = devicesOf(draftRoot()).map(nameOf);
   const [dual, setDual] = useState('');
   function add(values: Attributes) {
-    const number = Math.max(0, ...findAll(node, 'fence/method').map((one) => Number(nameOf(one)) || 0)) + 1;
-    const { edits, path } = addElement(node, 'fence/method', { name: String(number) });
+    const { edits, path } = addElement(node, 'fence/method', { name: nextMethodName(node) });
     const feeds = [
       { name: values.device, port: values.port },
       { name: dual, port: values.secondPort },
@@ -201,11 +231,12 @@ export function AddDomain() {
 export function AddService() {
   const [type, setType] = useState('service');
   function add({ name, domain, address, program }: Attributes) {
-    const parts: [string, Attributes][] = address ? [['ip', { address }]] : [];
-    if (program)
-      parts.push(program.startsWith('/') ? ['script', { name, file: program }] : ['systemd', { name, unit: program }]);
+    const parts = [
+      ...(address ? [{ name: 'ip', attributes: { address } }] : []),
+      ...(program ? [programResource(name, program)] : []),
+    ];
     return create('rm/' + type, { name, domain, autostart: '1' }, (path) =>
-      parts.map(([name, attributes]) => ({ op: 'add', path, name, attributes })),
+      parts.map(({ name, attributes }) => ({ op: 'add', path, name, attributes })),
     );
   }
   return (

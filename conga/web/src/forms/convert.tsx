@@ -1,12 +1,14 @@
-// The wizards that change the transport, import a file, and convert old syntax. Each ends on the review page.
+// The wizards that change the transport, import a file, and convert old syntax.
 import { useRef, useState } from 'preact/hooks';
 import { t } from '../i18n';
 import { convertTransport, legacyConversions, transportOf } from '../model/conversions';
 import { applyEdits, draftRequest, draftRoot } from '../state/draft';
 import { go, link } from '../state/router';
 import { type Attributes, type Edit } from '../types';
-import { ask, Check, Choice, Dialog, Input } from '../ui/dialog';
+import { ask, Check, Choice, Dialog } from '../ui/dialog';
 import { Button, Note } from '../ui/parts';
+import { Entry } from './control';
+import { fieldAt } from './schema';
 
 export const transports = () => [
   ['', t('Multicast')],
@@ -19,7 +21,7 @@ async function review(edits: Edit[]) {
   go(link('review'));
 }
 
-function ConvertTransport() {
+export function TransportFields() {
   const present = transportOf(draftRoot());
   const [chosen, choose] = useState(transports().find(([key]) => key === present.transport)?.[0] ?? '');
   const advice: Attributes = {
@@ -28,30 +30,30 @@ function ConvertTransport() {
     udpb: t('For one IPv4 subnet whose switches block multicast.'),
   };
   return (
-    <Dialog
-      title={t('Convert transport')}
-      verb={t('Convert')}
-      onSubmit={({ address }) => review(convertTransport(draftRoot(), chosen, address))}
-    >
-      <Choice name="" label={t('Transport')} initial={chosen} options={transports()} onChange={choose} />
-      <p>{advice[chosen]}</p>
-      {!chosen && (
-        <Input
-          name="address"
-          label={t('Multicast address')}
-          initial={present.address}
-          optional
-          help={t('Leave it empty to derive it from the cluster name.')}
-        />
-      )}
-      <Note tone="warn">{t('It takes effect after all nodes have been stopped at the same time.')}</Note>
-    </Dialog>
+    <div class="fields">
+      <div>
+        <Choice name="transport" label={t('Transport')} initial={chosen} options={transports()} onChange={choose} />
+        <p class="help">{advice[chosen]}</p>
+      </div>
+      {!chosen && <Entry type="multicast" field={fieldAt('cman/multicast', 'addr')} initial={present.address} />}
+    </div>
   );
 }
 
+const ConvertTransport = () => (
+  <Dialog
+    title={t('Transport and multicast address')}
+    verb={t('Change the draft')}
+    onSubmit={({ transport, addr }) => applyEdits(convertTransport(draftRoot(), transport, addr))}
+  >
+    <TransportFields />
+    <Note tone="warn">{t('It takes effect after all nodes have been stopped at the same time.')}</Note>
+  </Dialog>
+);
+
 export const TransportButton = () => (
   <Button needs="EDIT" onClick={() => ask(<ConvertTransport />)}>
-    {t('Convert transport')}…
+    {t('Transport and multicast address')}…
   </Button>
 );
 

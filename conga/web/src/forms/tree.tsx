@@ -22,7 +22,9 @@ import { link } from '../state/router';
 import { type Tree } from '../types';
 import { ask, Choice, Dialog } from '../ui/dialog';
 import { Icon } from '../ui/parts';
+import { AddResourceButton } from './add';
 import { boxId } from './element';
+import { holdsResources } from './schema';
 
 interface TreeView {
   top: Tree;
@@ -48,7 +50,12 @@ async function move(element: Tree, place: Place) {
 export const ElementTree = (view: TreeView) => (
   <>
     <Branches parent={view.top} view={view} />
-    {may('EDIT') && (
+    {holdsResources(view.top) && (
+      <p class="below-tree">
+        <AddResourceButton parent={view.top} />
+      </p>
+    )}
+    {may('EDIT') && branchesOf(view.top).length > 0 && (
       <p class="help">{t('To reorder or nest, drag a handle, click it, or press Alt and an arrow key on it.')}</p>
     )}
   </>
@@ -98,6 +105,7 @@ function Row({ element, view }: { element: Tree; view: TreeView }) {
         </a>
       </span>
       {view.detail(element)}
+      {may('EDIT') && holdsResources(element) && <AddResourceButton parent={element} short />}
     </div>
   );
 }

@@ -50,6 +50,8 @@ export const domainsOf = (root?: Tree) => findAll(root, 'rm/failoverdomains/fail
 export const resourcesOf = (root?: Tree) => findAll(root, 'rm/resources/*');
 export const servicesOf = (root?: Tree) => [...findAll(root, 'rm/service'), ...findAll(root, 'rm/vm')];
 export const fenceUses = (node?: Tree) => findAll(node, 'fence/method/device');
+export const nextMethodName = (node: Tree) =>
+  String(Math.max(0, ...findAll(node, 'fence/method').map((one) => Number(nameOf(one)) || 0)) + 1);
 export const named = (elements: Tree[], name?: string) => elements.find((one) => nameOf(one) === name);
 
 export const rootOf = (element: Tree): Tree => (element.parent ? rootOf(element.parent) : element);
@@ -68,8 +70,8 @@ export const ownerOf = (element: Tree): Tree =>
   !element.parent || /^(clusternode|service|vm|failoverdomain)$/.test(element.name) ? element : ownerOf(element.parent);
 
 /** The full names in `depend`. A name may contain blanks, so only the next type ends it. */
-export const dependenciesOf = (service: Tree) =>
-  (service.attributes.depend ?? '').split(/\s+(?=(?:service|vm):)/).filter(Boolean);
+export const splitDependencies = (list = '') => list.split(/\s+(?=(?:service|vm):)/).filter(Boolean);
+export const dependenciesOf = (service: Tree) => splitDependencies(service.attributes.depend);
 
 /** The attributes elsewhere that name an element, in document order, and their values after a new name or none. */
 export function referencesTo(element: Tree) {
@@ -125,12 +127,40 @@ export function addElement(from: Tree, names: string, attributes: Attributes) {
   return { edits, path };
 }
 
-/** Removes an element and what refers to it, from the end of the file backwards so that the paths stay valid. */
-export function removeElement(element: Tree): Edit[] {
+const isOptional = ({ key }: { key: string }) => key === 'domain' || key === 'depend';
+
+/** An element, and the references that mean nothing without it. */
+const removedWith = (element: Tree) =>
+  new Set([element, ...referencesTo(element).flatMap((one) => (isOptional(one) ? [] : one.from))]);
+
+/** The other resources that services have below a resource, or below the uses of a shared one. */
+export function nestedResources(element: Tree) {
+  const gone = removedWith(element);
+  const uses = [...gone].filter((one) => one.parent && /^(service|vm)$/.test(ownerOf(one.parent).name));
+  return [...new Set(uses.flatMap(descendants))].filter((one) => one.name !== 'action' && !gone.has(one));
+}
+
+/**
+ * Removes an element and what refers to it, from the end of the file backwards so that the paths stay valid. The nested
+ * resources take its place, unless they are to go too.
+ */
+export function removeElement(element: Tree, keepNested = true): Edit[] {
   const root = rootOf(element);
-  const references = referencesTo(element);
-  const optional = references.filter((one) => one.key === 'domain' || one.key === 'depend');
-  const gone = new Set([element, ...references.filter((one) => !optional.includes(one)).map((one) => one.from)]);
+  const optional = referencesTo(element).filter(isOptional);
+  const gone = removedWith(element);
+  const kept = keepNested ? nestedResources(element) : [];
+  const childrenByThen = (parent: Tree): Tree[] =>
+    parent.children.flatMap((one) =>
+      gone.has(one) ? childrenByThen(one).filter((below) => kept.includes(below)) : one,
+    );
+  const lift = (use: Tree) =>
+    childrenByThen(use)
+      .flatMap((one, index): Edit[] =>
+        kept.includes(one)
+          ? [{ op: 'move', path: [...use.path, index], to: use.path.with(-1, use.path.at(-1)! + 1) }]
+          : [],
+      )
+      .reverse();
   return [
     ...optional.map((one) => set(one.from, { [one.key]: one.renamed('') })),
     ...(element.name === 'clusternode'
@@ -139,7 +169,7 @@ export function removeElement(element: Tree): Edit[] {
     ...descendants(root)
       .filter((one) => gone.has(one))
       .reverse()
-      .map((one): Edit => ({ op: 'remove', path: one.path })),
+      .flatMap((one): Edit[] => [...lift(one), { op: 'remove', path: one.path }]),
   ];
 }
 
@@ -151,12 +181,14 @@ export function setOrAdd(from: Tree, names: string, attributes: Attributes) {
 
 export const hasWatchdog = (root?: Tree) => findAll(root, 'fence_daemon').some((one) => one.attributes.watchdog);
 
+export const TWO_NODES = { expected_votes: '1', two_node: '1' };
+export const needsTwoNodeMode = (root: Tree, nodeCount: number) =>
+  nodeCount === 2 && !findAll(root, 'quorumd').length && !hasWatchdog(root);
+
 /** Switches two-node mode on for two nodes without a quorum disk or watchdog, and off otherwise. */
 export function twoNodeMode(root: Tree, nodeCount: number) {
   const [cman] = findAll(root, 'cman');
-  if (nodeCount === 2 && !findAll(root, 'quorumd').length && !hasWatchdog(root)) {
-    return setOrAdd(root, 'cman', { expected_votes: '1', two_node: '1' });
-  }
+  if (needsTwoNodeMode(root, nodeCount)) return setOrAdd(root, 'cman', TWO_NODES);
   return cman?.attributes.two_node === '1' ? [set(cman, { two_node: '', expected_votes: '' })] : [];
 }
 

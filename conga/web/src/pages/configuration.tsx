@@ -4,7 +4,8 @@ import { AddButton, AddResource } from '../forms/add';
 import { AttributeField } from '../forms/attribute';
 import { ImportButton, LegacyNote, TransportButton } from '../forms/convert';
 import { ElementBox, ElementForm } from '../forms/element';
-import { fieldsOf } from '../forms/schema';
+import { titleOf, wordsFor } from '../forms/labels';
+import { fieldsOf, isIgnored } from '../forms/schema';
 import { t } from '../i18n';
 import { duplicateResources } from '../model/resources';
 import { descendants, findAll, formPageOf, nameOf, ownerOf, referencesTo, resourcesOf } from '../model/tree';
@@ -28,7 +29,9 @@ export const Resources = () => (
     addDialog={<AddResource />}
     heads={[t('Type'), t('Used by')]}
     row={(one) => [
-      one.name,
+      <>
+        {titleOf(one.name)} <code class="muted">{one.name}</code>
+      </>,
       <ServiceLinks elements={[...new Set(referencesTo(one).map(({ from }) => ownerOf(from)))]} />,
     ]}
     actions={<Button onClick={() => ask(<Duplicates />)}>{t('Find duplicates')}</Button>}
@@ -112,7 +115,7 @@ export function Settings() {
 function FoundSettings({ filter, changedOnly }: { filter: string; changedOnly: boolean }) {
   const root = draftRoot();
   const matches = (section: string, field: Field) =>
-    `${section} ${field.name} ${field.help}`.toLowerCase().includes(filter);
+    [section, field.name, ...Object.values(wordsFor(section, field))].join(' ').toLowerCase().includes(filter);
   const found = [root, ...descendants(root)]
     .filter((one) => /settings|quorum/.test(formPageOf(one)[0]))
     .flatMap((element) => {
@@ -122,7 +125,7 @@ function FoundSettings({ filter, changedOnly }: { filter: string; changedOnly: b
           (!changedOnly || (element.attributes[field.name] ?? field.preset) !== field.preset),
       );
       return fields.length ? (
-        <Section key={element.path.join()} title={element.name}>
+        <Section key={element.path.join()} title={titleOf(element.name)}>
           <div class="fields">
             {fields.map((field) => (
               <AttributeField key={field.name} element={element} field={field} />
@@ -135,7 +138,10 @@ function FoundSettings({ filter, changedOnly }: { filter: string; changedOnly: b
     });
   const missing = catalogue.value!.cluster.children.filter(
     (form) =>
-      !changedOnly && !findAll(root, form.name).length && form.fields.some((field) => matches(form.name, field)),
+      !changedOnly &&
+      !isIgnored(form) &&
+      !findAll(root, form.name).length &&
+      form.fields.some((field) => matches(form.name, field)),
   );
   if (!found.length && !missing.length) return <p class="empty">{t('Nothing matches the filter.')}</p>;
   return (

@@ -1,5 +1,6 @@
 // The page of failover domains.
 import { AddDomain } from '../forms/add';
+import { labelOf } from '../forms/labels';
 import { t } from '../i18n';
 import { domainsOf, nameOf, rankIn, usersOf } from '../model/tree';
 import { draftRoot } from '../state/draft';
@@ -40,7 +41,10 @@ export const Domains = () => (
         .map(nameOf)
         .sort((a, b) => rankIn(domain, a) - rankIn(domain, b))
         .join(', '),
-      ['restricted', 'ordered', 'nofailback'].filter((rule) => Number(domain.attributes[rule])).join(', '),
+      ['restricted', 'ordered', 'nofailback']
+        .filter((rule) => Number(domain.attributes[rule]))
+        .map((rule) => labelOf('failoverdomain.' + rule))
+        .join(', '),
       usersOf(domain),
     ]}
   />

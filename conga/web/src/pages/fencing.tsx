@@ -1,8 +1,11 @@
 // Fence devices, the methods of each node, and when they were last shown to work.
 import { signal } from '@preact/signals';
+import { type FenceProofsProof as Proof } from '../api-types';
 import { AddDevice } from '../forms/add';
+import { hasLabel, labelOf } from '../forms/labels';
 import { ElementTree } from '../forms/tree';
-import { t } from '../i18n';
+import { t, translateMessage } from '../i18n';
+import { problemsOf } from '../model/health';
 import {
   devicesOf,
   fenceUses,
@@ -22,30 +25,78 @@ import { live } from '../state/live';
 import { link } from '../state/router';
 import { type Attributes, type ClusterNode, type Tree } from '../types';
 import { ask, Dialog } from '../ui/dialog';
-import { Age, Button, Loaded, Section, State, Table, useOptional } from '../ui/parts';
+import { Age, Button, Loaded, Note, Section, State, Table, useOptional } from '../ui/parts';
 import { Collection, Detail } from './collection';
 import { ConfirmOff, FenceDrill } from './operations';
 
-interface Proof {
-  node: string;
-  device: string;
-  atMs: number;
-  state: string;
-}
-
 /** After this time, a test counts as old. */
 const PROOF_MS = 30 * 86_400_000;
+
+const FAILED_CHECK = /^(fence-device-fails|wrong-plug)$/;
 
 const testsDone = signal(0);
 
 const devicesUsedBy = (node?: Tree) => [...new Set(fenceUses(node).map(nameOf))];
 
-/** The latest tests of the draft's settings. Only luci keeps them. */
+/** What a test of a device for a node depends on. */
+const settingsOf = (root: Tree | undefined, { node, device }: { node: string; device: string }) =>
+  JSON.stringify([
+    node,
+    ...[...devicesOf(root), ...fenceUses(named(nodesOf(root), node))]
+      .filter((one) => nameOf(one) === device)
+      .map((one) => one.attributes),
+  ]);
+
+/** The editor's tests by their settings. luci keeps its own. */
+const testsOfFile = new Map<string, Proof>();
+const proofsOfFile = () =>
+  [...testsOfFile].flatMap(([settings, proof]) => (settings === settingsOf(draftRoot(), proof) ? proof : []));
+
+/** Of the answers for a node with several plugs, a bad one counts. */
+function recordTest(root: Tree, device: string, answers: Attributes[]) {
+  for (const { node, state } of [...answers, ...answers.filter((one) => one.state === 'unknown')])
+    testsOfFile.set(settingsOf(root, { node, device }), { node, device, state, atMs: Date.now() });
+}
+
+/** The latest tests of the draft's settings. */
 export const useProofs = () =>
   useOptional(
-    async () => (isFile() ? undefined : api<Proof[]>('GET', inCluster('/fence-proofs'))),
+    async () => (isFile() ? proofsOfFile() : api<Proof[]>('GET', inCluster('/fence-proofs'))),
     draft.value!.revision + testsDone.value,
   );
+
+/** The failed tests of the draft's fence settings, and fenced's failed checks of the settings that the draft keeps. */
+export function FenceWarnings() {
+  const proofs = useProofs() ?? [];
+  // A test of the device alone counts until there is one for a node.
+  const failed = proofs.filter(
+    ({ node, device, state }) =>
+      state === 'unknown' && (node || !proofs.some((one) => one.node && one.device === device)),
+  );
+  const checks = (live.value ? problemsOf(live.value) : []).filter(
+    ({ kind, names: [node, device] }) =>
+      FAILED_CHECK.test(kind) &&
+      settingsOf(draftRoot(), { node, device }) === settingsOf(activeRoot(), { node, device }),
+  );
+  return (
+    <>
+      {[...new Set(failed.map((one) => one.device))].map((device) => (
+        <Note tone="warn">
+          <p>
+            {t(
+              'The last test of fence device {0} failed. A node that cannot be fenced blocks the failover of its services.',
+              device,
+            )}
+          </p>
+          <a href={link('fencing', device)}>{t('Check the device')}</a>
+        </Note>
+      ))}
+      {checks.map((one) => (
+        <Note tone="warn">{t('{0}. {1}', one.title, one.remedy)}</Note>
+      ))}
+    </>
+  );
+}
 
 /** The worst result for these uses of devices, or else the age of the oldest test. */
 export function ProofAge({ proofs, uses }: { proofs?: Proof[]; uses: Tree[] }) {
@@ -120,7 +171,10 @@ export function Fencing() {
       addDialog={<AddDevice />}
       heads={[t('Agent'), t('Address'), t('Used by'), ...(proofs ? [t('Last test')] : [])]}
       row={(one) => [
-        one.attributes.agent,
+        <>
+          {hasLabel(one.attributes.agent) && labelOf(one.attributes.agent)}{' '}
+          <code class="muted">{one.attributes.agent}</code>
+        </>,
         one.attributes.ip ?? one.attributes.ipaddr,
         usersOf(one),
         ...(proofs ? [<ProofAge proofs={proofs} uses={uses.filter((use) => nameOf(use) === nameOf(one))} />] : []),
@@ -190,11 +244,11 @@ export function FencingCells({
   const proofs = useProofs();
   const unchanged = !draft.value!.difference.length;
   const failsCheck = (name: string) =>
-    live.value!.problems.some((one) => one.subject === name && /^(fence-device-fails|wrong-plug)$/.test(one.kind));
+    live.value!.problems.some((one) => one.subject === name && FAILED_CHECK.test(one.kind));
   return nodes.map((node) => {
     const element = named(nodesOf(activeRoot()), node.name);
     return (
-      <td class={shade(node)}>
+      <td class={shade(node)} data-node={node.name}>
         {devicesUsedBy(element).join(', ') || t('none')}{' '}
         {failsCheck(node.name) ? (
           <State word={t('test failed')} tone="error" />
@@ -206,16 +260,18 @@ export function FencingCells({
   });
 }
 
-function FenceTest({ devices, applied }: { devices: string[]; applied?: boolean }) {
+export function FenceTest({ devices, applied }: { devices: string[]; applied?: boolean }) {
   const ofDraft = !applied && may('APPLY');
   async function test() {
     if (!applied) await loadDraft();
     const answers: Attributes[] = [];
     for (const device of devices) {
+      const root = draftRoot();
       const some = await api<Attributes[]>('POST', inCluster(ofDraft ? '/draft/fence-test' : '/fence-test'), {
         device,
       });
       answers.push(...some.map((one) => ({ ...one, device })));
+      if (isFile()) recordTest(root, device, some);
       testsDone.value++;
     }
     return answers;
@@ -229,9 +285,10 @@ function FenceTest({ devices, applied }: { devices: string[]; applied?: boolean 
             heads={[t('Node'), t('State'), t('Device')]}
             items={answers}
             row={(one) => [
-              one.node,
+              one.node || t('none'),
               <>
-                <State word={one.state} /> {one.why}
+                <State word={one.state} tone={one.state === 'answered' ? 'ok' : undefined} />{' '}
+                {translateMessage(one.why)}
               </>,
               one.device,
             ]}

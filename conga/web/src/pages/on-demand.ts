@@ -3,4 +3,5 @@ export { Account, Audit, Users } from './access';
 export { Certificate } from './certificate';
 export { Logs } from './logs';
 export { Source } from './source';
+export { Start } from './start';
 export { Topology } from './topology';

@@ -12,6 +12,7 @@ import { LostNodeActions } from './fencing';
 import { loadVersions } from './history';
 import { ServiceActions } from './operations';
 import { AbsentNodesButton } from './override';
+import { StartNote } from './start-offer';
 
 const MOST_PROBLEMS = 8;
 
@@ -61,6 +62,7 @@ export function Overview() {
               {more}
             </div>
           )}
+          {!alarm && <StartNote />}
           {status.node && <Board status={status} />}
           {!alarm && (
             <Section title={t('Recent activity')} action={<a href={link('activity')}>{t('All activity')}</a>}>

@@ -1,5 +1,6 @@
 // The draft before it is applied: findings, effect and difference.
-import { t } from '../i18n';
+import { type DraftApplied } from '../api-types';
+import { t, translateMessage } from '../i18n';
 import { domainOf, fullName, named, nameOf, nodesOf, rankIn, servicesOf } from '../model/tree';
 import { api, banner, inCluster, isFile, may, session } from '../state/api';
 import { draft, draftRequest, draftRoot, loadDraft } from '../state/draft';
@@ -10,6 +11,7 @@ import { ask, Check, Dialog, Input, SubmitForm } from '../ui/dialog';
 import { Difference, twoColumns } from '../ui/difference';
 import { Button, Facts, Findings, Head, Loaded, Note, Section } from '../ui/parts';
 import { Changes } from './changes';
+import { FenceWarnings } from './fencing';
 import { takesServices } from './operations';
 
 export function Review() {
@@ -62,6 +64,7 @@ export function Review() {
             >
               {(impact) => (
                 <div class="rows">
+                  <FenceWarnings />
                   {isFile() ? (
                     <p>{t('{0} is replaced. The three previous versions are kept beside it.', session.value!.file!)}</p>
                   ) : (
@@ -101,11 +104,11 @@ function ImpactNotes({ impact }: { impact: Impact }) {
     ...impact.services.map((one) => (
       <Note tone={one.interrupts ? 'warn' : 'ok'}>
         {one.lines.map((line) => (
-          <p>{line}</p>
+          <p>{translateMessage(line)}</p>
         ))}
       </Note>
     )),
-    ...[...displaced(), ...impact.notices].map((line) => <Note tone="warn">{line}</Note>),
+    ...[...displaced(), ...impact.notices].map((line) => <Note tone="warn">{translateMessage(line)}</Note>),
   ];
   return notes.length ? <>{notes}</> : <Note tone="ok">{t('No service restarts or moves, and quorum stays.')}</Note>;
 }
@@ -132,11 +135,11 @@ function announce(text: string, warnings: string[]) {
 
 function ApplyForm({ revision, risky }: { revision: string; risky: boolean }) {
   async function apply({ comment, force }: Attributes) {
-    const { version, warnings } = await api<{ version: number; warnings: string[] }>(
-      'POST',
-      inCluster('/draft/apply'),
-      { revision, comment, force: !!force },
-    );
+    const { version, warnings } = await api<DraftApplied>('POST', inCluster('/draft/apply'), {
+      revision,
+      comment,
+      force: !!force,
+    });
     await loadDraft();
     announce(isFile() ? t('Version {0} is saved.', version) : t('Version {0} is applied.', version), warnings);
   }

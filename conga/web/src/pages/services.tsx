@@ -138,7 +138,7 @@ function ServiceDetail({ element }: { element: Tree }) {
           <Explained {...problem} />
         </Note>
       )}
-      {isDrafted(element) && branchesOf(element).length > 0 && (
+      {isDrafted(element) && (element.name === 'service' || branchesOf(element).length > 0) && (
         <ResourceTree top={element} states={state === 'unknown' ? [] : why?.resources} />
       )}
       {!isDrafted(element) && why && state !== 'unknown' && (

@@ -1,7 +1,7 @@
 // Small components that all pages use.
 import { type ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { formatAge, formatTime, t } from '../i18n';
+import { formatAge, formatTime, t, translateMessage } from '../i18n';
 import { toneOf } from '../model/health';
 import { may, showFailure } from '../state/api';
 import { now } from '../state/live';
@@ -265,8 +265,8 @@ export const Findings = ({ items }: { items: Finding[] }) => (
       <p class={'finding ' + toneOf(one.severity)}>
         <Icon name={toneOf(one.severity)} />
         <span>
-          <a href={link('source', String(one.line))}>{t('Line {0}', one.line)}</a>: {one.what}
-          {one.remedy && '; ' + one.remedy}
+          <a href={link('source', String(one.line))}>{t('Line {0}', one.line)}</a>:{' '}
+          {translateMessage(one.what, one.remedy)}
         </span>
       </p>
     ))}

@@ -18,7 +18,7 @@ import org.quorate.config.fence.FenceMethod;
  */
 public final class StatusCheck {
     /** Longer than any device that is of use takes to say whether it is on. */
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    static final Duration LIMIT = Duration.ofSeconds(60);
     /** Fencing logs in twice, for the status and for the action, and the action takes as long again. */
     public static final int QUERIES_PER_FENCING = 3;
 

@@ -42,6 +42,7 @@ public record Form(String name, String help, boolean repeats, List<Field> fields
             if (rule.required()) {
                 traits.add("required");
             }
+            rule.inherited().ifPresent(_ -> traits.add("inherited"));
             if (Secrets.isSecret(rule.name(), rule.type().toString(), rule.meaning())) {
                 traits.add("secret");
             }

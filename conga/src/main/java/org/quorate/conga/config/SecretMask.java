@@ -48,6 +48,11 @@ public final class SecretMask {
         this(Tokens.secret(), Set.of());
     }
 
+    /** The same with a secret key that outlasts the process. */
+    public SecretMask(String key) {
+        this(key, Set.of());
+    }
+
     private SecretMask(String key, Set<String> described) {
         this.key = key;
         this.described = described;

@@ -10,8 +10,10 @@ import java.util.stream.Stream;
 import org.quorate.agents.FileFindings;
 import org.quorate.agents.InstalledAgents;
 import org.quorate.agents.OcfFolder;
+import org.quorate.agents.OcfName;
 import org.quorate.agents.SecretParameters;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.schema.Schema;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.Finding;
@@ -20,6 +22,7 @@ import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.http.ApiException;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.AgentMetadata;
+import org.quorate.fencing.DeviceCheck;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.metadata.AgentDescription;
 import org.quorate.system.Paths;
@@ -31,14 +34,21 @@ public final class NodeAgents {
     private final InstalledAgents resources;
     private final SecretParameters secrets;
 
-    /** The forms of all elements, the attributes that any resource may have, and the names of the fence agents. */
+    /**
+     * The forms of all elements, the attributes that any resource may have, and the names of the fence agents.
+     *
+     * @param withoutAgent the resource types whose agent is not installed
+     */
     public record Catalogue(Form cluster, List<Form> resources, List<Form.Field> anyResource,
-            List<String> fenceAgents) {}
+            List<String> fenceAgents, List<String> withoutAgent) {}
 
     /** A request to query a fence device of a configuration for each node that uses it. */
     public record FenceTest(String text, String device) {}
 
-    /** A device's answer: {@code on}, {@code off}, {@code unknown}, or {@code unasked} if the agent cannot query. */
+    /**
+     * A device's answer: {@code on}, {@code off}, {@code unknown}, or {@code unasked} if the agent cannot query. A
+     * working device that no node uses has {@code answered}, and an empty node.
+     */
     public record Power(String node, String state, String why) {}
 
     public NodeAgents(Paths paths) {
@@ -51,7 +61,12 @@ public final class NodeAgents {
     public Catalogue catalogue() {
         return new Catalogue(Form.of(Schema.cluster()),
                 Stream.concat(Schema.types().stream(), resources.ownTypes().stream()).map(Form::of).toList(),
-                Schema.ofAnyResource().stream().map(Form.Field::of).toList(), fence.names());
+                Schema.ofAnyResource().stream().map(Form.Field::of).toList(), fence.names(),
+                Schema.typeNames().stream().filter(this::lacksAgent).toList());
+    }
+
+    private boolean lacksAgent(String type) {
+        return !type.equals(OcfName.ELEMENT) && !type.equals(ServiceSettings.PRIMARY) && !resources.has(type);
     }
 
     /** The meta-data of an installed fence agent. No other program is run, whatever the name. */
@@ -85,16 +100,18 @@ public final class NodeAgents {
                 .flatMap(all -> all.children("fencedevice"))
                 .filter(device -> device.attribute("passwd").or(() -> device.attribute("password")).isPresent())
                 .limit(1).map(device -> new Finding(device.at().line(), device.at().column(), "notice",
-                        "cluster.conf holds a password", "use password_script, or give the file mode 0600"));
+                        "cluster.conf holds a password", "use password_script, or give the file mode 0600",
+                        "password-in-file"));
         return Stream.concat(Finding.of(FileFindings.of(file, paths, fence)).stream(), advice).toList();
     }
 
-    /** Runs the agent's status action. Nothing is switched. */
+    /** Runs the agent's status action, or monitor if no node uses the device. Nothing is switched. */
     public List<Power> test(FenceTest test) throws IOException, InterruptedException {
         var config = new ConfigText(test.text());
         var scrub = scrubber(config);
         var answers = new ArrayList<Power>();
-        for (var node : ClusterConfig.read(config.bytes()).orRefuse("cluster.conf").nodes()) {
+        var cluster = ClusterConfig.read(config.bytes()).orRefuse("cluster.conf");
+        for (var node : cluster.nodes()) {
             for (var device : node.methods().stream().flatMap(method -> method.devices().stream())
                     .filter(one -> one.name().equals(test.device())).toList()) {
                 var answer = new StatusCheck(fence, node.name()).ask(device);
@@ -103,7 +120,10 @@ public final class NodeAgents {
             }
         }
         if (answers.isEmpty()) {
-            throw ApiException.invalid("no node uses " + test.device() + "; add it to a node's fence method first");
+            var device = cluster.fenceDevices().stream().filter(one -> one.name().equals(test.device())).findFirst()
+                    .orElseThrow(() -> ApiException.notFound("fence device " + test.device()));
+            var check = DeviceCheck.of(fence, device);
+            answers.add(new Power("", check.state().name().toLowerCase(Locale.ROOT), scrub.apply(check.why())));
         }
         return answers;
     }

@@ -24,7 +24,7 @@ import org.quorate.systemtest.kit.TwoOwners;
 class BrowserTest {
     /** The forms use the names of today's fence agents. */
     private static final Map<String, String> NEWER_NAMES =
-            Map.of("ipaddr", "ip", "login", "username", "passwd", "password", "blade", "port");
+            Map.of("ipaddr", "ip", "login", "username", "passwd", "password", "blade", "plug", "port", "plug");
 
     @TempDir
     Path folder;
@@ -38,13 +38,23 @@ class BrowserTest {
 
     @Test
     void editorBuildsTheAmhaFileByClicks() throws Exception {
+        buildsTheAmhaFile("editor.mjs");
+    }
+
+    @Test
+    void startPageBuildsTheAmhaFileInChinese() throws Exception {
+        buildsTheAmhaFile("start.mjs");
+    }
+
+    /** The editor runs beside the site's power switch, so that it can test it. */
+    private void buildsTheAmhaFile(String scenario) throws Exception {
         var file = folder.resolve("cluster.conf");
         try (var site = Sites.bare(folder)) {
-            var editor = site.client().start("env", "QUORATE_ROOT=" + folder,
+            var editor = site.module().start("env", "QUORATE_ROOT=" + folder,
                     Build.TREE.resolve("usr/sbin/system-config-cluster").toString(), "-n", file.toString());
             String address = editor.inputReader().lines().filter(line -> line.startsWith("http")).findFirst()
                     .orElseThrow();
-            Browser.run(site.client(), "editor.mjs", _ -> address);
+            Browser.run(site.module(), scenario, _ -> address);
             assertThat(editor.waitFor(30, TimeUnit.SECONDS)).as("Quit ends the editor").isTrue();
         }
         var amha = Build.HOME.resolve("demo/src/main/site/amha/disk/etc/cluster/cluster.conf");
@@ -126,6 +136,23 @@ class BrowserTest {
                 TwoOwners.assertNone(machines.twice());
             } finally {
                 machines.report(Browser.PICTURES.resolve("standstills"));
+            }
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void consoleLeadsToAFirstServiceAndWarnsOfItsFencing() throws Exception {
+        try (var machines = Machines.boot(folder, 2)) {
+            for (var machine : machines.all()) {
+                machines.install(Build.TREE, machine);
+            }
+            try {
+                machines.everywhere("rm /etc/default/cman && /etc/init.d/ricci start");
+                machines.sh(machines.machine(1), "id luci || useradd -r luci; /etc/init.d/luci start");
+                Browser.run(machines.site().client(), "first-service.mjs", line -> serve(machines, line.split(" ", 3)));
+            } finally {
+                machines.report(Browser.PICTURES.resolve("first-service"));
             }
         }
     }

@@ -1,0 +1,73 @@
+// luci and two bare machines: from nothing to a running service by the start page, in Chinese, with a wrong password.
+import assert from 'node:assert/strict';
+import { inspect, page, request, scenario } from './browser.mjs';
+import { fill, heading, open, press, row, see } from './controls.mjs';
+import { enrolAll, PASSWORD, sh } from './console.mjs';
+import { watchForEnglish } from './english.mjs';
+
+const english = await watchForEnglish();
+
+async function createsAPair() {
+  await page.goto('https://192.168.100.21:8084/');
+  const token = (await sh(1, 'cat /var/log/cluster/luci-setup.log')).trim().split(' ').at(-1);
+  await fill({ 'One-time password': token, User: 'ann', Password: PASSWORD });
+  await press('Create and log in');
+  await press('Create a cluster');
+  await enrolAll(1, 2);
+  await fill({ 'Cluster name': 'pair' });
+  await press('Create and start');
+  await see('Nodes in the cluster: 2 of 2');
+  await heading('amcluster1 cannot be fenced');
+  await page.locator('.messages .busy').waitFor({ state: 'detached' });
+  await see('This cluster has no service yet.');
+  await inspect('start-luci-offer');
+}
+
+async function followsTheStartPage() {
+  await open('Overview', 'Get started');
+  await press('中文');
+  await fill({
+    设备类型: 'fence_bladecenter',
+    管理地址: '192.168.110.47',
+    设备名称: 'AMM',
+    用户名: 'USERID',
+    密码: 'mistyped',
+  });
+  await fill({ 'amcluster1 的槽位或端口': '1', 'amcluster2 的槽位或端口': '2' });
+  await press('下一步：服务');
+  await press('测试连接');
+  await row(/amcluster2 未知/);
+  await press('关闭');
+  await fill({
+    服务名称: 'web',
+    '浮动 IP 地址': '192.168.100.18',
+    '启动脚本或 systemd 单元': '/etc/init.d/worker-web',
+  });
+  await press('下一步：审阅');
+  await see('隔离设备 AMM 最近一次测试失败');
+  await inspect('start-luci-zh-review');
+  await press('应用');
+  await see('版本 2 已应用。');
+  await press('知道了');
+  await press('English');
+  await open('Overview');
+  await see('Services running: 1 of 1');
+  assert.match(await request('owners'), /^\[am[12]\]$/);
+}
+
+async function warnsOfTheCheckByFencedUntilTheDraftChangesTheDevice() {
+  await open('Settings');
+  await fill({ Alias: 'other' });
+  await open('Review');
+  await see(/Fence device AMM could not fence/, page.locator('.rows > .note'));
+  await inspect('start-luci-check');
+  await page.getByRole('link', { name: 'Check the device' }).click();
+  await fill({ Password: 'PASSW0RD' });
+  await open('Review');
+  await see('Applied on');
+  assert.doesNotMatch(await page.getByRole('main').innerText(), /could not fence/);
+}
+
+const sawNoEnglish = () => assert.deepEqual([...english], []);
+
+await scenario(createsAPair, followsTheStartPage, warnsOfTheCheckByFencedUntilTheDraftChangesTheDevice, sawNoEnglish);
