@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { downloaded, inspect, page, request, scenario } from './browser.mjs';
 import { add, answer, box, dialog, fill, heading, open, press, row, see } from './controls.mjs';
 import { addFencing, apply, confirm, enrol, enrolAll, PASSWORD, sh, update } from './console.mjs';
+import { offersNoNodeThatCannotTakeTheService, predictsFailures } from './what-if.mjs';
 
 const seat = (number) =>
   page
@@ -411,12 +412,14 @@ await scenario(
   searchesByKeyboard,
   showsTheEffectOfAnUpdateAndRollsItBack,
   movesTheService,
+  predictsFailures,
   showsAPowerCutAndTheRecovery,
   replacesTheMachine,
   installsAPackageWithApt,
   refusesAViewer,
   fitsAPhoneInChinese,
   operatesSeveralNodes,
+  offersNoNodeThatCannotTakeTheService,
   resolvesAConflictThatArisesDuringTheReview,
   operatesDaemons,
   operatesSeveralServices,
