@@ -201,7 +201,15 @@ function Bar({ band, search, children }: Parent & { band?: ComponentChildren; se
         <b>{session.value?.file ?? live.value?.name}</b>
         {quorum && (
           <span class="wide">
-            <State word={isStale.value || !quorum.epoch ? 'unknown' : quorum.quorate ? 'quorate' : 'inquorate'} />
+            <State
+              word={
+                isStale.value || !quorum.epoch || problems.value[0]?.kind === 'minority'
+                  ? 'unknown'
+                  : quorum.quorate
+                    ? 'quorate'
+                    : 'inquorate'
+              }
+            />
           </span>
         )}
         <span class="push" />

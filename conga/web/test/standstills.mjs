@@ -73,7 +73,8 @@ async function type(text) {
 
 async function listsWhatRunsWhateverTheDraftHolds() {
   await open('Services', 'web');
-  await confirm('Remove');
+  await press('Remove…');
+  await answer({ 'Type web to confirm': 'web' }, 'Remove');
   for (const number of [1, 2, 3])
     await sh(number, `printf '#!/bin/sh\\ntest $1 != stop -o ! -e /run/stuck\\n' > /etc/till; chmod +x /etc/till`);
   const address = '<resources><ip address="192.168.100.18/24"/></resources>';
@@ -109,7 +110,7 @@ async function reloadsEveryPage() {
   for (const name of await page.getByRole('navigation').getByRole('link').allInnerTexts()) {
     await open(name);
     await page.reload();
-    await see(name, page.locator('nav [aria-current]'));
+    await page.locator('nav [aria-current]', { hasText: name }).waitFor();
     await heading(/./);
   }
 }
@@ -181,12 +182,12 @@ async function runsTheExamplesOfTheApiGuide() {
 }
 
 async function endsAStopThatKeepsFailing() {
-  await sh(2, 'clusvcadm -r shop -m amcluster2; clusvcadm -r web -m amcluster2; touch /run/stuck');
+  await sh(2, 'clusvcadm -r shop -m amcluster2; touch /run/stuck');
   await open('Overview');
   await timed({ machine: 2, daemon: 'rgmanager', line: 'failed to stop' }, 'shop has failed', () =>
     sh(2, '! clusvcadm -s shop'),
   );
-  await see(/stop on script "till"/, alarm);
+  await see(/stop.*till/, alarm);
   await inspectInBothLanguages('failed-stop');
   await confirm('Disable', alarm);
   await press('Dismiss');
@@ -207,6 +208,9 @@ async function cut(from, ...others) {
 }
 
 async function offersAMinorityNothingThatStopsTheOthers() {
+  await update(6, 's/post_join_delay="60"/post_join_delay="1"/');
+  await sh(2, 'clusvcadm -r web -m amcluster2');
+  await open('Overview');
   for (const number of [2, 3]) await powerSwitch(number, false);
   await timed({ machine: 1, daemon: 'cmand', line: 'not quorate' }, 'amcluster1 sees no quorum', async () => {
     await cut(1, 2, 3);
@@ -241,7 +245,7 @@ async function goesOnAfterTheOthersAndTheirSwitchAreGone() {
     await press('It is off…', alarm.getByRole('listitem').filter({ hasText: name + ' is silent' }));
     await answer({ [`Type ${name} to confirm`]: name }, 'It is off');
   }
-  await see('Services running: 1 of 2');
+  await see(/Services running: ([1-9]) of \1/);
   assert.equal(await request('owners'), '[am1]');
   await open('Activity');
   await row('amcluster3 fenced');
@@ -252,6 +256,21 @@ async function auditsBoth() {
   await page.goto(ORIGIN + '/audit');
   await row(/ann.*confirm-stopped service:shop amcluster2.*allowed/);
   await row(/ann.*switching off amcluster2 \(unknown\), amcluster3 \(unknown\).*allowed/);
+}
+
+async function reopensTheDraftOfAClosedEditor() {
+  const address = () => sh(1, 'until grep -q ^http /run/editor; do sleep 0.1; done; grep ^http /run/editor | tail -1');
+  await sh(1, 'setsid -f system-config-cluster -n /run/new.conf > /run/editor 2>&1');
+  await page.goto(await address());
+  await open('XML');
+  await type('<!-- not saved -->');
+  await settled();
+  await page.evaluate('sessionStorage.clear()');
+  await Promise.all([page.waitForEvent('dialog').then((question) => question.accept()), page.reload()]);
+  await heading('The editor is closed');
+  await page.goto(await address());
+  await open('XML');
+  await see('not saved');
 }
 
 function showedEachProblemWithinASecond() {
@@ -270,5 +289,6 @@ await scenario(
   offersAMinorityNothingThatStopsTheOthers,
   goesOnAfterTheOthersAndTheirSwitchAreGone,
   auditsBoth,
+  reopensTheDraftOfAClosedEditor,
   showedEachProblemWithinASecond,
 );

@@ -1,6 +1,13 @@
 // Shows the server's judgement of a cluster: in the user's language, with a tone and a page for each problem.
 import { compareNames, t, translate } from '../i18n';
-import { type Attributes, type ClusterState, type HealthProblem, type Service, type Status } from '../types';
+import {
+  type Attributes,
+  type ClusterNode,
+  type ClusterState,
+  type HealthProblem,
+  type Service,
+  type Status,
+} from '../types';
 
 export interface Problem extends HealthProblem {
   tone: string;
@@ -40,6 +47,10 @@ export function serviceState(status: Status, service: Service) {
   const ownerGone = service.owner && status.nodes.find((node) => node.name === service.owner)?.state !== 'member';
   return !status.servicesKnown || ownerGone ? 'unknown' : service.state;
 }
+
+/** A minority has lost the other nodes, but they may be the working cluster. */
+export const nodeState = ({ problems, agents }: ClusterState, { name, state }: ClusterNode) =>
+  state !== 'member' && agents[name] !== '' && problems.some((one) => one.kind === 'minority') ? 'unknown' : state;
 
 function pageOf({ kind, subject }: HealthProblem, { services }: Status) {
   if (services.some((one) => one.name === subject)) return ['services', subject];

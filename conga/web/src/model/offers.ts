@@ -8,10 +8,10 @@ export function canSucceed({ status, agents, problems }: ClusterState, action: s
   const owner = status.services.find((one) => one.name === subject)?.owner;
   const inReach = managed && (!owner || nodeNamed(owner)?.state === 'member');
   switch (action) {
-    // What stops while a node waits to be fenced might not start elsewhere.
-    case 'relocate':
-      return inReach && !status.locked && !(owner && status.nodes.some((one) => one.state === 'lost'));
+    // Nothing starts on another node while one waits to be fenced.
     case 'enable':
+    case 'relocate':
+      return inReach && !status.locked && !status.nodes.some((one) => one.state === 'lost');
     case 'restart':
       return inReach && !status.locked;
     case 'migrate':

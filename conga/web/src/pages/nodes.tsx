@@ -1,6 +1,7 @@
 // The list of nodes, and one node.
 import { AddMethod, AddNode } from '../forms/add';
 import { formatTime, t } from '../i18n';
+import { nodeState } from '../model/health';
 import {
   domainsOf,
   fenceUses,
@@ -36,7 +37,8 @@ const runningOn = (name: string) => live.value?.status.services.filter((service)
 function stateOf(name: string) {
   if (!live.value) return undefined;
   if (!named(nodesOf(activeRoot()), name)) return 'not applied';
-  return nodeStatus(name)?.state ?? (live.value.agents[name] === '' ? 'offline' : 'unknown');
+  const node = nodeStatus(name);
+  return node ? nodeState(live.value, node) : live.value.agents[name] === '' ? 'offline' : 'unknown';
 }
 
 export function Nodes() {

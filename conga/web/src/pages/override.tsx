@@ -78,7 +78,7 @@ function Override({ plan }: { plan: OverridePlan }) {
       )}
       <p>
         <b>{t('This switches off {0}.', switchedOff.map((one) => one.node).join(', '))}</b>{' '}
-        {t('The services start when all of them are fenced.')}{' '}
+        {t('When all of them are fenced, every service with autostart starts, even if it was disabled.')}{' '}
         {plan.stayOff
           ? t('They stay off. Do not switch them on until they can reach {0}.', node)
           : t('Fencing may switch them on again afterwards.')}

@@ -1,7 +1,7 @@
 // The state of the cluster in a sentence, what is wrong, and the board of services and nodes.
 import { computed } from '@preact/signals';
 import { formatTime, t } from '../i18n';
-import { isAlarm, type Problem, problemsOf, serviceState, toneOf } from '../model/health';
+import { isAlarm, nodeState, type Problem, problemsOf, serviceState, toneOf } from '../model/health';
 import { isStale, live, now, serviceStatus } from '../state/live';
 import { link } from '../state/router';
 import { type Status } from '../types';
@@ -208,8 +208,8 @@ export function Votes({ status: { quorum, nodes } }: { status: Status }) {
     <Section title={t('Quorum')}>
       <ul class="votes">
         {nodes.map((node) => (
-          <li class={toneOf(node.state)}>
-            <Icon name={toneOf(node.state)} />
+          <li class={toneOf(nodeState(live.value!, node))}>
+            <Icon name={toneOf(nodeState(live.value!, node))} />
             {node.name}
           </li>
         ))}

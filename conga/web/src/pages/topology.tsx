@@ -5,7 +5,7 @@ import { type PredictionsPlaces } from '../api-types';
 import { transports } from '../forms/convert';
 import { t } from '../i18n';
 import { transportOf } from '../model/conversions';
-import { serviceState, toneOf, worstFirst } from '../model/health';
+import { nodeState, serviceState, toneOf, worstFirst } from '../model/health';
 import { devicesOf, fenceUses, fullName, named, nameOf, nodesOf, portOf, shortName } from '../model/tree';
 import { quorumDiskOf } from '../model/votes';
 import { activeRoot } from '../state/draft';
@@ -151,12 +151,12 @@ function Host({ node, places }: { node: ClusterNode; places?: Map<string, Predic
   }
   return (
     <div
-      class={'host ' + (accepts ? 'accepts' : toneOf(node.state))}
+      class={'host ' + (accepts ? 'accepts' : toneOf(nodeState(live.value!, node)))}
       onDragOver={(event) => accepts && event.preventDefault()}
       onDrop={drop}
     >
       <a href={link('nodes', node.name)}>{node.name}</a>
-      <State word={node.state} /> {node.maintenance && <State word={t('Maintenance')} tone="warn" />}
+      <State word={nodeState(live.value!, node)} /> {node.maintenance && <State word={t('Maintenance')} tone="warn" />}
       <Chips services={live.value!.status.services.filter((service) => service.owner === node.name)} />
       <small>{moving ? obstacle(moving, node, places) || t('Move here…') : `${t('Votes')}: ${node.votes}`}</small>
     </div>

@@ -176,7 +176,10 @@ public final class Draft {
 
     private void store(ConfigText base, ConfigText text, Map<String, String> typed, List<String> described)
             throws IOException {
-        var next = new Content(base, text, Tokens.random(12), typed, described);
+        // A draft without changes is not stored, but an open page needs its revision again after a restart.
+        String revision = base.equals(text) ? Tokens.digest(mask.with(described).hide(text).text()).substring(0, 12)
+                : Tokens.random(12);
+        var next = new Content(base, text, revision, typed, described);
         if (file.isPresent() && base.equals(text)) {
             Files.deleteIfExists(file.get());
         } else if (file.isPresent()) {

@@ -15,9 +15,11 @@ import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.editor.ConfigTarget;
 import org.quorate.conga.editor.Draft;
 import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.Json;
 import org.quorate.conga.node.Impact;
 import org.quorate.conga.node.NodeAgents;
 import org.quorate.conga.node.NodeConfiguration;
+import org.quorate.conga.security.Tokens;
 import org.slf4j.LoggerFactory;
 
 /** A cluster's configuration, read and changed through its agents. */
@@ -25,11 +27,27 @@ final class ClusterTarget implements ConfigTarget {
     private final Cluster cluster;
     private final Path folder;
     private final Map<String, Draft> drafts = new HashMap<>();
-    private final SecretMask mask = new SecretMask();
+    private final SecretMask mask;
 
     ClusterTarget(Cluster cluster, Path folder) {
         this.cluster = cluster;
         this.folder = folder;
+        mask = new SecretMask(maskKey(folder.resolve("mask-key.json")));
+    }
+
+    /** It is stored, because an open page sends its placeholders back after a restart of luci. */
+    private static String maskKey(Path file) {
+        String fresh = Tokens.secret();
+        try {
+            var stored = Json.load(file, String.class);
+            if (stored.isPresent()) {
+                return stored.get();
+            }
+            Json.store(file, fresh);
+        } catch (IOException failed) {
+            LoggerFactory.getLogger(Luci.class).warn("cannot use {}: {}", file, failed.getMessage());
+        }
+        return fresh;
     }
 
     @Override

@@ -33,6 +33,17 @@ class DraftTest {
     }
 
     @Test
+    void acceptsAFirstEditThatBeganBeforeARestart() throws IOException {
+        var before = new Draft(Optional.empty(), new SecretMask("key"));
+        var after = new Draft(Optional.empty(), new SecretMask("key"));
+        before.follow(BASE, List.of());
+        after.follow(BASE, List.of());
+        after.requireRevision(before.revision());
+        after.change(new ConfigText(before.maskedText().text() + "<!-- late -->"), List.of());
+        assertThat(after.completeText().text()).isEqualTo(BASE.text() + "<!-- late -->");
+    }
+
+    @Test
     void readsTheFileOfAnEarlierRelease() throws IOException {
         var text = new ConfigText("<cluster><a passwd=\"typed\"/></cluster>");
         Json.store(folder.resolve("draft.json"), Map.of("base", BASE, "text", text, "revision", "r"));
