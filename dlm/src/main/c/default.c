@@ -6,25 +6,40 @@
 
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 static struct handle *shared;
+/*
+ * A program that begins with lock_resource expects a thread for callbacks. It starts only when one is needed, so that
+ * programs without callbacks can still fork.
+ */
+static bool thread_owed;
 
-static struct handle *default_space(void) {
+enum use { PLAIN, SIMPLE_API, CALLBACKS, OWN_DISPATCH };
+
+static struct handle *default_space(enum use use) {
+    defer_cancellation();
     pthread_mutex_lock(&mutex);
     if (!shared) {
         shared = open_handle(OPEN_LOCKSPACE, "default", 0, 0);
+        thread_owed = shared && use == SIMPLE_API;
     }
     struct handle *space = shared;
+    if (thread_owed && use == CALLBACKS && dlm_ls_pthread_init(space)) {
+        space = NULL;
+    } else if (use == CALLBACKS || use == OWN_DISPATCH) {
+        thread_owed = false;
+    }
     pthread_mutex_unlock(&mutex);
+    allow_cancellation();
     return space;
 }
 
 int dlm_lock(uint32_t mode, struct dlm_lksb *status, uint32_t flags, const void *name, unsigned int length,
              uint32_t parent, void (*done)(void *), void *argument, void (*blocking)(void *), void *range) {
-    struct handle *space = default_space();
+    struct handle *space = default_space(done || blocking ? CALLBACKS : PLAIN);
     return space ? dlm_ls_lock(space, mode, status, flags, name, length, parent, done, argument, blocking, range) : -1;
 }
 
 int dlm_unlock(uint32_t id, uint32_t flags, struct dlm_lksb *status, void *argument) {
-    struct handle *space = default_space();
+    struct handle *space = default_space(flags & LKF_WAIT ? PLAIN : CALLBACKS);
     return space ? dlm_ls_unlock(space, id, flags, status, argument) : -1;
 }
 
@@ -42,7 +57,7 @@ int lock_resource(const char *name, int mode, int flags, int *id) {
         return result(EINVAL);
     }
     struct dlm_lksb status = {.sb_lkid = flags & LKF_CONVERT ? *id : 0};
-    if (dlm_lock_wait(mode, &status, flags, name, strlen(name), 0, NULL, NULL, NULL)) {
+    if (!default_space(SIMPLE_API) || dlm_lock_wait(mode, &status, flags, name, strlen(name), 0, NULL, NULL, NULL)) {
         return -1;
     }
     *id = status.sb_lkid;
@@ -55,12 +70,12 @@ int unlock_resource(int id) {
 }
 
 int dlm_get_fd(void) {
-    struct handle *space = default_space();
+    struct handle *space = default_space(OWN_DISPATCH);
     return space ? dlm_ls_get_fd(space) : -1;
 }
 
 int dlm_pthread_init(void) {
-    struct handle *space = default_space();
+    struct handle *space = default_space(OWN_DISPATCH);
     return space ? dlm_ls_pthread_init(space) : -1;
 }
 

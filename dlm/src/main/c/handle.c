@@ -25,7 +25,22 @@ int result(int error) {
     return error ? -1 : 0;
 }
 
+static __thread int deferrals, cancel_state;
+
+void defer_cancellation(void) {
+    if (deferrals++ == 0) {
+        pthread_setcancelstate(PTHREAD_CANCEL_DISABLE, &cancel_state);
+    }
+}
+
+void allow_cancellation(void) {
+    if (--deferrals == 0) {
+        pthread_setcancelstate(cancel_state, NULL);
+    }
+}
+
 void enter(struct handle *handle) {
+    defer_cancellation();
     pthread_mutex_lock(&handle->mutex);
     handle->references++;
 }
@@ -38,6 +53,7 @@ int leave(struct handle *handle, int error) {
         tdestroy(handle->locks, free);
         free(handle);
     }
+    allow_cancellation();
     return result(error);
 }
 
@@ -154,6 +170,7 @@ int dlm_close_lockspace(dlm_lshandle_t space) {
     if (handle->pid != getpid() && handle->threaded) {
         return close(handle->fd);
     }
+    defer_cancellation();
     pthread_mutex_lock(&handle->mutex);
     handle->closed = true;
     handle->error = ENOTCONN;
@@ -190,6 +207,7 @@ int dlm_dispatch(int fd) {
 
 static void *run_callbacks(void *space) {
     struct handle *handle = space;
+    defer_cancellation();
     pthread_mutex_lock(&handle->mutex);
     while (!handle->error) {
         advance(handle);

@@ -40,7 +40,11 @@ struct handle {
     void *locks;            /* a tsearch(3) tree, by id */
 };
 
-/* All functions but connect_handle, enter and result need the mutex. */
+/* Between these two, which nest, the thread is not cancelled: it would leave a mutex locked and a waiter behind. */
+void defer_cancellation(void);
+void allow_cancellation(void);
+
+/* All further functions but connect_handle, enter and result need the mutex. */
 struct handle *connect_handle(const char *name, const struct listener *listener);
 void enter(struct handle *handle);
 /* Undoes enter and returns result(error). */

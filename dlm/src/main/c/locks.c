@@ -44,9 +44,9 @@ static struct lock *create(struct handle *handle) {
     if (!lock) {
         return NULL;
     }
-    /* Spread by process, so that an id from another process is unlikely to name one of our locks. */
+    /* Spread by process, so that another one, such as a forked child, is unlikely to draw the same id. */
     while (lock->id == 0 || find(handle, lock->id)) {
-        lock->id = (handle->pid * 2654435761u + ++count) & INT32_MAX;
+        lock->id = (getpid() * 2654435761u + ++count) & INT32_MAX;
     }
     lock->mode = NO_MODE;
     if (!tsearch(lock, &handle->locks, by_id)) {
@@ -97,7 +97,9 @@ static void deliver_to_lock(struct handle *handle, const struct frame *frame) {
         return;
     }
     struct lock *lock = find(handle, (uint32_t) frame->id);
-    if (!lock) {
+    uint64_t operation = frame->id >> 32;
+    /* An answer to what was not asked must not drop a lock that somebody waits for. */
+    if (!lock || operation > UNLOCKING || !(lock->pending & operation)) {
         return;
     }
     int status = refusal_of(frame);
@@ -109,7 +111,7 @@ static void deliver_to_lock(struct handle *handle, const struct frame *frame) {
             memcpy(lock->status->sb_lvbptr, frame->payload + VALUE_AT, DLM_LVB_LEN);
         }
     }
-    complete(handle, lock, frame->id >> 32, status);
+    complete(handle, lock, operation, status);
 }
 
 /* Ends all pending operations with the handle's error. */
@@ -201,6 +203,7 @@ int dlm_ls_lockx(dlm_lshandle_t space, uint32_t mode, status_block *status, uint
             || (converts ? !status->sb_lkid : !name || !length || length > DLM_RESNAME_MAXLEN)) {
         return result(EINVAL);
     }
+    pthread_testcancel(); /* else a thread that only takes locks could never be cancelled */
     enter(handle);
     if (handle->error) {
         return leave(handle, handle->error);

@@ -8,6 +8,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #define FAILS(call, error) assert((call) == -1 && errno == (error))
@@ -166,10 +168,73 @@ static void threads(void) {
     assert(first.sb_status == EUNLOCK && dlm_close_lockspace(here) == 0);
 }
 
+static void *wait_for_lock(void *unused) {
+    take(there, LKM_EXMODE, &second, 0);
+    pthread_testcancel();
+    return unused;
+}
+
+static void cancelled_thread(void) {
+    pthread_t waiter;
+    void *ended;
+    assert(ask(here, LKM_EXMODE, &first, LKF_WAIT) == 0);
+    pthread_create(&waiter, NULL, wait_for_lock, NULL);
+    expect(here, "b");
+    pthread_cancel(waiter);
+    assert(dlm_ls_unlock_wait(here, first.sb_lkid, 0, &first) == 0);
+    assert(pthread_join(waiter, &ended) == 0 && ended == PTHREAD_CANCELED);
+    assert(dlm_ls_unlock_wait(there, second.sb_lkid, 0, &second) == 0);
+}
+
+static void forked(void) {
+    int status;
+    if (fork() == 0) {
+        _exit(take(here, LKM_PRMODE, &first, 0));
+    }
+    assert(wait(&status) > 0 && status == 0);
+    assert(take(here, LKM_PRMODE, &second, 0) == 0);
+}
+
+static void post(void *semaphore) {
+    sem_post(semaphore);
+}
+
+static void implied_thread(void) {
+    static sem_t granted;
+    int id;
+    sem_init(&granted, 0, 0);
+    assert(lock_resource("a", LKM_EXMODE, 0, &id) == 0);
+    assert(dlm_lock(LKM_EXMODE, &first, 0, "b", 1, 0, post, &granted, NULL, NULL) == 0);
+    sem_wait(&granted);
+    assert(first.sb_status == 0 && dlm_pthread_cleanup() == 0);
+}
+
+/* Plays a dlmd that answers a request with another operation in the id, and exits. */
+static void *answer_wrongly(void *socket) {
+    enum { OPERATION_AT = 11, MODE_AT = 24 };
+    unsigned char frame[256];
+    ssize_t length = read(*(int *) socket, frame, sizeof frame);
+    frame[OPERATION_AT] = 3;
+    frame[MODE_AT] = 0xff;
+    assert(write(*(int *) socket, frame, length) == length);
+    close(*(int *) socket);
+    return NULL;
+}
+
+static void wrong_answer(void) {
+    int ends[2];
+    pthread_t dlmd;
+    assert(socketpair(AF_UNIX, SOCK_STREAM, 0, ends) == 0 && dup2(ends[0], dlm_ls_get_fd(here)) >= 0);
+    pthread_create(&dlmd, NULL, answer_wrongly, &ends[1]);
+    FAILS(ask(here, LKM_EXMODE, &first, LKF_WAIT), ENOTCONN);
+    pthread_join(dlmd, NULL);
+}
+
 int main(int argc, char **argv) {
     static const struct { const char *name; void (*run)(void); } cases[] = {
         {"errors", errors}, {"lockspaces", lockspaces}, {"callbacks", callbacks}, {"cancelling", cancelling},
-        {"orphans", orphans}, {"deadlock", deadlock}, {"threads", threads},
+        {"orphans", orphans}, {"deadlock", deadlock}, {"threads", threads}, {"forked", forked},
+        {"cancelled_thread", cancelled_thread}, {"implied_thread", implied_thread}, {"wrong_answer", wrong_answer},
     };
     alarm(60);
     assert(argc == 3 && (here = dlm_create_lockspace("test", 0600)));

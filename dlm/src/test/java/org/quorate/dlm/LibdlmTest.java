@@ -48,7 +48,8 @@ class LibdlmTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"errors", "lockspaces", "callbacks", "cancelling", "orphans", "deadlock", "threads"})
+    @ValueSource(strings = {"errors", "lockspaces", "callbacks", "cancelling", "orphans", "deadlock", "threads",
+        "forked", "cancelled_thread", "implied_thread", "wrong_answer"})
     void passesTheApiCase(String name) throws Exception {
         assertThat(run(1, "api " + name + " " + daemons.root(2), 0)).isEqualTo("passed");
     }
