@@ -120,6 +120,7 @@ public final class Rgmanager {
                 loop.get().close();
                 commands.close();
                 checks.close();
+                agents.close();
                 processes.close();
                 scripts.close();
                 links.ifPresent(LinkWatch::close);

@@ -1,8 +1,6 @@
 package org.quorate.rgmanager.agent;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -25,11 +23,11 @@ import org.slf4j.LoggerFactory;
  * <p>A call ends at its time limit even if its processes cannot be killed. {@link Survivors} remembers those, because a
  * {@code mount} among them may still succeed: the resource does not count as stopped until they are gone.
  */
-public final class AgentRuns {
+public final class AgentRuns implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentRuns.class);
 
     private final Path folder;
-    private final Path logs;
+    private final OutputFiles output;
     private final Survivors survivors = new Survivors();
     /** The thread of each service's running call. It is interrupted only while it is in here. Guarded by this. */
     private final Map<ServiceName, Thread> running = new HashMap<>();
@@ -42,7 +40,7 @@ public final class AgentRuns {
      */
     public AgentRuns(Path folder, Path logs) {
         this.folder = folder;
-        this.logs = logs;
+        output = OutputFiles.in(logs);
     }
 
     /**
@@ -136,9 +134,8 @@ public final class AgentRuns {
             process.logOutput(log);
             return await(run, process, limit);
         }
-        Path file = logs.resolve("agent-" + run.type() + "-" + run.name().replaceAll("[^A-Za-z0-9._-]", "_") + ".log");
-        var exit = await(run, ResourceAgentProcess.start(folder, run, emptied(file)), limit);
-        firstLines(file).forEach(log);
+        var exit = await(run, ResourceAgentProcess.start(folder, run, output.emptied(run)), limit);
+        output.firstLines(run).forEach(log);
         return exit;
     }
 
@@ -156,28 +153,9 @@ public final class AgentRuns {
         }
     }
 
-    /** What the last run of the service said is of no use any more, and nobody else would ever cut the file. */
-    private ProcessBuilder.Redirect emptied(Path file) {
-        try {
-            Files.createDirectories(logs);
-            Files.deleteIfExists(file);
-            Files.createFile(file);
-            return ProcessBuilder.Redirect.appendTo(file.toFile());
-        } catch (IOException unwritable) {
-            // A service is worth more than what it says.
-            LOG.warn("cannot write {}, so agent output is lost: {}", file, unwritable.toString());
-            return ProcessBuilder.Redirect.DISCARD;
-        }
-    }
-
-    private static List<String> firstLines(Path file) {
-        try (var in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(OutputExcerpt.MOST), StandardCharsets.UTF_8).lines()
-                    .map(OutputExcerpt::plain)
-                    .toList();
-        } catch (IOException unreadable) {
-            LOG.info("{} cannot be read: {}", file, unreadable.toString());
-            return List.of();
-        }
+    /** Stops limiting the output files. Running agents go on. */
+    @Override
+    public void close() {
+        output.close();
     }
 }

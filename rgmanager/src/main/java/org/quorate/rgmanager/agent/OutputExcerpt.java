@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
+import org.quorate.system.LogLimit;
 
 /**
  * The beginning of an agent's or script's output, line by line, for the log. The rest is discarded, so endless output
@@ -11,7 +12,7 @@ import java.util.function.Consumer;
  */
 public final class OutputExcerpt extends OutputStream {
     /** How many bytes of a run are logged. */
-    static final int MOST = 1 << 14;
+    static final int MOST = LogLimit.HEAD_BYTES;
 
     private final Consumer<String> log;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();

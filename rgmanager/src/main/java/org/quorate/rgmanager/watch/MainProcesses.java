@@ -18,6 +18,7 @@ import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ServicesEvent.ProcessExited;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.system.FileNames;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +34,7 @@ public final class MainProcesses implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MainProcesses.class);
     private static final int LONGEST_NOTE_BYTES = 4096;
+    private static final int LONGEST_FILE_NAME = 255;
     /** The pauses before each look-up. Many daemons write their pid file after their start script has returned. */
     private static final List<Duration> PAUSES = List.of(Duration.ZERO, Duration.ofMillis(100), Duration.ofMillis(400),
             Duration.ofMillis(1500), Duration.ofSeconds(6));
@@ -205,7 +207,8 @@ public final class MainProcesses implements Closeable {
 
     /** The file into which the agent may write a pid, or the path of a pid file. */
     private Path noteOf(RunAgent call) {
-        return folder.resolve(URLEncoder.encode(call.node(), StandardCharsets.UTF_8));
+        return folder.resolve(FileNames.within(LONGEST_FILE_NAME,
+                URLEncoder.encode(call.node(), StandardCharsets.UTF_8)));
     }
 
     private boolean hasNote(RunAgent call) {

@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.rgmanager.ServiceName;
@@ -19,6 +22,7 @@ import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 class AgentRunsTest {
     @TempDir
     private Path folder;
+    private AgentRuns runs;
 
     private void agent(String text) throws IOException {
         var file = folder.resolve("test.sh");
@@ -26,13 +30,62 @@ class AgentRunsTest {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
+    @BeforeEach
+    void open() {
+        runs = new AgentRuns(folder, folder.resolve("log"));
+    }
+
+    @AfterEach
+    void close() {
+        runs.close();
+    }
+
     private int run(String operation, Duration timeout, String... arguments) throws Exception {
+        return run("a", operation, timeout, arguments);
+    }
+
+    private int run(String name, String operation, Duration timeout, String... arguments) throws Exception {
         var ended = new CompletableFuture<Integer>();
-        var run = new RunAgent("service:web/test:a", "test.sh", "test", "a", operation, List.of(arguments), 0,
+        var run = new RunAgent("service:web/test:" + name, "test.sh", "test", name, operation, List.of(arguments), 0,
                 Map.of("OCF_RESKEY_name", "a b"), timeout);
-        new AgentRuns(folder, folder.resolve("log")).start(ServiceName.parse("service:web"), run,
-                end -> ended.complete(end.exitCode()));
+        runs.start(ServiceName.parse("service:web"), run, end -> ended.complete(end.exitCode()));
         return ended.get(20, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void eachNameHasItsOwnOutputFile() throws Exception {
+        agent("echo started");
+        var names = List.of("数据库", "网站群", "a b", "a:b", "a_b", "库".repeat(200) + 1, "库".repeat(200) + 2);
+        for (String name : names) {
+            run(name, "start", Duration.ZERO);
+        }
+        assertThat(folder.resolve("log").toFile().list()).hasSameSizeAs(names);
+    }
+
+    @Test
+    void limitsTheOutputOfADaemonThatOutlivesTheManager() throws Exception {
+        agent("""
+                cd %s; echo started; set -e
+                after() { timeout 30 sh -c "until [ -e $1 ]; do sleep 0.02; done"; }
+                (after flood; head -c %d /dev/zero; touch flooded; after end; echo alive) &
+                """.formatted(folder, OutputFiles.MOST_BYTES));
+        var log = folder.resolve("log/agent-test-a.log");
+        assertThat(run("start", Duration.ZERO)).isZero();
+        runs.close();
+        Files.createFile(folder.resolve("flood"));
+        await().until(() -> Files.exists(folder.resolve("flooded")));
+
+        open();
+        await().until(() -> Files.size(log) == OutputExcerpt.MOST);
+        Files.createFile(folder.resolve("end"));
+        await().untilAsserted(() -> assertThat(log).content().startsWith("started\n").endsWith("alive\n"));
+    }
+
+    @Test
+    void limitsTheOutputOfAStartWhileItRuns() throws Exception {
+        agent("head -c %d /dev/zero; until [ $(stat -c %%s %s/log/*.log) = %d ]; do sleep 0.02; done"
+                .formatted(OutputFiles.MOST_BYTES + 1, folder, OutputExcerpt.MOST));
+        assertThat(run("start", Duration.ofSeconds(8))).isZero();
     }
 
     @Test

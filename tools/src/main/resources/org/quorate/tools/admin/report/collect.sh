@@ -1,18 +1,25 @@
-# Prints one node's part of a report, as lines of "file PATH BASE64". It never reads the cluster key.
+# Prints one node's part of a report, as lines of "file DIRECTORY NAME CONTENT", the last two in Base64.
+# It never reads the cluster key.
 
 # Without cluster.conf, passwords in the logs could not be recognized.
 [ "$(id -u)" = 0 ] || { echo "needs root" >&2; exit 1; }
 
 # emit DIRECTORY NAME: standard input becomes that file.
 emit() {
-    printf 'file %s/%s ' "$1" "$(printf %s "$2" | tr -cs 'A-Za-z0-9.:-' _)"
+    printf 'file %s %s ' "$1" "$(printf %s "$2" | base64 -w 0)"
     base64 -w 0
     echo
 }
 
+# plain TEXT: a file name for one of the commands or paths below.
+plain() {
+    printf %s "$1" | tr -cs 'A-Za-z0-9.:-' _
+}
+
 # Each command has a time limit, because a daemon may hang.
 while read -r command; do
-    { timeout -k 1 8 $command </dev/null 2>&1 || echo "(exit status $?)"; } | tail -c 1M | emit state "$command.txt"
+    { timeout -k 1 8 $command </dev/null 2>&1 || echo "(exit status $?)"; } | tail -c 1M |
+        emit state "$(plain "$command").txt"
 done <<END
 date --iso-8601=ns
 uname -a
@@ -42,11 +49,11 @@ timeout 8 journalctl --no-pager -n 2000 -o short-iso-precise -u ccsd -u cmand -u
 dmesg 2>&1 | tail -n 1000 | emit log dmesg.txt
 
 for file in /etc/hosts /etc/os-release /usr/lib/quorate/jdk; do
-    [ ! -f $file ] || emit settings "${file#/}" < $file
+    [ ! -f $file ] || emit settings "$(plain "${file#/}")" < $file
 done
 for name in cluster ccsd cman fenced qdiskd rgmanager; do
     for file in /etc/sysconfig/$name /etc/default/$name; do
-        [ ! -f $file ] || grep '^ *[^# ]' $file | emit settings "${file#/}"
+        [ ! -f $file ] || grep -a '^ *[^# ]' $file | emit settings "$(plain "${file#/}")"
     done
 done
 
