@@ -59,6 +59,9 @@ final class DocumentFiles {
         if (name.isEmpty()) {
             return new byte[0];
         }
+        if (!name.startsWith(prefix) || !name.substring(prefix.length()).chars().allMatch(HexFormat::isHexDigit)) {
+            throw new IOException("the name of its cluster.conf is damaged");
+        }
         Path file = folder.resolve(name);
         if (!Files.exists(file)) {
             throw new IOException(file + " is missing");

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.system.AtomicFile;
@@ -68,7 +69,17 @@ final class RunningFile {
      * @param others   what runs by another, and the name of its file
      */
     private record Stored(List<VersionedRecord> running, byte[] document, List<Kept> kept, String by,
-            List<KeptBy> others) {}
+            List<KeptBy> others) {
+        boolean isComplete() {
+            return all(running, one -> one.record() != null && one.record().name() != null)
+                    && all(kept, one -> one.service() != null && one.document() != null)
+                    && all(others, one -> one.service() != null && one.by() != null) && (by == null || others != null);
+        }
+
+        private static <T> boolean all(List<T> list, Predicate<T> complete) {
+            return list == null || list.stream().allMatch(one -> one != null && complete.test(one));
+        }
+    }
 
     private record KeptBy(ServiceName service, String by) {}
 
@@ -90,6 +101,9 @@ final class RunningFile {
     }
 
     private Content content(Stored stored) throws IOException {
+        if (stored == null || !stored.isComplete()) {
+            throw new IOException("it is damaged");
+        }
         if (stored.by() == null) {
             return new Content(stored.running(), stored.document(), stored.kept());
         }

@@ -2,6 +2,8 @@ package org.quorate.rgmanager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.wire.Cbor;
+import org.slf4j.LoggerFactory;
 
 /** The state that an rgmanager stores for its successor. */
 class RunningFileTest {
@@ -26,6 +29,24 @@ class RunningFileTest {
 
     @TempDir
     private Path folder;
+
+    @Test
+    void noDamagedByteMakesReadingThrow() throws Exception {
+        var file = new RunningFile(folder.resolve("rgmanager.state"));
+        file.write(new RunningFile.Content(List.of(RUNS), new byte[] {2}, List.of(
+                new RunningFile.Kept(WEB, new byte[] {1}))));
+        byte[] intact = Files.readAllBytes(file.path());
+        ((Logger) LoggerFactory.getLogger(RunningFile.class)).setLevel(Level.ERROR);
+        for (int at = 0; at < intact.length; at++) {
+            // In CBOR, the last two are an empty record and null.
+            for (int value : new int[] {0, intact[at] ^ 1, 0xA0, 0xF6}) {
+                byte[] damaged = intact.clone();
+                damaged[at] = (byte) value;
+                Files.write(file.path(), damaged);
+                assertThat(file.read().running()).allMatch(one -> one.record().name() != null);
+            }
+        }
+    }
 
     @Test
     void roundTripsServicesOfOlderConfigurations() {
