@@ -56,6 +56,15 @@ public record XmlText(String text, Charset charset, int mark) {
         return decode(bytes, 0, declared(bytes));
     }
 
+    /** The text of a file, taken as UTF-8 if its encoding is at fault. */
+    public static String readable(byte[] file) {
+        try {
+            return decode(file).text();
+        } catch (XmlFault undecodable) {
+            return new String(file, UTF_8);
+        }
+    }
+
     /** A file that shows its encoding by its first bytes may declare that one, but no other. */
     private static XmlText marked(XmlText decoded) throws XmlFault {
         Matcher declaration = DECLARED.matcher(decoded.text());

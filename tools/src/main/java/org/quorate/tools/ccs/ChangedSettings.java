@@ -4,21 +4,25 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.config.Secrets;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.ElementRule;
 import org.quorate.config.schema.Live;
 import org.quorate.config.schema.Schema;
 import org.quorate.config.xml.Element;
-import org.quorate.config.xml.Setting;
 
 /** The settings that differ between two configurations, and when each takes effect. */
 final class ChangedSettings {
     private static final List<String> KEYS = List.of("name", "nodeid", "ref", "device", "option", "addr", "ip");
 
     private final List<Changed> found = new ArrayList<>();
+    private final Set<String> described;
 
-    private ChangedSettings() {}
+    private ChangedSettings(Set<String> described) {
+        this.described = described;
+    }
 
     /**
      * One difference.
@@ -33,8 +37,9 @@ final class ChangedSettings {
         }
     }
 
-    static List<Changed> between(Element before, Element after) {
-        var changes = new ChangedSettings();
+    /** The differences without credentials, which include the parameters that agents have described as such. */
+    static List<Changed> between(Element before, Element after, Set<String> described) {
+        var changes = new ChangedSettings(described);
         changes.compare("", Optional.of(Schema.cluster()), before, after);
         return changes.found;
     }
@@ -91,8 +96,9 @@ final class ChangedSettings {
         return path.isEmpty() ? name : path + ", " + name;
     }
 
-    private static String words(String name, Optional<String> value) {
-        return value.map(text -> new Setting(name, text).isSecret() ? "..." : '"' + text + '"').orElse("(absent)");
+    private String words(String name, Optional<String> value) {
+        return value.map(text -> Secrets.holdsSecret(name, text, described) ? "..." : '"' + text + '"')
+                .orElse("(absent)");
     }
 
     private static Optional<Live> live(Optional<ElementRule> rule, String element, String attribute) {

@@ -3,10 +3,12 @@ package org.quorate.tools.ccs;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
+import org.quorate.agents.SecretParameters;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.api.ccs.CcsReply;
 import org.quorate.api.ccs.change.ClusterChange;
 import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.XmlText;
 import org.quorate.system.Paths;
 import org.quorate.tools.service.EffectText;
 import org.quorate.wire.RefusedException;
@@ -38,7 +40,8 @@ final class DryRun {
         });
         out.println("Settings:");
         var changes = ChangedSettings.between(ClusterFile.parse(current.document()).root().orElseThrow(),
-                ClusterFile.parse(bytes).root().orElseThrow());
+                ClusterFile.parse(bytes).root().orElseThrow(),
+                SecretParameters.of(paths).in(XmlText.readable(current.document()) + XmlText.readable(bytes)));
         if (changes.isEmpty()) {
             out.println("  no changes");
         }

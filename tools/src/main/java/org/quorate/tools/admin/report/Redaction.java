@@ -13,7 +13,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.config.Secrets;
 import org.quorate.config.xml.ClusterFile;
-import org.quorate.config.xml.XmlFault;
 import org.quorate.config.xml.XmlText;
 
 /** Removes credentials from a report: by attribute name in configurations, and by value in every other text. */
@@ -39,8 +38,8 @@ final class Redaction {
 
     /** Remembers the credentials in a cluster.conf, both as written and as an agent gets them. */
     void learn(byte[] configuration) {
-        described.addAll(secretParameters.apply(decode(configuration)));
-        ATTRIBUTE.matcher(decode(configuration)).results().filter(this::isSecret).forEach(found -> {
+        described.addAll(secretParameters.apply(XmlText.readable(configuration)));
+        ATTRIBUTE.matcher(XmlText.readable(configuration)).results().filter(this::isSecret).forEach(found -> {
             secrets.add(value(found));
             ClusterFile.parse(("<a v=" + found.group(2) + "/>").getBytes(UTF_8)).root()
                     .flatMap(root -> root.attribute("v")).ifPresent(secrets::add);
@@ -53,7 +52,7 @@ final class Redaction {
         if (ClusterFile.parse(bytes).root().isEmpty()) {
             return "Left out: the file is not well-formed, so its passwords cannot be found.\n";
         }
-        String text = COMMENT.matcher(decode(bytes))
+        String text = COMMENT.matcher(XmlText.readable(bytes))
                 .replaceAll(comment -> "<!-- " + HIDDEN + comment.group().replaceAll("[^\n]", "") + " -->");
         return withoutKnownSecrets(ATTRIBUTE.matcher(text).replaceAll(found ->
                 Matcher.quoteReplacement(isSecret(found) ? found.group(1) + "=\"" + HIDDEN + '"' : found.group())));
@@ -80,14 +79,6 @@ final class Redaction {
                     : text.replaceAll("(?<!\\S)" + Pattern.quote(secret) + "(?!\\S)", HIDDEN);
         }
         return text;
-    }
-
-    private static String decode(byte[] configuration) {
-        try {
-            return XmlText.decode(configuration).text();
-        } catch (XmlFault undecodable) {
-            return new String(configuration, UTF_8);
-        }
     }
 
     private boolean isSecret(MatchResult attribute) {
