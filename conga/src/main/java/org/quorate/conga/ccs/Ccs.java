@@ -23,7 +23,6 @@ import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.Form;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.legacy.StatusXml;
-import org.quorate.conga.node.ConfigFile;
 import org.quorate.conga.node.NodeAgents;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
@@ -180,7 +179,7 @@ public final class Ccs {
                     readAsItIs().bytes(), 0600);
         }
         if (has("file")) {
-            ConfigFile.write(Path.of(options.get("file")), config);
+            NamedFile.write(Path.of(options.get("file")), config, paths);
         } else if (has("activate") && !has("sync") && host().status().member()) {
             ClusterCommands.activate(host(), config);
         } else {

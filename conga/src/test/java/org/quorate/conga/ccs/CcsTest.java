@@ -8,9 +8,12 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.system.Paths;
 
 class CcsTest {
@@ -27,5 +30,21 @@ class CcsTest {
         }
         assertThat(actual.toString().replace(folder + "/", "").replaceAll(" +\n", "\n")).isEqualTo(expected);
         assertThat(folder.resolve("backup")).isNotEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"new.conf, true", "etc/cluster/cluster.conf, false"})
+    void writesInPlaceExceptForTheNodesOwnFile(String name, boolean inPlace, @TempDir Path root) throws IOException {
+        Files.createDirectories(root.resolve("etc/cluster"));
+        String old = "old".repeat(1000);
+        var file = Files.writeString(root.resolve(name), old);
+        try (var kept = Files.newInputStream(file)) {
+            for (String command : List.of("--createcluster", "--addnode")) {
+                assertThat(new Ccs(new Paths(root), root, System.out)
+                        .run(List.of("-f", file.toString(), "-i", command, "a"))).isZero();
+            }
+            assertThat(file).content().contains("<clusternode ").doesNotContain("old");
+            assertThat(new String(kept.readAllBytes(), UTF_8)).isEqualTo(inPlace ? Files.readString(file) : old);
+        }
     }
 }

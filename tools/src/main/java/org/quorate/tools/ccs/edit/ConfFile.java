@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -96,6 +97,20 @@ final class ConfFile {
 
     void append(Element parent, NewElement child) throws Refusal {
         edit.append(parent, child);
+    }
+
+    /** Appends to a section such as {@code rm/resources}, and adds what is missing of that. */
+    void append(String path, NewElement child) {
+        Element parent = root();
+        var missing = new ArrayDeque<>(List.of(path.split("/")));
+        while (!missing.isEmpty() && parent.child(missing.peek()).isPresent()) {
+            parent = parent.child(missing.poll()).orElseThrow();
+        }
+        NewElement added = child;
+        for (String section : missing.reversed()) {
+            added = NewElement.of(section).with(added);
+        }
+        edit.append(parent, added);
     }
 
     /** What was read. */

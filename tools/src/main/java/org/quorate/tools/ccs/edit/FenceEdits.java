@@ -35,7 +35,6 @@ final class FenceEdits {
 
     private static void add(ConfFile file, EditOptions options) throws Refusal {
         String name = options.words().getFirst();
-        Element devices = file.section("fencedevices");
         if (file.find("fencedevices", "fencedevice", "name", name).isPresent()) {
             throw Refusal.of("fence type " + name + " already exists");
         }
@@ -46,7 +45,7 @@ final class FenceEdits {
             }
             device = device.with(pair[0], pair[1]);
         }
-        file.append(devices, device);
+        file.append("fencedevices", device);
     }
 
     private static void delete(ConfFile file, EditOptions options) throws Refusal {

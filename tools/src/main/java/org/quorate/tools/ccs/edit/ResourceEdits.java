@@ -52,7 +52,7 @@ final class ResourceEdits {
     private static void addScript(ConfFile file, EditOptions options) throws Refusal {
         String name = options.words().getFirst();
         absent(file, "script", "name", name, "Script " + name + " already exists");
-        file.append(file.section(RESOURCES),
+        file.append(RESOURCES,
                 NewElement.of("script").with("file", options.words().get(1)).with("name", name));
     }
 
@@ -64,7 +64,7 @@ final class ResourceEdits {
     private static void addAddress(ConfFile file, EditOptions options) throws Refusal {
         String address = options.words().getFirst();
         absent(file, "ip", "address", address, "IP " + address + " already exists");
-        file.append(file.section(RESOURCES), NewElement.of("ip").with("address", address).with("monitor_link", "1"));
+        file.append(RESOURCES, NewElement.of("ip").with("address", address).with("monitor_link", "1"));
     }
 
     private void listFileSystems(ConfFile file, EditOptions options) throws Refusal {
@@ -78,7 +78,7 @@ final class ResourceEdits {
     private static void addFileSystem(ConfFile file, EditOptions options) throws Refusal {
         String name = options.words().getFirst();
         absent(file, "fs", "name", name, "fs " + name + " already exists");
-        file.append(file.section(RESOURCES), NewElement.of("fs")
+        file.append(RESOURCES, NewElement.of("fs")
                 .with("device", options.words().get(1))
                 .with("force_fsck", flag(options, 'k'))
                 .with("force_unmount", flag(options, 'u'))
@@ -107,7 +107,6 @@ final class ResourceEdits {
     }
 
     private static void absent(ConfFile file, String type, String key, String value, String message) throws Refusal {
-        file.section(RESOURCES);
         if (file.find(RESOURCES, type, key, value).isPresent()) {
             throw Refusal.of(message);
         }

@@ -55,7 +55,6 @@ final class ServiceEdits {
 
     private static void add(ConfFile file, EditOptions options) throws Refusal {
         String name = options.words().getFirst();
-        Element rm = file.section("rm");
         if (file.find("rm", "service", "name", name).isPresent()) {
             throw Refusal.of("service " + name + " already exists in " + file.name());
         }
@@ -69,7 +68,7 @@ final class ServiceEdits {
             service = service.with("exclusive", Integer.toString(options.number('x', 0)));
         }
         service = service.with("recovery", options.text('r', "relocate"));
-        file.append(rm, withResources(service, file, options));
+        file.append("rm", withResources(service, file, options));
     }
 
     /** A script and an address stand inside the file system, so that they start after and stop before it. */
@@ -117,8 +116,8 @@ final class ServiceEdits {
 
     private static void addDomain(ConfFile file, EditOptions options) throws Refusal {
         String name = options.words().getFirst();
-        Element domains = file.section(DOMAINS);
-        if (domains.children("failoverdomain").anyMatch(d -> d.attribute("name", "").equalsIgnoreCase(name))) {
+        if (file.below(DOMAINS, "failoverdomain").stream()
+                .anyMatch(d -> d.attribute("name", "").equalsIgnoreCase(name))) {
             throw Refusal.of("failover domain " + name + " already exists");
         }
         NewElement domain = NewElement.of("failoverdomain").with("name", name)
@@ -131,7 +130,7 @@ final class ServiceEdits {
             domain = domain.with(NewElement.of("failoverdomainnode").with("name", nodes.get(i))
                     .with("priority", Integer.toString(i + 1)));
         }
-        file.append(domains, domain);
+        file.append(DOMAINS, domain);
     }
 
     private static void deleteDomain(ConfFile file, EditOptions options) throws Refusal {

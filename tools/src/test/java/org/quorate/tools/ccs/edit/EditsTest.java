@@ -70,6 +70,17 @@ class EditsTest {
         Files.writeString(file, FILE);
     }
 
+    @ParameterizedTest
+    @CsvSource({"addscript s /s, <rm><resources><script", "addip 10.0.0.1, <rm><resources><ip",
+        "addservice s, <rm><service", "addfdomain d a, <rm><failoverdomains><failoverdomain",
+        "addfence -C f fence_x, <fencedevices><fencedevice"})
+    void addsAMissingSection(String command, String expected) throws Exception {
+        Files.writeString(file, "<cluster name='c' config_version='1'><clusternodes><clusternode name='a' nodeid='1'/>"
+                + "</clusternodes></cluster>");
+        assertThat(run(command.split(" "))).as(err.text()).isZero();
+        assertThat(file).content().containsIgnoringWhitespaces(expected);
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         # command                                       | where     | the lines that are added before it, ~ between them
