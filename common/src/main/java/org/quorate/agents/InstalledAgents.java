@@ -44,6 +44,11 @@ public final class InstalledAgents {
         return Schema.type(type).isPresent() && usual(type).findFirst().isPresent() || own(type).isPresent();
     }
 
+    /** Where the agents are. */
+    public Path folder() {
+        return folder;
+    }
+
     /** What an agent that the schema does not know says of its type. */
     public Optional<ResourceType> own(String type) {
         // The one that is called like the type is nearly always it, and asking the others takes time.
@@ -57,7 +62,7 @@ public final class InstalledAgents {
         return others().stream().flatMap(agent -> ask(agent).stream()).toList();
     }
 
-    private Stream<Path> usual(String type) {
+    Stream<Path> usual(String type) {
         return type.contains("/") ? Stream.empty() : Stream.of(type + ".sh", type).map(folder::resolve)
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file));
     }

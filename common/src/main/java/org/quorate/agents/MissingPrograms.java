@@ -1,7 +1,5 @@
 package org.quorate.agents;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.validation.ResourceNaming;
 import org.quorate.config.xml.Element;
@@ -34,12 +33,6 @@ public final class MissingPrograms {
 
     /** A person reads them, and members tell them each other. */
     private static final int MOST = 50;
-
-    /** As much as the kernel reads of a {@code #!} line. */
-    private static final int FIRST_LINE_BYTES = 256;
-    private static final Pattern BYTE_ORDER_MARK = Pattern.compile("\\xEF\\xBB\\xBF|\\xFF\\xFE|\\xFE\\xFF");
-    /** Perl ignores one after an option. */
-    private static final Pattern CARRIAGE_RETURN = Pattern.compile("#(?!.*perl -).*\r\n");
 
     private final InstalledAgents resourceAgents;
     private final OcfFolder ocf;
@@ -77,6 +70,7 @@ public final class MissingPrograms {
                 }
             }
         }
+        helpers(cluster, mounts, missing);
         List<String> lines = new ArrayList<>();
         missing.entrySet().stream().limit(MOST).forEach(one -> lines.add(one.getKey() + " for " + one.getValue()));
         if (missing.size() > MOST) {
@@ -99,9 +93,11 @@ public final class MissingPrograms {
         if (element.name().equalsIgnoreCase(OcfName.ELEMENT)) {
             OcfName.of(element).filter(name -> !Files.isExecutable(ocf.agent(name)))
                     .ifPresent(name -> missing.putIfAbsent("resource agent " + name, called(element)));
+            OcfName.of(element).ifPresent(name -> unixVersion(ocf.agent(name).toString(), element, missing));
         } else if (ResourceNaming.isResource(element) && !element.name().equals(ServiceSettings.PRIMARY)
                 && !known.computeIfAbsent(element.name(), resourceAgents::has)) {
             missing.putIfAbsent("resource agent " + element.name(), called(element));
+            resourceAgents.usual(element.name()).forEach(agent -> unixVersion(agent.toString(), element, missing));
         }
     }
 
@@ -124,9 +120,8 @@ public final class MissingPrograms {
             };
             file.filter(path -> !Files.exists(path))
                     .ifPresent(path -> missing.putIfAbsent(path.toString(), called(part)));
-            file.filter(_ -> part.name().equals("script")).flatMap(path -> windowsTrait(path)
-                            .map(trait -> "Unix version of " + path + " (" + trait + "; convert it with dos2unix)"))
-                    .ifPresent(what -> missing.putIfAbsent(what, called(part)));
+            file.filter(_ -> part.name().equals("script"))
+                    .ifPresent(path -> unixVersion(path.toString(), part, missing));
         }
         return missing;
     }
@@ -140,21 +135,27 @@ public final class MissingPrograms {
         return ClusterMounts.absolute(device).filter(path -> path.startsWith("/dev"));
     }
 
-    /** The sign that a script was saved on Windows, which hides or spoils its {@code #!} line. */
-    private static Optional<String> windowsTrait(Path script) {
-        if (!Files.isRegularFile(script)) {
-            return Optional.empty();
-        }
-        try (var in = Files.newInputStream(script)) {
-            String start = new String(in.readNBytes(FIRST_LINE_BYTES), StandardCharsets.ISO_8859_1);
-            if (BYTE_ORDER_MARK.matcher(start).lookingAt()) {
-                return Optional.of("it begins with a byte order mark");
-            }
-            return CARRIAGE_RETURN.matcher(start).lookingAt()
-                    ? Optional.of("the first line ends with a carriage return") : Optional.empty();
-        } catch (IOException unreadable) {
-            // The validator may run as a user who cannot read it.
-            return Optional.empty();
+    /** Event scripts, notifications, checks, heuristics, fence agents and their password scripts. */
+    private void helpers(Element element, ClusterMounts mounts, Map<String, String> missing) {
+        Stream<String> commands = switch (element.name()) {
+            case "event" -> element.attribute("file").map(file -> file.startsWith("/") ? file
+                    : resourceAgents.folder() + "/" + file).stream();
+            case "notify", "check", "heuristic" -> element.attribute("program").stream();
+            case "vm" -> element.attribute("status_program").stream();
+            case "fencedevice", "device" -> Stream.of(element.attribute("passwd_script"),
+                    element.attribute("password_script"), element.attribute("agent").filter(agent -> !agent.isEmpty())
+                            .flatMap(fenceAgents::find).map(Path::toString)).flatMap(Optional::stream);
+            default -> Stream.empty();
+        };
+        commands.flatMap(command -> ClusterMounts.absolute(command.strip().split("\\s", 2)[0]).stream())
+                .filter(path -> !mounts.cover(path)).forEach(path -> unixVersion(path.toString(), element, missing));
+        element.children().forEach(child -> helpers(child, mounts, missing));
+    }
+
+    private static void unixVersion(String script, Element user, Map<String, String> missing) {
+        if (script.startsWith("/")) {
+            WindowsScript.trait(Path.of(script)).ifPresent(trait -> missing.putIfAbsent(
+                    "Unix version of " + script + " (" + trait + "; convert it with dos2unix)", called(user)));
         }
     }
 

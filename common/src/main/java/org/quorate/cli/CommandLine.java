@@ -50,6 +50,11 @@ public record CommandLine(List<Option> options, List<String> words, Optional<Wro
             return option;
         }
 
+        /** Whether an argument is not UTF-8. No option is at fault then, and nothing was read. */
+        public boolean isGarbled() {
+            return option.isEmpty();
+        }
+
         /** Whether the option is known and only its argument is missing. */
         public boolean lacksArgument() {
             return lacksArgument;
@@ -95,6 +100,10 @@ public record CommandLine(List<Option> options, List<String> words, Optional<Wro
 
     /** The same with long options. */
     public static CommandLine read(String letters, List<LongOption> longs, List<String> arguments) {
+        var garbled = GarbledArguments.refusal(arguments).map(line -> new Wrong(line, "", false));
+        if (garbled.isPresent()) {
+            return new CommandLine(List.of(), List.of(), garbled);
+        }
         var reading = new Reading(letters, longs, arguments);
         Optional<Wrong> mistake = Optional.empty();
         try {

@@ -3,7 +3,6 @@ package org.quorate.cli;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -34,10 +33,7 @@ public final class PasswordFile {
     }
 
     private static String firstLine(byte[] bytes) throws IOException {
-        // Neither byte occurs in UTF-8.
-        boolean wide = bytes.length > 0 && (bytes[0] == (byte) 0xFE || bytes[0] == (byte) 0xFF);
-        String text = (wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).newDecoder()
-                .decode(ByteBuffer.wrap(bytes)).toString();
+        String text = SavedText.charsetOf(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         if (text.indexOf(0) >= 0) {
             throw new CharacterCodingException();
         }

@@ -10,7 +10,16 @@ public final class ShortList {
 
     /** The first nodes, and how to see the rest. */
     public static String ofNodes(List<String> nodes) {
-        return nodes.size() <= SHOWN + 1 ? String.join(", ", nodes) : String.join(", ", nodes.subList(0, SHOWN))
-                + " and " + (nodes.size() - SHOWN) + " more (see cman_tool nodes)";
+        return shortened(nodes, "cman_tool nodes");
+    }
+
+    /** The first services, and how to see the rest. */
+    public static String ofServices(List<String> services) {
+        return shortened(services, "clustat");
+    }
+
+    private static String shortened(List<String> names, String command) {
+        return names.size() <= SHOWN + 1 ? String.join(", ", names) : String.join(", ", names.subList(0, SHOWN))
+                + " and " + (names.size() - SHOWN) + " more (see " + command + ")";
     }
 }

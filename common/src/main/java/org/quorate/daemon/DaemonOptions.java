@@ -21,7 +21,7 @@ public final class DaemonOptions {
         if (line.mistake().isPresent()) {
             var wrong = line.mistake().get();
             throw usage(daemon, wrong.lacksArgument() ? "option " + wrong.option() + " requires an argument"
-                    : "unknown option " + wrong.option());
+                    : wrong.isGarbled() ? wrong.getMessage() : "unknown option " + wrong.option());
         }
         return line;
     }

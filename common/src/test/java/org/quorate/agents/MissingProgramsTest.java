@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.config.validation.ClusterValidation;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
@@ -108,6 +109,22 @@ class MissingProgramsTest {
         assertThat(programs.of(root.orElseThrow(), Optional.empty())).isEqualTo(trait.equals("-") ? List.of()
                 : List.of("Unix version of " + script + " (" + trait + "; convert it with dos2unix) for script \"w\""
                         + " (line 1)"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"<rm><events><event name='e' file='job'/></events></rm>", "<rm><notify program='@'/></rm>",
+        "<rm><check name='c' program='@ -v'/></rm>", "<quorumd><heuristic program='@'/></quorumd>",
+        "<rm><vm name='v' status_program='@'/></rm>", "<rm><service name='s'><job name='j'/></service></rm>",
+        "<rm><service name='s'><lvm name='l'/><script name='w' file='@'/></service></rm>",
+        "<fencedevices><fencedevice name='d' agent='job'/></fencedevices>",
+        "<fencedevices><fencedevice name='d' passwd_script='@'/></fencedevices>"})
+    void namesAWindowsScriptWhereverItIsUsed(String use) throws IOException {
+        program("cluster/job", "#!/bin/sh\r\n");
+        var folder = machine.resolve("cluster");
+        var programs = new MissingPrograms(new InstalledAgents(folder), new OcfFolder(machine.resolve("ocf")),
+                new AgentCatalogue(List.of(folder)));
+        assertThat(programs.of(file(use.replace("@", folder + "/job")).root().orElseThrow(), Optional.empty()))
+                .anyMatch(line -> line.startsWith("Unix version of " + folder + "/job (the first line ends"));
     }
 
     @Test

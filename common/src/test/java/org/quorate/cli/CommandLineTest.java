@@ -14,6 +14,13 @@ import org.quorate.cli.CommandLine.Option;
 class CommandLineTest {
     private static final String LETTERS = "wqt:r::n:s#";
 
+    @Test
+    void readsNothingOfALineThatIsNotUtf8() {
+        var line = CommandLine.read("fl:", List.of("-f", "-l", "a\uFFFD"));
+        assertThat(line.options()).isEmpty();
+        assertThat(line.mistake().orElseThrow()).hasMessageStartingWith("argument 3 is not UTF-8");
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         # line               | options and words

@@ -49,6 +49,10 @@ public final class CcsConfigDump {
             out.print(line.has('h') ? HELP : "ccs_config_dump " + Version.NUMBER + "\n");
             return 0;
         }
+        if (line.mistake().filter(CommandLine.Wrong::isGarbled).isPresent()) {
+            err.println("ccs_config_dump: " + line.mistake().get().getMessage());
+            return 1;
+        }
         var unknown = line.words().stream().findFirst().or(() -> line.mistake().map(CommandLine.Wrong::option));
         if (unknown.isPresent()) {
             err.println("unknown option: " + unknown.get().replaceFirst("^-", ""));

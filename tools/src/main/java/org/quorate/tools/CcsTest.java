@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.api.cman.CmanClient;
+import org.quorate.cli.GarbledArguments;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 import org.quorate.system.Paths;
@@ -56,6 +57,9 @@ public final class CcsTest {
     }
 
     int run(List<String> words) {
+        if (GarbledArguments.refuse("ccs_test", words, err)) {
+            return 1;
+        }
         if (words.isEmpty()) {
             err.print(HELP);
             return 1;

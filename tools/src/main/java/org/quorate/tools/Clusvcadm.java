@@ -93,7 +93,7 @@ public final class Clusvcadm {
             return ended.isPresent() ? ended.get() : act();
         } catch (CommandLine.Wrong wrong) {
             err.println("clusvcadm: " + wrong.getMessage());
-            return help();
+            return wrong.isGarbled() ? 1 : help();
         }
     }
 

@@ -69,7 +69,7 @@ record ValidateOptions(Action action, Optional<String> file, boolean running, Op
             var wrong = line.mistake().get();
             throw wrong.lacksArgument()
                     ? new IllegalArgumentException("option " + wrong.option() + " requires an argument")
-                    : invalid(wrong.option());
+                    : wrong.isGarbled() ? new IllegalArgumentException(wrong.getMessage()) : invalid(wrong.option());
         }
         var newerThan = line.value('R').stream().mapToInt(ValidateOptions::number).findFirst();
         exclude("-f", line.has('f'), "-r or -C or -l", line.has('r') || line.has('C') || line.has('l'));

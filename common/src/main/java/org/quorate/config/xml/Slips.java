@@ -39,8 +39,11 @@ final class Slips {
     static Optional<String> suspicion(String value) {
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);
-            if (c < ' ' || Problem.isInvisible(c)) {
+            if (Character.isISOControl(c) || Problem.isInvisible(c)) {
                 return Optional.of(String.format("contains the invisible character U+%04X", (int) c));
+            }
+            if (c == '\uFFFD') {
+                return Optional.of("contains U+FFFD, the remains of text in another encoding");
             }
             if (i > 0 && isCurly(c) && value.charAt(i - 1) == '=') {
                 return Optional.of("contains =" + c + ", so it may include the next attribute");

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
+import org.quorate.cli.SavedText;
 
 /**
  * The secret that one cluster shares with its arbiter. It is made together with the cluster's store and opens no
@@ -68,9 +69,9 @@ public final class ArbiterKey {
     public static ArbiterKey read(Path file, String cluster) throws IOException {
         String remedy = "; copy it from another node, or save what 'quorate-arbiter add " + cluster
                 + "' prints on the arbiter";
-        String text;
+        byte[] bytes;
         try (var in = Files.newInputStream(file)) {
-            text = new String(in.readNBytes(MAX_FILE_BYTES), UTF_8);
+            bytes = in.readNBytes(MAX_FILE_BYTES);
         } catch (NoSuchFileException missing) {
             throw new IOException(file + " is missing" + remedy, missing);
         } catch (AccessDeniedException denied) {
@@ -78,7 +79,10 @@ public final class ArbiterKey {
         } catch (IOException failed) {
             throw new IOException(file + ": " + failed.getMessage() + remedy, failed);
         }
-        var key = parse(text).orElseThrow(() -> new IOException(file + (text.isBlank() ? " is empty"
+        String text = SavedText.plain(bytes);
+        // The cluster's name may itself have an unusual space.
+        var exact = parse(new String(bytes, UTF_8)).filter(one -> one.cluster.equals(cluster));
+        var key = exact.or(() -> parse(text)).orElseThrow(() -> new IOException(file + (text.isBlank() ? " is empty"
                 : " is not one line of the form '" + FORMAT + " SECRET CLUSTER'") + remedy));
         if (!key.cluster.equals(cluster)) {
             throw new IOException(file + " belongs to cluster " + key.cluster + ", not to " + cluster + remedy);

@@ -74,6 +74,7 @@ class TypedInputTest {
           autostart=" 0"             | autostart of d begins or ends with a space
           port="1\u00A0"             | port of d contains the invisible character U+00A0
           domain="A\u200BB"          | domain of d contains the invisible character U+200B
+          name="a\uFFFD"             | name of d contains U+FFFD, the remains of text in another encoding
           name="a&#10;b"             | name of d contains the invisible character U+000A
           ipaddr="pdu” login=”fence" | ipaddr of d contains =”, so it may include the next attribute
           name="“数据 库”" options=""   |

@@ -20,6 +20,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.cli.ShortList;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.change.ChangePreview;
 import org.quorate.rgmanager.core.change.RulePreview;
@@ -264,8 +265,11 @@ final class RequestRouter {
 
     private String unknown(ServiceName service) {
         var known = records().stream().map(r -> r.name().text()).toList();
-        return "cluster.conf version " + context.configuration().version() + " has no " + service + "; it has "
-                + (known.isEmpty() ? "no services at all" : String.join(", ", known));
+        // A name with a colon was taken for type:name.
+        String advice = records().stream().filter(r -> r.name().name().equals(service.text())).findFirst()
+                .map(meant -> "write " + meant.name() + ", because the name contains a colon")
+                .orElse("it has " + (known.isEmpty() ? "no services at all" : ShortList.ofServices(known)));
+        return "cluster.conf version " + context.configuration().version() + " has no " + service + "; " + advice;
     }
 
     private void forward(long client, int member, RgRequest.Act act, int timesLeft) {

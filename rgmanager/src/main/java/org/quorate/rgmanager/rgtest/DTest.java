@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.quorate.agents.OcfFolder;
+import org.quorate.cli.GarbledArguments;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
@@ -38,6 +39,9 @@ public final class DTest {
 
     static int run(List<String> words, InputStream input, PrintStream out, PrintStream err)
             throws IOException, InterruptedException {
+        if (GarbledArguments.refuse("dtest", words, err)) {
+            return 1;
+        }
         boolean graph = words.size() == 3 && words.getLast().equals("dot");
         if (words.size() != 2 && !graph) {
             boolean help = words.equals(List.of("--help"));

@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.agents.InstalledAgents;
 import org.quorate.agents.OcfFolder;
+import org.quorate.cli.GarbledArguments;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
@@ -65,10 +67,13 @@ public final class RgTest {
     public static void main(String[] args) throws InterruptedException {
         // Agents write to the same stream: nothing of ours may wait in a buffer.
         PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
-        System.exit(new RgTest(Paths.ofSystem().agentFolder(), out, System.err).run(List.of(args)));
+        System.exit(new RgTest(InstalledAgents.of(Paths.ofSystem()).folder(), out, System.err).run(List.of(args)));
     }
 
     int run(List<String> words) throws InterruptedException {
+        if (GarbledArguments.refuse("rg_test", words, err)) {
+            return 1;
+        }
         List<String> rest = words;
         while (!rest.isEmpty() && !isMode(rest.getFirst()) && Files.isDirectory(Path.of(rest.getFirst()))) {
             agents = Path.of(rest.getFirst());

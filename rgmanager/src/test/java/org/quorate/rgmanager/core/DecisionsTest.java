@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +57,17 @@ class DecisionsTest {
         long question = world.ask(world.node(node), new RgRequest.Act(request, service, 0, false));
         pass(5);
         return (RgReply.Ended) world.answers.get(question);
+    }
+
+    @Test
+    void anUnknownNameGetsAShortAnswer() {
+        String services = IntStream.range(0, 9).mapToObj(i -> "<service name='a:" + i + "'/>")
+                .collect(Collectors.joining());
+        world = new World(new Random(11), 3, () -> Fixture.configuration(3, services));
+        pass(10);
+        assertThat(act(1, ServiceRequest.FREEZE, ServiceName.parse("a:1")).why())
+                .endsWith("has no a:1; write service:a:1, because the name contains a colon");
+        assertThat(act(1, ServiceRequest.FREEZE, WEB).why()).endsWith("service:a:3 and 5 more (see clustat)");
     }
 
     @Test

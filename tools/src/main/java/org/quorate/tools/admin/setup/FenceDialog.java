@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.cli.GarbledArguments;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
 
@@ -46,6 +47,9 @@ record FenceDialog(Console terminal, AgentCatalogue agents) {
         }
         for (String node : nodes) {
             words("For " + node + " (such as ip=ADDRESS or plug=1)").forEach(word -> options.add(node + ":" + word));
+        }
+        if (options.stream().anyMatch(GarbledArguments::isGarbled)) {
+            throw new IllegalArgumentException("An answer is not UTF-8; set the terminal to UTF-8 and type it again.");
         }
         return options;
     }
