@@ -31,10 +31,7 @@ public final class SettingAdvice {
 
     private static void check(Section cluster, ClusterConfig config) {
         for (Section device : cluster.child("fencedevices").children("fencedevice")) {
-            device.text("agent").ifPresent(agent -> {
-                cycles(device, agent);
-                key(device, agent, config);
-            });
+            device.text("agent").ifPresent(agent -> cycles(device, agent));
         }
         Map<String, String> agents = new TreeMap<>();
         config.fenceDevices().forEach(device -> agents.putIfAbsent(device.name(), device.agent()));
@@ -69,17 +66,6 @@ public final class SettingAdvice {
                     "run mkqdisk or install arbiter.key; qdiskd starts with cman, or with the update that adds it");
         }
         return problems.inOrder();
-    }
-
-    private static void key(Section device, String agent, ClusterConfig config) {
-        boolean without = config.nodes().stream().flatMap(node -> node.methods().stream())
-                .flatMap(method -> method.devices().stream())
-                .filter(used -> device.text("name").filter(used.name()::equals).isPresent())
-                .anyMatch(used -> used.setting("key").isEmpty());
-        if (agent.equals("fence_scsi") && without) {
-            device.warning("fence-scsi-key", device.subject() + " is used without a key",
-                    "fence_scsi would ask corosync for one, which Quorate does not use; set key on each node's device");
-        }
     }
 
     private static void cycles(Section device, String agent) {

@@ -29,9 +29,7 @@ class SettingAdviceTest {
         agent='fence_ipmilan' method='cycle' | port='1'       | method-cycle
         agent='fence_ilo4'                   | method='cycle' | method-cycle
         agent='fence_apc' method='cycle'     | port='1'       |
-        agent='fence_scsi'                   | port='1'       | fence-scsi-key
-        agent='fence_scsi'                   | key='1a'       |
-        agent='fence_scsi' key='1a'          | port='1'       |
+        agent='fence_scsi'                   | port='1'       |
         """)
     void fencingThatMayLeaveANodeRunningIsNamed(String device, String attributes, String code) {
         List<Problem> found = SettingAdvice.of(file(device, attributes, ""));
