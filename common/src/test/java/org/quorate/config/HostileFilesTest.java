@@ -149,7 +149,7 @@ class HostileFilesTest {
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(10));
         assertThat(validation.accepted()).isFalse();
         assertThat(validation.problems()).filteredOn(Problem::isError).extracting(Problem::code)
-                .containsExactly("parameter-missing");
+                .containsExactly("too-many-nodes", "parameter-missing");
         assertThat(validation.problems()).filteredOn(p -> p.severity() == Problem.Severity.WARNING).hasSize(10_000)
                 .filteredOn(p -> p.code().equals("too-many-findings")).hasSize(1);
     }

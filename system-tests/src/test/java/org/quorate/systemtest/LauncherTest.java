@@ -84,6 +84,13 @@ class LauncherTest {
     }
 
     @Test
+    void theEnvironmentRaisesTheHeap() throws Exception {
+        java("25.0.1", "echo \"$@\"");
+        assertThat(run(List.of("env", "QUORATE_JAVA_OPTS=-Xmx1g", sbin.resolve("word").toString())).out())
+                .as("Java takes the last one").containsSubsequence("-Xmx8m", "-Xmx1g", "Word");
+    }
+
+    @Test
     void passesTheTerminalSizeToClustatUnlessItsOutputIsPiped() throws Exception {
         Needs.programs("script");
         java("25.0.1", "echo \"$@\"");

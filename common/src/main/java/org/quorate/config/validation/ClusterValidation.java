@@ -63,7 +63,8 @@ public record ClusterValidation(Optional<ClusterConfig> config, List<Problem> pr
             }
         }
         Section rm = cluster.child("rm").lenient();
-        SizeRules.check(rm);
+        SizeRules.checkNodes(cluster.child("clusternodes"));
+        SizeRules.checkServices(rm);
         DomainRules.check(rm.child("failoverdomains"), config);
         EventRules.check(rm, config);
         ResourceTreeRules.check(rm, config, types);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -66,7 +67,7 @@ final class ParameterRules {
             }
         }
         PAIRS.forEach(pair -> pair(resource, pair.getFirst(), pair.getLast()));
-        tooLong(resource);
+        serviceName(resource);
     }
 
     private void value(Element resource, AttributeRule rule, String value) {
@@ -106,7 +107,8 @@ final class ParameterRules {
         if (!value.equals("0") && !value.equals("1")) {
             // As rgmanager reads it: only "no" and a leading number of zero turn it off.
             boolean on = !value.equalsIgnoreCase("no") && !value.matches("0+([^0-9].*)?");
-            boolean meantOn = on && !List.of("no", "off", "false").contains(value.toLowerCase(Locale.ROOT));
+            boolean meantOn = on && !Normalizer.normalize(value, Normalizer.Form.NFKC)
+                    .matches("(?i)\\W*(0+|no|off|false)\\W*");
             problems.warning(service, "autostart-word", "autostart " + Problem.quoted(value) + " means "
                     + (on ? "on" : "off") + " to rgmanager", "write " + (meantOn ? 1 : 0));
         }
@@ -153,12 +155,16 @@ final class ParameterRules {
         return !resource.attribute(attribute, "0").matches("0*");
     }
 
-    private void tooLong(Element resource) {
+    private void serviceName(Element resource) {
         if (resource.name().equals("service") || resource.name().equals("vm")) {
             String name = resource.name() + ":" + resource.attribute("name", "");
             if (isTooLong(name)) {
                 problems.error(resource, "name-too-long", Problem.quoted(name) + " has " + name.getBytes(UTF_8).length
                         + " bytes", "at most " + LONGEST_SERVICE + ", including the type and the colon");
+            }
+            if (name.chars().anyMatch(Character::isISOControl)) {
+                problems.error(resource, "name-control", Problem.quoted(name) + " contains a control character",
+                        "remove it, because it splits the lines of clustat and the logs");
             }
         }
     }

@@ -279,6 +279,29 @@ class ClusterValidationTest {
         }
     }
 
+    @ParameterizedTest(name = "{0} nodes")
+    @CsvSource({"32,''", "33,warning many-nodes", "256,warning many-nodes", "257,error too-many-nodes"})
+    void judgesTheNumberOfNodes(int count, String told) {
+        assertThat(codes(validate(IntStream.rangeClosed(1, count)
+                .mapToObj(i -> "<clusternode name='n" + i + "' nodeid='" + i + "'/>")
+                .collect(Collectors.joining("", "<clusternodes>", "</clusternodes>"))))).isEqualTo(told);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"' 0', 0", "'no ', 0", "０, 0", "“0”, 0", "\u00A00, 0", "' 1', 1", "yes, 1"})
+    void advisesTheAutostartThatWasMeant(String written, int meant) {
+        assertThat(validate(NODES + "<rm><service name='s' autostart='" + written + "'/></rm>"))
+                .filteredOn(problem -> problem.code().equals("autostart-word")).extracting(Problem::remedy)
+                .containsExactly("write " + meant);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"service, 10", "service, 9", "vm, 13", "vm, 133"})
+    void refusesAControlCharacterInAName(String type, int code) {
+        assertThat(codes(validate(NODES + "<rm><" + type + " name='a&#" + code + ";b'/></rm>")))
+                .contains("error name-control");
+    }
+
     @ParameterizedTest(name = "{0} services")
     @CsvSource({"1000,''", "1001,warning many-services", "5000,warning many-services", "5001,error too-many-services"})
     void judgesTheNumberOfServicesButLoadsAny(int count, String told) {
