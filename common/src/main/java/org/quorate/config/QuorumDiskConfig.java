@@ -133,6 +133,11 @@ public record QuorumDiskConfig(Optional<String> device, Optional<String> label, 
         });
     }
 
+    /** The settings that a running qdiskd keeps after an update. */
+    public List<Object> fixedAtStart() {
+        return List.of(device, label, arbiter, cmanLabel, timing, heuristics, minScore);
+    }
+
     /** The score of a node whose heuristics are all up; 1 without heuristics. */
     public int maxScore() {
         return maxScore(heuristics);

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.host.LinkResolver;
 import org.quorate.daemon.ConfigInForce;
+import org.quorate.daemon.Logs;
 import org.quorate.dlm.core.Tuning;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.peer.Peers;
@@ -15,7 +16,7 @@ import org.quorate.system.Paths;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Applies what an update can change in dlmd: the second link and the token timeout. */
+/** Applies what an update can change in dlmd: logging, the second link and the token timeout. */
 final class ConfigurationFollower implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigurationFollower.class);
 
@@ -56,6 +57,7 @@ final class ConfigurationFollower implements Closeable {
     private synchronized void read() {
         try {
             var config = source.read();
+            Logs.use(config.logging().of("dlm_controld"));
             useToken.accept(config.totem().token());
             resolver.ifPresent(begun -> begun.follow(config));
         } catch (IOException useless) {

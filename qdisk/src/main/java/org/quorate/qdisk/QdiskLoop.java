@@ -147,18 +147,13 @@ final class QdiskLoop implements Closeable {
                 loop.tell(new QdiskEvent.Reconfigured(config, cluster.nodes()));
                 statusFile.moveTo(config.statusFile());
                 scheduling.apply(config.scheduler(), config.priority());
-                if (!fixedAtStart(config).equals(fixedAtStart(initial))) {
+                if (!config.fixedAtStart().equals(initial.fixedAtStart())) {
                     LOG.warn("the changes to the disk, timing or heuristics take effect when qdiskd is restarted");
                 }
             }, () -> context.stop(ExitStatus.OK, "cluster.conf no longer has a quorum disk"));
         } catch (IOException unusable) {
             LOG.warn("keeping the present configuration: {}", unusable.getMessage());
         }
-    }
-
-    private static List<Object> fixedAtStart(QuorumDiskConfig config) {
-        return List.of(config.device(), config.label(), config.arbiter(), config.cmanLabel(), config.timing(),
-                config.heuristics(), config.minScore());
     }
 
     private void reboot(String why) {

@@ -76,7 +76,6 @@ public record AttributeRule(String name, ValueType type, Optional<String> preset
                 case "now", "live" -> live = Live.NOW;
                 case "daemon" -> live = Live.DAEMON;
                 case "cluster" -> live = Live.CLUSTER;
-                case "join" -> live = Live.JOIN;
                 case "never" -> live = Live.NEVER;
                 case "required", "primary", "unique", "newer", "old" -> traits.add(word);
                 case "-" -> { }

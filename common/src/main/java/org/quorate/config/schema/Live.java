@@ -8,8 +8,6 @@ public enum Live {
     DAEMON("daemon restart"),
     /** After all nodes were stopped and started. */
     CLUSTER("cluster restart"),
-    /** At the next join of the fence domain. */
-    JOIN("next join"),
     /** The resource is stopped and started. */
     RESOURCE("resource restart"),
     /** It is not read again. */

@@ -11,7 +11,7 @@ final class MembershipSections {
     static ElementRule cman() {
         return ElementRule.of("cman", AT_MOST_ONCE, "cmand", "membership and votes", """
                 expected_votes | int 1.. | sum of all votes | now | total votes of all nodes and the quorum disk
-                two_node | flag | 0 | cluster | either node may go on alone; needs exactly two nodes with one vote each
+                two_node | flag | 0 | now | either node may go on alone; needs exactly two nodes with one vote each
                 wait_for_all | flag | 0 | daemon | after start-up, become quorate only once all nodes have been present
                 last_node_standing | flag | 0 | now | nodes that left or are fenced lose their votes until they return
                 transport | word udp udpb udpu rdma | udp | cluster | multicast, broadcast, unicast, Infiniband
@@ -20,8 +20,8 @@ final class MembershipSections {
                 cluster_id | int 1..65535 | hash of the name | cluster | numeric id of the cluster
                 hash_cluster_id | word yes no on off 1 0 | no | cluster | derive cluster_id with the stronger hash
                 keyfile | path | /etc/cluster/authkey | old never | file of the cluster key
-                quorum_dev_poll | ms 0.. | token | daemon | timeout of a quorum device other than qdiskd's
-                shutdown_timeout | ms 0.. | 5000 | daemon | how long a leave waits for local daemons to agree
+                quorum_dev_poll | ms 0.. | token | now | timeout of a quorum device other than qdiskd's
+                shutdown_timeout | ms 0.. | 5000 | now | how long a leave waits for local daemons to agree
                 ccsd_poll | ms 0.. | 1000 | old never | interval of polling for a new configuration version
                 startup_config_timeout | s 0.. | 0 | old never | how long to wait at start for a newer version
                 max_queued | int 1.. | 128 | old never | maximum number of events queued for one client
@@ -34,7 +34,7 @@ final class MembershipSections {
                 ElementRule.of("multicast", AT_MOST_ONCE, "cmand", "multicast settings", """
                         addr | multicast address | derived | cluster | destination of cluster messages
                         port | int 2..65535 | 5405 | cluster | UDP port; cman/@port overrides it
-                        ttl | int 0..255 | 1 | cluster | multicast time to live, in hops
+                        ttl | int 0..255 | 1 | daemon | multicast time to live, in hops
                         """),
                 ElementRule.of("altmulticast", AT_MOST_ONCE, "cmand", "ignored: the second link uses unicast", """
                         addr | multicast address | derived | old never | destination of cluster messages
@@ -69,7 +69,7 @@ final class MembershipSections {
                 rrp_autorecovery_check_timeout | ms 0.. | 1000 | old never | how often a faulty ring is tried
                 secauth | word on off | on | cluster | authenticate and encrypt messages
                 keyfile | path | that of cman | old never | file of the cluster key
-                transport | none | - | old cluster | not allowed here; set it on cman
+                transport | none | - | old never | not allowed here; set it on cman
                 """,
                 ElementRule.of("interface", ANY, "cmand", "a ring's network; ignored, node names select it", """
                         ringnumber | int 0..1 | 0 | old never | number of the ring
@@ -88,7 +88,7 @@ final class MembershipSections {
                 ttl | int 0..255 | altmulticast/@ttl | old never | multicast time to live, in hops
                 """);
         ElementRule multicast = ElementRule.of("multicast", AT_MOST_ONCE, "cmand", "per-node multicast of RHEL 4", """
-                addr | multicast address | - | old never | must match cman/multicast
+                addr | multicast address | - | old cluster | must match cman/multicast
                 interface | interface | - | old cluster | network interface for heartbeats
                 """);
         return ElementRule.of("clusternodes", ONCE, "all", "the nodes of the cluster", "",

@@ -26,8 +26,8 @@ final class QuorumDiskSection {
                 paranoid | flag | 0 | now | reboot when a cycle took longer than interval x tko
                 io_timeout | flag | 0 | now | reboot when no write worked for interval x tko
                 max_error_cycles | int 0.. | 0 | now | exit after so many cycles with errors; 0 is no limit
-                master_wins | flag | 0 | daemon | always on: only the master's partition has the votes
-                use_uptime | flag | 1 | daemon | always on: time comes from the monotonic clock
+                master_wins | flag | 0 | never | always on: only the master's partition has the votes
+                use_uptime | flag | 1 | never | always on: time comes from the monotonic clock
                 scheduler | rr, fifo or other | rr | now | scheduling class; the first letter counts
                 priority | 1 to 100; -20 to 20 with other | 1 | now | in that class
                 status_file | path | - | now | state written here each cycle

@@ -3,6 +3,7 @@ package org.quorate.config.schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * One type of resource: what its agent's meta-data says of its parameters and of what may stand below it.
@@ -16,6 +17,9 @@ import java.util.Optional;
  */
 public record ResourceType(String name, boolean once, List<AttributeRule> parameters, List<Child> children,
         List<String> forbidden, boolean open) {
+    private static final Set<String> WITHOUT_AGENT = Set.of("bind-mount", "drbd", "smb", "tomcat-5", "SAPInstance",
+            "SAPDatabase", "ASEHAagent", "db2.sh", "oracledb", "orainstance", "oralistener", "oradg");
+
     public ResourceType {
         parameters = List.copyOf(parameters);
         children = List.copyOf(children);
@@ -39,6 +43,11 @@ public record ResourceType(String name, boolean once, List<AttributeRule> parame
     /** The parameter that names a resource of this type, and that a reference repeats. */
     public Optional<AttributeRule> primary() {
         return parameters.stream().filter(AttributeRule::primary).findFirst();
+    }
+
+    /** Whether this is a type of RHCS for which no agent is shipped. */
+    public boolean lacksAgent() {
+        return WITHOUT_AGENT.contains(name);
     }
 
     /** The rule of a parameter. */

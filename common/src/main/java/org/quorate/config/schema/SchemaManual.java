@@ -35,14 +35,13 @@ public final class SchemaManual {
             at once when a newer version is activated,
             after a restart of the daemon that reads it,
             after a cluster restart (all nodes stopped and started),
-            at the next join of the fence domain, or by a restart of the resource.
+            or by a restart of the resource.
             Attributes marked old are accepted for compatibility. Most of them have no effect.
             """;
     private static final String TAIL = """
             .SH LIMITS
-            A file has at most 16 MiB, a million elements and attributes, and 100 levels.
-            A value has at most 65536 characters.
-            A DOCTYPE is not allowed.
+            Sizes and encodings are listed in
+            .IR /usr/share/doc/quorate/limits.md .
             .SH EXAMPLES
             .nf
             <cluster name="web" config_version="1">
@@ -73,6 +72,9 @@ public final class SchemaManual {
             .TP
             .I /usr/share/doc/quorate/cluster.rng
             a RELAX NG schema for editors
+            .TP
+            .I /usr/share/doc/quorate/examples
+            complete files with comments
             .SH SEE ALSO
             .BR ccs_tool (8),
             .BR ccs_config_validate (8),
@@ -106,15 +108,19 @@ public final class SchemaManual {
         };
         line(".SS " + escaped(full));
         text(sentence(rule.meaning()));
-        text("Occurs " + occurs + (rule.reader().equals("-") ? "; ignored."
+        text("Occurs " + occurs + (ReferenceText.isIgnored(rule) ? "; ignored."
                 : "; read by " + (rule.reader().equals("all") ? "all daemons" : rule.reader()) + "."));
-        rule.attributes().forEach(this::attribute);
+        ReferenceText.attributes(rule).forEach(this::attribute);
         if (rule.open()) {
             line(".PP");
             line("Other attributes are passed to the fence agent unchanged.");
         }
+        for (String note : ReferenceText.notes(rule)) {
+            line(".PP");
+            text(note);
+        }
         String below = full.equals("cluster") ? "" : full;
-        rule.children().forEach(child -> element(child, below));
+        ReferenceText.children(rule).forEach(child -> element(child, below));
     }
 
     private void resources() {
@@ -135,11 +141,17 @@ public final class SchemaManual {
         line(".BR action ,");
         line("which override an action's interval or timeout:");
         Schema.action().attributes().forEach(this::attribute);
-        Schema.types().forEach(this::type);
+        Schema.types().stream().filter(type -> !type.lacksAgent()).forEach(this::type);
+        line(".SH RESOURCES WITHOUT AN AGENT");
+        text(ReferenceText.WITHOUT_AGENT);
+        Schema.types().stream().filter(ResourceType::lacksAgent).forEach(this::type);
     }
 
     private void type(ResourceType type) {
         line(".SS " + escaped(type.name()));
+        if (type.lacksAgent()) {
+            line(ReferenceText.NO_AGENT);
+        }
         if (type.once()) {
             line("Each resource of this type can be used only once.");
         }

@@ -11,13 +11,17 @@ public final class SchemaPage {
             # cluster.conf
 
             `/etc/cluster/cluster.conf`, the same on every node: XML 1.0, one root element `cluster`, all data in
-            attributes. This page comes from the schema that `ccs_config_validate` checks against; a test keeps it
-            current.
+            attributes, in the format of RHEL 4 to 6. After a change, raise `config_version` and run
+            `ccs_tool update /etc/cluster/cluster.conf`. Examples are in `/usr/share/doc/quorate/examples`, and sizes
+            and encodings in [Limits](limits.md). This page comes from the schema of `ccs_config_validate`.
 
-            A changed attribute takes effect *at once* when a newer version is activated, after a *restart* of the
-            daemon that reads it, after a *cluster restart* (all nodes stopped and started), or at the *next join* of
-            the fence domain. Marks: **r** required, **u** unique, **k** key of the resource (references repeat it),
-            *new* newer than RHCS 3.0.12, *old* accepted for compatibility.
+            A changed attribute takes effect *at once* when a newer version is activated, by a *resource restart* that
+            the update causes, after a *restart* of the daemon that reads it, or after a *cluster restart* (all nodes
+            stopped and started). Attributes and elements with *no effect* are listed last, and so are the
+            [resources without an agent](#resources-without-an-agent).
+
+            Marks: **r** required, **u** unique, **k** key of the resource (references repeat it), *new* newer than
+            RHCS 3.0.12, *old* accepted for compatibility.
 
             """;
 
@@ -46,7 +50,7 @@ public final class SchemaPage {
             case AT_MOST_ONCE -> " ?";
             case ANY -> " *";
         }).append('\n');
-        rule.children().forEach(child -> branch(child, level + 1));
+        ReferenceText.children(rule).forEach(child -> branch(child, level + 1));
         switch (rule.name()) {
             case "resources", "resource-defaults" -> page.append("  ".repeat(level + 2)).append("any resource *\n");
             case "rm" -> page.append("  ".repeat(level + 2)).append("service *, vm *: any resource *, nested\n");
@@ -56,15 +60,16 @@ public final class SchemaPage {
 
     private void element(ElementRule rule, String path) {
         String full = path.isEmpty() ? rule.name() : path + "/" + rule.name();
-        String reader = rule.reader().equals("-") ? "ignored" : "read by " + rule.reader();
+        String reader = ReferenceText.isIgnored(rule) ? "ignored" : "read by " + rule.reader();
         page.append("## `").append(full).append("`\n\n").append(sentence(rule.meaning())).append(" (")
                 .append(reader).append(")\n\n");
-        table(rule.attributes());
+        table(ReferenceText.attributes(rule));
         if (rule.open()) {
             page.append("Other attributes are passed to the fence agent unchanged.\n\n");
         }
+        ReferenceText.notes(rule).forEach(note -> page.append(folded(note)).append("\n\n"));
         String below = full.equals("cluster") ? "" : full;
-        rule.children().forEach(child -> element(child, below));
+        ReferenceText.children(rule).forEach(child -> element(child, below));
     }
 
     private void resources() {
@@ -73,7 +78,9 @@ public final class SchemaPage {
         table(Schema.ofAnyResource());
         page.append("A child element `action` overrides an action's interval or timeout:\n\n");
         table(Schema.action().attributes());
-        Schema.types().forEach(this::type);
+        Schema.types().stream().filter(type -> !type.lacksAgent()).forEach(this::type);
+        page.append("## Resources without an agent\n\n").append(folded(ReferenceText.WITHOUT_AGENT)).append("\n\n");
+        Schema.types().stream().filter(ResourceType::lacksAgent).forEach(this::type);
     }
 
     private void type(ResourceType type) {
@@ -81,6 +88,7 @@ public final class SchemaPage {
         Stream<String> notes = Stream.of(
                 type.name().equals("primary") ? "Its content runs on the primary of a service with instances; see"
                         + " [Replicated services](replicated-services.md)." : "",
+                type.lacksAgent() ? "**" + ReferenceText.NO_AGENT + "**" : "",
                 type.once() ? "Each resource of this type can be used only once." : "",
                 type.forbidden().isEmpty() ? "" : "Forbidden children: " + quoted(type.forbidden()) + ".",
                 type.children().isEmpty() ? "" : "Children (start/stop level): " + type.children().stream()

@@ -32,11 +32,11 @@ final class ServiceSections {
                 post_join_delay | s 0.. | 6 | now | wait before fencing nodes absent at start
                 post_fail_delay | s 0.. | 0 | now | wait before fencing a node that failed
                 override_time | s 0.. | 3 | now | delay between failed rounds, to allow a manual override
-                override_path | path | /var/run/cluster/fenced_override | join | pipe for manual overrides
-                clean_start | flag | 0 | join | at start, fence only the absent nodes that may hold locks
+                override_path | path | /var/run/cluster/fenced_override | daemon | pipe for manual overrides
+                clean_start | flag | 0 | now | at start, fence only the absent nodes that may hold locks
                 skip_undefined | flag | 0 | old never | do not fence nodes without methods at start
                 fence_check_delay | s 0.. | 5 | old never | used by the fencing check
-                race_delay | s 0.. | as the fence devices need | now | head start of the first node in a two-node race
+                race_delay | s 0.. | 0.15 x token + device time + 1 s | now | first node's head start in a fence race
                 watchdog | path | - | now | device with which each node resets itself when it is cut off
                 watchdog_timeout | s 2..600 | 4 | now | time from the last feed to the reset
                 """);
@@ -117,9 +117,9 @@ final class ServiceSections {
     static ElementRule rm() {
         return ElementRule.of("rm", AT_MOST_ONCE, "rgmanager", "resource manager", """
                 status_poll_interval | s 1.. | 10 | now | how often rgmanager looks for due status checks
-                status_child_max | int 1.. | 5 | now | maximum concurrent status checks; unlimited unless set
+                status_child_max | int 1.. | no limit | now | maximum concurrent status checks
                 transition_throttling | s 0.. | 5 | old never | how long events are gathered after a change
-                central_processing | flag | 0 | cluster | one node places all services, using event scripts
+                central_processing | flag | 0 | now | one node places all services, using event scripts
                 stop_failure | word wait fence | wait | now newer | whether a node that cannot stop a service is fenced
                 disabled | flag | 0 | now | prevent rgmanager from running
                 reboot_on_pid_exhaustion | flag | 0 | old never newer | reboot when no process can be created

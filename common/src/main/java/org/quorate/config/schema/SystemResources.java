@@ -44,7 +44,7 @@ final class SystemResources {
 
     private static ResourceType vm() {
         return ResourceType.of("vm", """
-                name | text | - | primary | name of the VM in libvirt
+                name | text | - | primary live | name of the VM in libvirt; after a change, the former VM is not stopped
                 domain | text | - | live | failover domain
                 autostart | truth | 1 | live | same as for service
                 exclusive | truth | 0 | live | same as for service

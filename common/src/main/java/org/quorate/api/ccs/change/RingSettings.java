@@ -20,8 +20,6 @@ public final class RingSettings {
         compare(names, "transport", cman.transport(), otherCman.transport());
         compare(names, "port", cman.multicast().port(), otherCman.multicast().port());
         compare(names, "multicast", cman.multicast().address(), otherCman.multicast().address());
-        compare(names, "keyfile", List.of(cman.keyfile(), one.totem().keyfile()),
-                List.of(otherCman.keyfile(), other.totem().keyfile()));
         compare(names, "secauth", one.totem().secauth(), other.totem().secauth());
         if (!one.totem().token().equals(other.totem().token())) {
             // The token timeout itself follows an update, but a running qdiskd keeps what it has derived from it.
