@@ -30,14 +30,15 @@ function summary({ verdict, votes, unfenced, services }: Prediction) {
   const few = (names: string[]) =>
     names.slice(0, MOST_NAMES).join(', ') + (names.length > MOST_NAMES ? ` +${names.length - MOST_NAMES}` : '');
   if (!votes.quorate) return t('Quorum is lost: all services stop.');
-  const [stops, waits, moves, down] = ['stops', 'waits', 'moves', 'down'].map(named);
+  const [stops, waits, moves, starts, down] = ['stops', 'waits', 'moves', 'starts', 'down'].map(named);
   const sentences = [
     stops.length && t('Goes down: {0}.', few(stops)),
     waits.length && t('Waits for fencing: {0}.', few(waits)),
     unfenced.length && !waits.length && t('{0} is not fenced.', few(unfenced.map((one) => one.node))),
     verdict === 'unknown' && t('The outcome is unknown.'),
     moves.length && t('Moves: {0}.', few(moves)),
-    down.length && t('Down already: {0}.', few(down)),
+    starts.length && t('Starts: {0}.', few(starts)),
+    down.length && t('Not recovered: {0}.', few(down)),
   ];
   return sentences.filter(Boolean).join(' ') || t('Nothing moves.');
 }
@@ -167,7 +168,7 @@ function fateText({ fate, from, to }: Outcome) {
     stops: where ? t('goes down, or runs on {0}', where) : t('goes down'),
     waits: t('waits'),
     unknown: t('unknown'),
-    down: t('down already'),
+    down: t('is not recovered'),
     moves: t('moves from {0} to {1}', from, where),
     starts: where ? t('starts on {0}', where) : t('starts'),
     stays: where ? t('stays on {0}', where) : t('keeps running'),

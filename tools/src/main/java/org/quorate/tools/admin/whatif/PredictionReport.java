@@ -77,7 +77,7 @@ record PredictionReport(Prediction prediction) {
         return "quorum holds" + named("going down", services(Outcome::goesDown))
                 + named("unknown", services(one -> one.is(Fate.UNKNOWN)))
                 + named("not fenced", prediction.unfenced().stream().map(Prediction.Unfenced::node).toList())
-                + named("down already", services(one -> one.is(Fate.DOWN)))
+                + named("not recovered", services(one -> one.is(Fate.DOWN)))
                 + "; services moving: " + services(one -> one.is(Fate.MOVES)).size()
                 + ", staying: " + services(one -> one.is(Fate.STAYS)).size();
     }
@@ -99,7 +99,7 @@ record PredictionReport(Prediction prediction) {
             case STARTS -> to.isEmpty() ? "starts" : "starts on " + to;
             case STOPS -> to.isEmpty() ? "goes down" : "goes down, or runs on " + to;
             case WAITS -> "waits";
-            case DOWN -> "is down already";
+            case DOWN -> "is not recovered";
             case DISABLED -> "is disabled";
             case UNKNOWN -> "is unknown" + (to.isEmpty() ? "" : "; the built-in rules choose " + to);
         };
