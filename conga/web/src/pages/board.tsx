@@ -2,9 +2,10 @@
 import { type ComponentChildren } from 'preact';
 import { type PredictionsPlaces } from '../api-types';
 import { t } from '../i18n';
-import { serviceState, toneOf, worstFirst } from '../model/health';
+import { nodeState, serviceState, toneOf, worstFirst } from '../model/health';
 import { domainOf, fullName, preferredNodes, servicesOf, shortName } from '../model/tree';
 import { activeRoot, draft } from '../state/draft';
+import { live } from '../state/live';
 import { link } from '../state/router';
 import { useForecast, usePlaces } from '../state/what-if';
 import { type ClusterNode, type Instance, type Service, type Status } from '../types';
@@ -69,7 +70,7 @@ export function Board({ status }: { status: Status }) {
             {status.nodes.map((node) => (
               <th scope="col" class={shade(node)}>
                 <a href={link('nodes', node.name)}>{node.name}</a>
-                <State word={node.state} />{' '}
+                <State word={nodeState(live.value!, node)} />{' '}
                 <Button
                   kind="inline menu"
                   label={t('Actions for {0}', node.name)}
