@@ -104,6 +104,10 @@ public final class Clustat {
             return ended.isPresent() ? ended.get() : show();
         } catch (CommandLine.Wrong wrong) {
             err.println("clustat: " + wrong.getMessage());
+            if (wrong.isGarbled()) {
+                // With -s, 0 would say that the service runs.
+                return 1;
+            }
             out.print(HELP);
             return 0;
         }

@@ -26,7 +26,6 @@ class GarbledArgumentsTest {
         builder.environment().put("QUORATE_ROOT", root.toString());
         var process = builder.start();
         assertThat(new String(process.getInputStream().readAllBytes(), UTF_8)).containsOnlyOnce("is not UTF-8; set");
-        // clustat exits with 0 after any usage error.
-        assertThat(process.waitFor() == 0).isEqualTo(command.startsWith("clustat"));
+        assertThat(process.waitFor()).isNotZero();
     }
 }
