@@ -35,6 +35,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import org.quorate.cli.SavedText;
 import org.quorate.system.AtomicFile;
 
 /** A private key with its certificate chain, kept in one PEM file. */
@@ -136,7 +137,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     }
 
     private static String read(Path file) throws IOException {
-        return new String(Files.readAllBytes(file), UTF_8);
+        return SavedText.plain(Files.readAllBytes(file));
     }
 
     private static List<byte[]> blocks(String pem, String kind) throws CertificateException {
