@@ -28,7 +28,11 @@ export function QuorumCalculator() {
             {after ? (
               <>
                 <Note tone={after.votes.quorate ? 'ok' : 'warn'}>
-                  <b>{forecast.votes.quorate || !forecast.seenBy ? quorumText(after) : t('{0} sees no quorum.', forecast.seenBy)}</b>{' '}
+                  <b>
+                    {forecast.votes.quorate || !forecast.seenBy
+                      ? quorumText(after)
+                      : t('{0} sees no quorum.', forecast.seenBy)}
+                  </b>{' '}
                   {t('Votes: {0} present, {1} needed.', after.votes.present, after.votes.needed)}
                 </Note>
                 <Notes of={after} />
