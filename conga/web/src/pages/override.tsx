@@ -78,10 +78,10 @@ function Override({ plan }: { plan: OverridePlan }) {
       )}
       <p>
         <b>{t('This switches off {0}.', switchedOff.map((one) => one.node).join(', '))}</b>{' '}
-        {t('When all of them are fenced, every service with autostart starts, even if it was disabled.')}{' '}
         {plan.stayOff
           ? t('They stay off. Do not switch them on until they can reach {0}.', node)
-          : t('Fencing may switch them on again afterwards.')}
+          : t('Fencing may switch them on again afterwards.')}{' '}
+        {t('When all of them are fenced, every service with autostart starts, even if it was disabled.')}
       </p>
       <p class="muted">
         {t('In a shell on {0}:', node)} <code>cman_tool expected -e {plan.votes}</code>
