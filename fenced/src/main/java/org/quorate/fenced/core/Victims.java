@@ -381,7 +381,6 @@ final class Victims {
         if (progress == null || progress.stage == Stage.RUNNING || progress.stage == Stage.CUT) {
             return;
         }
-        progress.deferredTo = Optional.empty();
         if (release.success()) {
             // Also when our own claim is on its way: it will find nobody who wants the node.
             progress.cutOff(release.through());
