@@ -22,6 +22,7 @@ import org.quorate.systemtest.kit.NamespaceHosts;
  * only be read. A ccsd that is stopped holds an update where all but it have staged it.
  */
 @Tag("installed")
+@Tag("nightly")
 class UpdateTroubleTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
