@@ -102,7 +102,7 @@ async function migratesAVirtualMachine() {
   await page.getByRole('link', { name: /guest/ }).first().click();
   const to = /amcluster2/.test(await page.getByText(/^Runs on/).innerText()) ? 3 : 2;
   await press('Migrate…');
-  await fill({ Node: 'amcluster' + to });
+  await fill({ Node: 'amcluster' + to }, dialog);
   await see('clusvcadm -M vm:guest -m amcluster' + to);
   await inspect('migrate');
   await answer({}, 'Migrate');
@@ -148,13 +148,15 @@ async function addsAQuorumDisk() {
   await inspect('review-disk');
   await apply(9, 'quorum disk');
   await open('Overview');
+  await see('Votes of the quorum disk: 1.');
+  await allIsWell(3);
+  for (const number of [3, 2, 1]) await sh(number, 'systemctl stop qdiskd');
   await heading('The quorum disk gives no votes');
   await inspect('warning');
-  await open('Nodes');
-  await confirm('Start all');
   // The finding must go while its page stays open.
   await open('Quorum');
   await see(/qdiskd/, page.locator('.finding'));
+  for (const number of [1, 2, 3]) await sh(number, 'systemctl start --no-block qdiskd');
   await page.locator('.finding', { hasText: /qdiskd/ }).waitFor({ state: 'detached' });
   await open('Overview');
   await see('Votes of the quorum disk: 1.');
