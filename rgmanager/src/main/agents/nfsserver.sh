@@ -142,9 +142,20 @@ start() {
         stop
         return "$OCF_ERR_GENERIC"
     fi
+    set_scope || ocf_log warn "cannot set the server scope from $keep/scope; NFSv4 clients lose their locks in a move"
     ocf_log info "started the NFS server, its state is in $keep"
     # Clients of versions 2 and 3 are told to reclaim their locks.
     ! command -v sm-notify > /dev/null || sm-notify -f < /dev/null > /dev/null 2>&1 &
+}
+
+# set_scope: NFSv4.1 clients reclaim locks only from a server of the same scope. The kernel takes the scope from the
+# host name of whoever last set the number of threads, so that is done once more, under a name kept with the state.
+set_scope() {
+    if [ ! -s "$keep/scope" ]; then
+        mkdir -p "$keep" && cat /proc/sys/kernel/random/uuid > "$keep/scope.new" && sync "$keep/scope.new" &&
+            mv "$keep/scope.new" "$keep/scope" && sync "$keep" || return 1
+    fi
+    nfs_runs && unshare --uts sh -c 'cat "$1" > /proc/sys/kernel/hostname && rpc.nfsd "$2"' sh "$keep/scope" "$threads"
 }
 
 # holder: prints whose state the server runs on, as start noted it. If the note is lost, the mounts tell.

@@ -185,6 +185,22 @@ class NfsAgentsTest {
         assertThat(node.sh("cat /proc/mounts")).doesNotContain(folder + "/var");
     }
 
+    @Test
+    void theServerKeepsItsScopeAndTheNodeItsName() throws IOException {
+        server();
+        node.program("rpc.nfsd", "echo \"$1 $(uname -n)\" >> " + folder + "/scopes\n");
+        String name = node.sh("uname -n");
+        for (String state : new String[] {"kept", "kept", "other"}) {
+            var attributes = Map.of("path", folder + "/data", "nfspath", state);
+            assertThat(node.agent("nfsserver", "start", attributes).status()).isZero();
+            assertThat(node.agent("nfsserver", "stop", attributes).status()).isZero();
+        }
+        var scopes = Files.readAllLines(folder.resolve("scopes"));
+        assertThat(scopes).hasSize(3).allMatch(call -> call.matches("8 [-0-9a-f]{36}"));
+        assertThat(scopes.get(0)).isEqualTo(scopes.get(1)).isNotEqualTo(scopes.get(2));
+        assertThat(node.sh("uname -n")).isEqualTo(name);
+    }
+
     /** It keeps its files open: those of the node before the service starts, and those of the service after it. */
     @Test
     void clientTrackerMovesWithItsFiles() throws IOException {
