@@ -1,17 +1,19 @@
 #!/bin/sh
 # Makes the kernel, initrd and disk of the virtual machines, and prints what the installation says. Needs root.
 #
-#   image.sh DIRECTORY PACKAGES INSTALL     INSTALL is the shell line that installs /usr/src/quorate/*.deb
+#   image.sh DIRECTORY PACKAGES NETWORK INSTALL
 #
-# The installation runs here and not in a machine, where its start-up caches would take ten times as long.
+# NETWORK is a folder with the files for systemd-networkd, and INSTALL the shell line that installs
+# /usr/src/quorate/*.deb. That line runs here: in a machine, the start-up caches would take ten times as long.
 set -eu
 here=$(dirname "$(readlink -f "$0")")
 if [ $$ != 1 ]; then
-    set -- "$(readlink -m "$1")" "$(readlink -f "$2")" "$3"
+    set -- "$(readlink -m "$1")" "$(readlink -f "$2")" "$(readlink -f "$3")" "$4"
     # The initrd is made below, with few modules.
     sh "$here/../debian-root.sh" "$1/debian" \
         --include=linux-image-amd64,systemd-sysv,udev,dbus,kmod,libpam-runtime,ipmitool \
         --include=e2fsprogs,lvm2,open-iscsi,sg3-utils,postgresql \
+        --include=nfs-kernel-server,drbd-utils,resource-agents,iputils-ping \
         --dpkgopt='path-exclude=/lib/modules/*/kernel/drivers/gpu/*' \
         --setup-hook='mkdir -p "$1/etc/initramfs-tools/conf.d"' \
         --setup-hook='echo MODULES=list > "$1/etc/initramfs-tools/conf.d/few"' >&2
@@ -27,10 +29,7 @@ inside() { env -i PATH=/usr/sbin:/usr/bin DEBIAN_FRONTEND=noninteractive chroot 
 cp -R "$here/disk/." "$here/../guides/disk/etc/nftables.conf" merged
 mv merged/nftables.conf merged/etc
 install -D -t merged/usr/src/quorate "$2"/*.deb
-for node in 1 2; do
-    printf '[Match]\nName=bond0\nHost=node%s\n[Network]\nAddress=192.168.100.2%s/24\nLinkLocalAddressing=no\n' \
-        $node $node > merged/etc/systemd/network/node$node.network
-done
+install -m 644 -t merged/etc/systemd/network "$3"/*
 
 # One key opens all machines, from the test and from each other.
 ssh-keygen -q -t ed25519 -N '' -C test -f key
@@ -49,8 +48,10 @@ inside 'rm -f /etc/hostname /etc/resolv.conf /etc/apt/sources.list /var/lib/dbus
     sed -i "s/^node.startup = .*/node.startup = automatic/" /etc/iscsi/iscsid.conf
     systemctl enable systemd-networkd systemd-networkd-wait-online nftables initiator-name
     systemctl disable postgresql
-    systemctl mask apt-daily.timer apt-daily-upgrade.timer man-db.timer e2scrub_reap.service' >&2
-inside "$3" 2>&1
+    systemctl mask apt-daily.timer apt-daily-upgrade.timer man-db.timer e2scrub_reap.service
+    systemctl mask logd.service nfs-blkmap.service getty.target systemd-binfmt.service
+    echo RICCI_START=no > /etc/default/cluster' >&2
+inside "$4" 2>&1
 umount --lazy merged/dev merged/proc
 
 cp merged/boot/vmlinuz-* kernel

@@ -1,6 +1,7 @@
 #!/bin/sh
-# Two virtual machines with IPMI boards, two cables each, and an iSCSI disk. Run it in the folder for their state,
-# where "image" leads to what image.sh made.
+# Three virtual machines: node1 and node2 with IPMI boards, and node3 as a client. Each has a spare disk, and two cables
+# to each of two switches. They share /dev/vdc and an iSCSI disk. Run it in the folder for their state, where "image"
+# leads to what image.sh made.
 #
 #   site.sh serve                   as process 1 of new namespaces: prints "ready", and runs until its input ends
 #
@@ -9,7 +10,7 @@
 #   site.sh power N on|off|status   off is a power cut
 #   site.sh monitor N COMMAND...    commands of QEMU's monitor
 #   site.sh ssh N LINE              a shell line, as root on nodeN
-#   site.sh env COMMAND...          a program of this machine, at the address 192.168.100.1
+#   site.sh env COMMAND...          a program of this machine, at the addresses 192.168.100.1 and 192.168.110.1
 #   site.sh sql STATEMENT           asks PostgreSQL at the service's address
 #   site.sh commit                  inserts 1, 2, 3 and so on into the table "numbers"; prints those acknowledged
 set -eu
@@ -57,24 +58,30 @@ start_board() {
     ipmi_sim -n -p -s . -c "node$1.board" -f board.commands > "node$1.board.log" 2>&1 &
 }
 
-# The machine type "pc" has no watchdog of its own, so /dev/watchdog is the i6300ESB.
+# The machine type "pc" has no watchdog of its own, so /dev/watchdog is the i6300ESB. Mostly one machine
+# is busy at a time, so each may use two cores.
 start_machine() {
     cables=
-    for cable in 0 1; do
+    for cable in 0 1 2 3; do
+        [ $cable -lt 2 ] && switch=vmswitch || switch=vmswitch2
         ip tuntap add "node$1-$cable" mode tap
-        ip link set "node$1-$cable" master vmswitch up
+        ip link set "node$1-$cable" master $switch up
         cables="$cables -netdev tap,id=tap$cable,ifname=node$1-$cable,script=no,downscript=no
             -device virtio-net-pci,id=eth$cable,netdev=tap$cable,mac=02:00:00:00:0$1:0$cable,romfile="
     done
     cp --sparse=always image/disk.raw "node$1.raw"
+    truncate -s 64M "node$1.spare"
     # Emulation is slow at clearing memory, and at code that moves.
     boot="root=/dev/vda rw console=ttyS0 quiet net.ifnames=0 tsc=reliable"
-    boot="$boot mitigations=off init_on_alloc=0 transparent_hugepage=never norandmaps"
+    boot="$boot mitigations=off init_on_alloc=0 transparent_hugepage=never norandmaps cryptomgr.notests"
     # shellcheck disable=SC2086
     qemu-system-x86_64 -daemonize -S -no-shutdown -nodefaults -display none -machine pc -accel tcg -cpu Westmere \
-        -m 2048 -kernel image/kernel -initrd image/initrd \
+        -smp 2 -m 2048 -kernel image/kernel -initrd image/initrd \
         -append "$boot systemd.hostname=node$1 systemd.machine_id=$(printf %032d "$1")" \
-        -drive "file=node$1.raw,format=raw,if=virtio,cache=unsafe" $cables -device virtio-rng-pci -device i6300esb \
+        -drive "file=node$1.raw,format=raw,if=virtio,cache=unsafe" \
+        -drive "file=node$1.spare,format=raw,if=virtio,cache=unsafe" \
+        -drive file=array.raw,format=raw,if=virtio,cache=unsafe,file.locking=off \
+        $cables -device virtio-rng-pci -device i6300esb \
         -serial "file:node$1.console" -monitor "unix:node$1.monitor,server=on,wait=off"
 }
 
@@ -93,12 +100,16 @@ serve() {
     ip link set lo up
     ip link add vmswitch up address 02:00:00:00:00:01 type bridge
     ip address add $net.1/24 dev vmswitch
+    ip link add vmswitch2 up address 02:00:00:00:00:02 type bridge
+    ip address add 192.168.110.1/24 dev vmswitch2
     start_disk
+    truncate -s 64M array.raw
     printf '%s\n' 'mc_setbmc 0x20' 'mc_add 0x20 0 no-device-sdrs 1 1 0 0x80 0 0' 'mc_enable 0x20' > board.commands
     for node in 1 2; do
         start_machine $node
         start_board $node
     done
+    start_machine 3
     echo ready
     read -r _ || true
 }

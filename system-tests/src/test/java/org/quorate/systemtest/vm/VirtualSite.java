@@ -21,6 +21,7 @@ import org.quorate.systemtest.kit.Packages;
 /** The machines of {@code site/vm/site.sh}. Everything runs in its namespaces, and ends with them. */
 final class VirtualSite implements AutoCloseable {
     static final List<Integer> NODES = List.of(1, 2);
+    static final int CLIENT = 3;
     /** Emulation makes a boot or a start of the cluster take minutes. */
     private static final Duration LIMIT = Duration.ofMinutes(15);
     private static final Path SCRIPTS = Build.HOME.resolve("system-tests/src/test/site/vm");
@@ -35,12 +36,13 @@ final class VirtualSite implements AutoCloseable {
     }
 
     /** Makes the machines' disk, on which this shell line installs the packages; returns what the line printed. */
-    static String install(String line) {
+    static String install(Path folder, String line) throws IOException {
         Needs.root();
         Needs.tree();
         Needs.programs("mmdebstrap", "qemu-system-x86_64", "ipmi_sim", "tgtd", "socat", "psql", "ssh");
+        Path network = Bonds.write(folder.resolve("network"), List.of(1, 2, CLIENT));
         return Output.of(Duration.ofMinutes(30), List.of("sh", SCRIPTS + "/image.sh", IMAGE.toString(),
-                Packages.BUILT.toString(), line)).text();
+                Packages.BUILT.toString(), network.toString(), line)).text();
     }
 
     /** Builds the site, with all machines off. */
@@ -53,6 +55,10 @@ final class VirtualSite implements AutoCloseable {
             throw new IOException("the site does not start: " + Files.readString(log));
         }
         return new VirtualSite(folder, keeper);
+    }
+
+    Path folder() {
+        return folder;
     }
 
     private List<String> command(String... words) {
