@@ -114,7 +114,7 @@ final class CcsdLoop implements Closeable {
         this.core = new Distribution(self, start.active().candidate(), start.basis(), StartupChoice.interrupted(store));
         look();
         this.loop = new CoreLoop<>("ccsd", this::decide, this::carryOut, Clock.MONOTONIC);
-        this.cman = new CmanLink(paths, loop::tell);
+        this.cman = new CmanLink(paths, () -> active.document().config().nodes().size(), loop::tell);
         this.programs = new LocalRequests(this, name, store, history, peers, new RingInUse(paths),
                 List.of(new LinkRemoval(paths), new NewSettings(paths)));
         this.status = new StatusQueries(paths, name, () -> active.document(), programs::state, peers::call);

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.ccsd.core.CcsdEvent;
@@ -33,12 +34,14 @@ public final class CmanLink implements Closeable {
             .with(4, GroupMessage.Begin.class);
 
     private final Paths paths;
+    private final IntSupplier configuredNodes;
     private final Consumer<CcsdEvent> eventQueue;
     private final Thread thread;
     private volatile GroupClient<GroupMessage> client;
 
-    public CmanLink(Paths paths, Consumer<CcsdEvent> eventQueue) {
+    public CmanLink(Paths paths, IntSupplier configuredNodes, Consumer<CcsdEvent> eventQueue) {
         this.paths = paths;
+        this.configuredNodes = configuredNodes;
         this.eventQueue = eventQueue;
         this.thread = Thread.ofVirtual().name("cman-link").unstarted(this::keep);
     }
@@ -94,7 +97,8 @@ public final class CmanLink implements Closeable {
 
     private void hear(CmanEvent event) {
         switch (event) {
-            case CmanEvent.EpochInstalled(var epoch) -> eventQueue.accept(new CcsdEvent.EpochInstalled(epoch));
+            case CmanEvent.EpochInstalled(var epoch) ->
+                eventQueue.accept(new CcsdEvent.EpochInstalled(epoch, configuredNodes.getAsInt()));
             case CmanEvent.Delivered delivered -> Optional.ofNullable(client).flatMap(link -> link.unpack(delivered))
                     .ifPresent(message -> eventQueue.accept(new CcsdEvent.Told(delivered.from(), message)));
             case CmanEvent.NodeFenced fenced ->

@@ -8,7 +8,7 @@ package org.quorate.ccsd.core;
  * @param agreed whether a quorate cluster agreed on this very configuration
  */
 public record Basis(long epoch, boolean agreed) {
-    /** Of a file without a record, and of what an older ccsd has. */
+    /** Of a file without a record. */
     public static final Basis UNKNOWN = new Basis(0, false);
 
     /**
@@ -17,5 +17,10 @@ public record Basis(long epoch, boolean agreed) {
      */
     boolean isBefore(int version, Basis other, int otherVersion) {
         return epoch == 0 || other.epoch == 0 || epoch == other.epoch ? version > otherVersion : epoch > other.epoch;
+    }
+
+    /** Whether a version that rests on this is an agreement that the holder of the other version has missed. */
+    boolean isMissedBy(int version, Basis other, int otherVersion) {
+        return agreed && version > otherVersion && (epoch == 0 || epoch > other.epoch);
     }
 }

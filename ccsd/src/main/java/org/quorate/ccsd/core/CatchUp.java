@@ -87,12 +87,15 @@ final class CatchUp {
         return effects;
     }
 
-    /** All members have the same: what they agreed on before keeps its epoch, so that it is no later than it was. */
+    /**
+     * All members have the same. What they agreed on before keeps its epoch, so that it is no later than it was. A file
+     * of unknown age gets none while a node is absent: that node may have updates, which a later epoch would undo.
+     */
     private List<CcsdEffect> agree(Aim aim) {
         long latest = announced.values().stream().mapToLong(Announce::epoch).max().orElse(0);
         var before = aim.basis();
-        long since = before.agreed() && before.epoch() > 0 ? before.epoch()
-                : Math.max(local.epoch().number(), latest);
+        boolean keepsItsEpoch = before.epoch() > 0 ? before.agreed() : !local.isEveryNodePresent();
+        long since = keepsItsEpoch ? before.epoch() : Math.max(local.epoch().number(), latest);
         boolean news = !local.basis().equals(new Basis(since, true));
         local.agree(since);
         return news ? List.of(new RecordAgreement(local.active(), since)) : List.of();
@@ -110,14 +113,12 @@ final class CatchUp {
     private boolean isBefore(Choice one, Choice other) {
         // Of a cluster that forms, a file that was put there while all were stopped may be what is wanted.
         boolean forms = announced.values().stream().noneMatch(Announce::settled);
-        // An older ccsd knows no epochs of agreements.
-        boolean older = announced.values().stream().anyMatch(said -> said.epoch() == 0);
         var basis = one.basis();
         boolean differ = basis.agreed() != other.basis().agreed();
-        if (differ && (older || !forms)) {
+        if (differ && !forms) {
             return basis.agreed();
         }
-        if (!older && basis.epoch() > 0 && other.basis().epoch() > 0 && basis.epoch() != other.basis().epoch()) {
+        if (basis.epoch() > 0 && other.basis().epoch() > 0 && basis.epoch() != other.basis().epoch()) {
             return basis.epoch() > other.basis().epoch();
         }
         if (one.version() != other.version() || differ) {
@@ -210,9 +211,8 @@ final class CatchUp {
      */
     List<CcsdEffect> offered(Offered offer, boolean busy) {
         boolean before = offer.basis().isBefore(offer.candidate().version(), local.basis(), local.active().version());
-        boolean later = offer.basis().agreed() && offer.basis().epoch() > local.basis().epoch()
-                && offer.candidate().version() > local.active().version();
-        boolean wanted = local.epoch().quorate() ? later && local.basis().epoch() > 0 && !busy
+        boolean later = offer.basis().isMissedBy(offer.candidate().version(), local.basis(), local.active().version());
+        boolean wanted = local.epoch().quorate() ? later && !busy
                 : offer.asked() || before && (later || !local.hasAgreed());
         boolean welcome = wanted && offer.candidate().cluster().equals(local.active().cluster());
         return List.of(welcome ? adopt(offer.ticket(), offer.candidate(), offer.from(), offer.basis())

@@ -8,8 +8,12 @@ import org.quorate.wire.Refused;
 
 /** An event for ccsd's core. A ticket names a document that the shell has in hand. */
 public sealed interface CcsdEvent {
-    /** cman has a new epoch. */
-    record EpochInstalled(Epoch epoch) implements CcsdEvent {}
+    /**
+     * cman has a new epoch.
+     *
+     * @param nodes how many nodes the active configuration has
+     */
+    record EpochInstalled(Epoch epoch, int nodes) implements CcsdEvent {}
 
     /**
      * A node that failed is cut off, or is known to be off.

@@ -25,6 +25,8 @@ final class LocalState {
     private Optional<Candidate> interrupted;
     /** The current epoch; NONE while there is no link to cmand. */
     private Epoch epoch = Epoch.NONE;
+    /** How many nodes the configuration had when {@link #epoch} began. */
+    private int nodes;
     /** Nodes that failed and are not fenced yet; those of {@link #epoch} to begin with. */
     private List<Victim> victims = List.of();
     /** Why {@link #active} is not on the disk; empty when it is. */
@@ -100,8 +102,9 @@ final class LocalState {
         return epoch;
     }
 
-    void enter(Epoch installed) {
+    void enter(Epoch installed, int configuredNodes) {
         epoch = installed;
+        nodes = configuredNodes;
         victims = installed.victims();
     }
 
@@ -150,6 +153,11 @@ final class LocalState {
     /** The members whose ccsd takes part, in the order of their ids. */
     List<NodeId> members() {
         return epoch.groupMembers(Distribution.GROUP);
+    }
+
+    /** Whether the ccsd of every node takes part. */
+    boolean isEveryNodePresent() {
+        return members().size() >= nodes;
     }
 
     /**

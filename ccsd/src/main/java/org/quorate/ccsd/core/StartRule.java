@@ -47,7 +47,6 @@ public final class StartRule {
 
     /** A quorate cluster that was not there when this node's was agreed on, and has made none of its own since. */
     private static boolean isOutdated(Heard cluster, Candidate local, Basis basis) {
-        return basis.agreed() && cluster.basis().epoch() > 0 && basis.epoch() > cluster.basis().epoch()
-                && local.version() > cluster.candidate().version() && cluster.wasHere();
+        return basis.isMissedBy(local.version(), cluster.basis(), cluster.candidate().version()) && cluster.wasHere();
     }
 }

@@ -3,6 +3,8 @@ package org.quorate.ccsd.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Members that meet with different configurations: which of them counts. */
 class MeetingTest {
@@ -46,6 +48,33 @@ class MeetingTest {
         cluster.epoch(3, true, 1, 2, 3);
         cluster.deliverAll();
         assertThat(cluster.versions()).containsExactly(2, 2, 2);
+    }
+
+    /** A quorum disk or an override makes the new node quorate, in a later epoch than that of the update. */
+    @ParameterizedTest(name = "its file has version {0}")
+    @CsvSource({"1, 2", "3, 3"})
+    void newNodeThatStartedAloneWinsOnlyWithAHigherVersion(int itsVersion, int inForce) {
+        var cluster = new Wired(1, 2, 3);
+        cluster.epoch(1, true, 1, 2);
+        cluster.ask(1, TWO);
+        cluster.deliverAll();
+        cluster.begins(3, new Candidate("alpha", itsVersion, "copied"));
+        cluster.epoch(2, true, 3);
+        cluster.deliverAll();
+        cluster.epoch(3, true, 1, 2, 3);
+        cluster.deliverAll();
+        assertThat(cluster.versions()).containsOnly(inForce);
+    }
+
+    @Test
+    void firstAgreementGetsAnEpochOnceEveryNodeIsPresent() {
+        var cluster = new Wired(1, 2, 3);
+        cluster.epoch(1, true, 1, 2);
+        cluster.deliverAll();
+        assertThat(cluster.recorded()).containsExactly(new Basis(0, true), new Basis(0, true));
+        cluster.epoch(2, true, 1, 2, 3);
+        cluster.deliverAll();
+        assertThat(cluster.recorded()).hasSize(3).containsOnly(new Basis(2, true));
     }
 
     @Test

@@ -43,7 +43,10 @@ class StartRuleTest {
           2    | 2                  | 2 | the same
           2@5  | 1q@3               | 1 | a quorate cluster that never had mine, and whose own was never here
           2@5  | 1q*@3              | 2 | a quorate cluster that was off when mine was agreed on
-          2@5  | 1q*                | 1 | a quorate cluster of an older ccsd, which does not say when
+          2@5  | 1q*@0              | 2 | a new node that started alone with an old file
+          2@5  | 3q@0               | 3 | a new node that started alone with a newer file
+          2@0  | 1q*@0              | 2 | neither has met every node yet: the higher version
+          9@0  | 2q@5               | 2 | a quorate cluster whose own was never here
           3~5  | 2q*@5              | 2 | a quorate cluster comes before any file
           4@5  | 3q*@7              | 3 | a quorate cluster that has gone on
           1@2  | 3@5 2@4 1@2        | 3 | the last of several

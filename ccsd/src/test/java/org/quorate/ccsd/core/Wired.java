@@ -66,6 +66,10 @@ final class Wired {
         return cores.values().stream().map(core -> core.active().version()).toList();
     }
 
+    List<Basis> recorded() {
+        return records.values().stream().map(Agreed::basis).toList();
+    }
+
     void assertSuccessfulUpdatesAreInForce() {
         int now = versions().getFirst();
         assertThat(succeeded).allSatisfy(version -> assertThat(now).isGreaterThanOrEqualTo(version));
@@ -80,7 +84,8 @@ final class Wired {
         for (int node : List.of(1, 2)) {
             var other = new NodeId(3 - node);
             later(new NodeId(node), new CcsdEvent.EpochInstalled(new Epoch(number, List.of(member(node)), true, 1,
-                    1, List.of(), List.of(), List.of(new Victim(other, new NodeName("n" + other), number)))));
+                    1, List.of(), List.of(), List.of(new Victim(other, new NodeName("n" + other), number))),
+                    cores.size()));
         }
     }
 
@@ -93,7 +98,8 @@ final class Wired {
         present = new Epoch(number, members, quorate, quorum, members.size(), List.of(), List.of(), victims);
         // Who is not in it is alone with itself, and not quorate.
         cores.forEach((id, core) -> later(id, new CcsdEvent.EpochInstalled(present.has(id) ? present
-                : new Epoch(number, List.of(member(id.number())), false, 1, 1, List.of(), List.of(), List.of()))));
+                : new Epoch(number, List.of(member(id.number())), false, 1, 1, List.of(), List.of(), List.of()),
+                cores.size())));
     }
 
     private static Member member(int id) {

@@ -163,7 +163,8 @@ final class Ccsd {
 
     private void hear(CmanEvent event) {
         switch (event) {
-            case CmanEvent.EpochInstalled(var epoch) -> on(new CcsdEvent.EpochInstalled(epoch));
+            case CmanEvent.EpochInstalled(var epoch) ->
+                on(new CcsdEvent.EpochInstalled(epoch, node.cluster().nodes().size()));
             case CmanEvent.Delivered(_, _, var from, var payload) ->
                 on(new CcsdEvent.Told(from, (GroupMessage) node.node().site().unpack(payload)));
             case CmanEvent.NodeFenced fenced -> on(new CcsdEvent.NodeFenced(fenced.node(), fenced.through()));

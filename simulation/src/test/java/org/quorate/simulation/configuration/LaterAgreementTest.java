@@ -103,6 +103,28 @@ class LaterAgreementTest {
     }
 
     @Test
+    void survivesANodeWithoutAnyAgreementThatStartsAlone() {
+        var course = course(Fixture.twoNodes(), cluster -> {
+            var here = cluster.node(1).machine();
+            var other = cluster.node(2).machine();
+            other.powerOff();
+            var time = cluster.site().world().time();
+            time.runUntil(time.now().plus(NOTICED));
+            cluster.node(1).declareOff(other);
+            time.runUntil(time.now().plus(SETTLED));
+            after(cluster, UPDATED, () -> {
+                here.powerOff();
+                cluster.node(2).restore(new Candidate("sim", 1, "first"));
+                other.powerOn();
+            });
+            after(cluster, LATER.plus(UPDATED), () -> cluster.node(2).declareOff(here));
+            after(cluster, LATER.plus(LATER), here::powerOn);
+        });
+        assertThat(course.run()).isEmpty();
+        assertThat(course.outcome().version()).isEqualTo(2);
+    }
+
+    @Test
     void neverActivatesAnUnfinishedEdit() {
         var edited = new Candidate("sim", 9, "unfinished");
         var course = course(Fixture.nodes(3), cluster -> {
