@@ -47,7 +47,9 @@ class OrdinaryTroubleTest {
         run(Cell.select("ci"));
     }
 
+    /** Its clusters keep both cores busy for long, so that tests beside it miss their time limits. */
     @Test
+    @Tag("alone")
     @Tag("nightly")
     void serviceComesBackInTheWholeTable() throws Exception {
         run(Cell.select(System.getProperty("quorate.trouble", "all")));

@@ -12,7 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Page;
 
-/** Follows docs/postgresql.md, and then cuts the primary's power; {@code -Dquorate.rounds=20} does so 20 times. */
+/**
+ * Follows docs/postgresql.md, and then cuts the primary's power; {@code -Dquorate.rounds=20} does so 20 times. Its time
+ * limits need both cores.
+ */
+@Tag("alone")
 @Tag("installed")
 @Tag("nightly")
 class PostgresRecipeTest {
