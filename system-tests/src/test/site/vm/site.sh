@@ -1,6 +1,6 @@
 #!/bin/sh
-# Three virtual machines: node1 and node2 with IPMI boards, and node3 as a client. Each has a spare disk, and two cables
-# to each of two switches. They share /dev/vdc and an iSCSI disk. Run it in the folder for their state, where "image"
+# Three virtual machines: node1 and node2 with IPMI boards, and node3 as a client or an iSCSI target. Each has a spare
+# disk, and two cables to each of two switches. They share /dev/vdc. Run it in the folder for their state, where "image"
 # leads to what image.sh made.
 #
 #   site.sh serve                   as process 1 of new namespaces: prints "ready", and runs until its input ends
@@ -85,15 +85,6 @@ start_machine() {
         -serial "file:node$1.console" -monitor "unix:node$1.monitor,server=on,wait=off"
 }
 
-start_disk() {
-    truncate -s 512M shared.raw
-    tgtd --foreground --iscsi "portal=$net.1:3260" > tgtd.log 2>&1 &
-    timeout 10 sh -c 'until tgtadm --mode sys --op show > /dev/null 2>&1; do sleep 0.1; done'
-    tgtadm --mode target --op new --tid 1 --targetname iqn.2020-01.test.quorate:shared
-    tgtadm --mode logicalunit --op new --tid 1 --lun 1 --backing-store "$PWD/shared.raw"
-    tgtadm --mode target --op bind --tid 1 --initiator-address ALL
-}
-
 serve() {
     [ $$ = 1 ] && [ "$(ip -o link | wc -l)" = 1 ] || { echo "site.sh: serve needs new namespaces" >&2; exit 2; }
     mount -t tmpfs tmpfs /run
@@ -102,7 +93,6 @@ serve() {
     ip address add $net.1/24 dev vmswitch
     ip link add vmswitch2 up address 02:00:00:00:00:02 type bridge
     ip address add 192.168.110.1/24 dev vmswitch2
-    start_disk
     truncate -s 64M array.raw
     printf '%s\n' 'mc_setbmc 0x20' 'mc_add 0x20 0 no-device-sdrs 1 1 0 0x80 0 0' 'mc_enable 0x20' > board.commands
     for node in 1 2; do

@@ -36,6 +36,8 @@ abstract class DatabaseFaults {
     @BeforeAll
     void addTheDatabase() throws IOException {
         recipe = Page.of("recipes/postgresql-lvm.md");
+        site.switchOn(VirtualSite.CLIENT);
+        site.sh(VirtualSite.CLIENT, "serve-disk");
         cluster.clear();
         cluster.follow(recipe, recipe.section("Prepare"));
         cluster.update(VirtualCluster.PAIR, VirtualCluster.BY_BOARD, recipe.block("xml"));

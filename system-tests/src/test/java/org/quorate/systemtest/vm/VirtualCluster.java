@@ -16,7 +16,7 @@ record VirtualCluster(VirtualSite site) {
 
     private static final String FILE = "/etc/cluster/cluster.conf";
     private static final String DISK =
-            "/dev/disk/by-path/ip-192.168.100.1:3260-iscsi-iqn.2020-01.test.quorate:shared-lun-1";
+            "/dev/disk/by-path/ip-192.168.100.23:3260-iscsi-iqn.2020-01.test.quorate:shared-lun-0";
     private static final String CONF = """
             <cluster name="shop" config_version="%d">
               <totem token="%d"/>

@@ -21,6 +21,7 @@ import org.quorate.systemtest.kit.Packages;
 /** The machines of {@code site/vm/site.sh}. Everything runs in its namespaces, and ends with them. */
 final class VirtualSite implements AutoCloseable {
     static final List<Integer> NODES = List.of(1, 2);
+    /** The machine outside the cluster: a client, or the iSCSI target. */
     static final int CLIENT = 3;
     /** Emulation makes a boot or a start of the cluster take minutes. */
     private static final Duration LIMIT = Duration.ofMinutes(15);
@@ -39,7 +40,7 @@ final class VirtualSite implements AutoCloseable {
     static String install(Path folder, String line) throws IOException {
         Needs.root();
         Needs.tree();
-        Needs.programs("mmdebstrap", "qemu-system-x86_64", "ipmi_sim", "tgtd", "socat", "psql", "ssh");
+        Needs.programs("mmdebstrap", "qemu-system-x86_64", "ipmi_sim", "socat", "psql", "ssh");
         Path network = Bonds.write(folder.resolve("network"), List.of(1, 2, CLIENT));
         return Output.of(Duration.ofMinutes(30), List.of("sh", SCRIPTS + "/image.sh", IMAGE.toString(),
                 Packages.BUILT.toString(), network.toString(), line)).text();
