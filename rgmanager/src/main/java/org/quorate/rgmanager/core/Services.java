@@ -143,6 +143,22 @@ public final class Services {
                     replication.attributes().keep(AttributeNames.check(check), Optional.of(passes ? "1" : "0"));
             case ServicesEvent.PlanDue(var service) -> context.changes().touch(service);
         }
+        do {
+            lookAtChanges();
+        } while (context.parts().hasWoken());
+        if (!fencing.isUnderWay()) {
+            part.endIfLeft();
+        }
+        if (leftBehind.isKnown()) {
+            // What was stopped is not to be operated by its old configuration again.
+            records.rememberKept();
+        }
+        context.calls().dispatch();
+        return context.takeEffects();
+    }
+
+    /** Any of these may wake a service that waits for a lock, as a configuration does when it comes into use. */
+    private void lookAtChanges() {
         for (var woken = context.parts().takeWoken(); !woken.isEmpty(); woken = context.parts().takeWoken()) {
             woken.forEach(service -> workers.find(service).ifPresent(Worker::lookAtLock));
         }
@@ -157,15 +173,6 @@ public final class Services {
         rules.look();
         replication.look();
         events.look();
-        if (!fencing.isUnderWay()) {
-            part.endIfLeft();
-        }
-        if (leftBehind.isKnown()) {
-            // What was stopped is not to be operated by its old configuration again.
-            records.rememberKept();
-        }
-        context.calls().dispatch();
-        return context.takeEffects();
     }
 
     /**

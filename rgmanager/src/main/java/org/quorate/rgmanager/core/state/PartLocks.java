@@ -269,6 +269,11 @@ public final class PartLocks {
         return Optional.ofNullable(entries.get(part)).filter(entry -> !entry.held && entry.number == number);
     }
 
+    /** Whether {@link #takeWoken} has anything. */
+    public boolean hasWoken() {
+        return !woken.isEmpty();
+    }
+
     /** The services that may go on, because a lock came or went since this was last asked. */
     public List<ServiceName> takeWoken() {
         var taken = List.copyOf(woken);
