@@ -78,8 +78,15 @@ class MainProcessesTest {
         return await().pollInterval(Duration.ofMillis(5)).atMost(Duration.ofSeconds(20));
     }
 
+    /** Waits for a watch that is being set up: its pidfd is open before the process is known to be alive. */
+    private List<Long> watched() throws IOException {
+        synchronized (processes) {
+            return pidsOfPidfds();
+        }
+    }
+
     /** The pids of our pidfds; -1 for a process that is gone. */
-    private static List<Long> watched() throws IOException {
+    private static List<Long> pidsOfPidfds() throws IOException {
         var pids = new ArrayList<Long>();
         try (var descriptors = Files.newDirectoryStream(Path.of("/proc/self/fdinfo"))) {
             for (var descriptor : descriptors) {
@@ -94,7 +101,7 @@ class MainProcessesTest {
         return pids;
     }
 
-    private static void awaitWatched(Process... expected) {
+    private void awaitWatched(Process... expected) {
         var pids = List.of(expected).stream().map(Process::pid).toList();
         soon().untilAsserted(() -> assertThat(watched()).isEqualTo(pids));
     }
