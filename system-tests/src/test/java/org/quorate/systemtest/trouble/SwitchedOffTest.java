@@ -89,7 +89,9 @@ class SwitchedOffTest {
 
     @Test
     void offIsReportedByFenceCheckEndsTheWaitAndLeavesTheNodeOff() throws Exception {
-        await().atMost(LIMIT).until(() -> hosts.getFirst().run("fence_tool", "dump").out().contains("power is on"));
+        // Only the routine test makes the method trusted; the query before the peer joined also says "power is on".
+        await().atMost(LIMIT).until(() -> hosts.getFirst().run("fence_tool", "dump").out()
+                .contains("first fence method of 10.77.0.2 checked: power is on"));
         var told = Files.readAllLines(folder.resolve("told")).size();
         power("off");
         var check = hosts.getFirst().run("fence_check", "-f");
