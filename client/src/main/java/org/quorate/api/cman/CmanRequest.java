@@ -56,6 +56,7 @@ public sealed interface CmanRequest {
     /**
      * Sends to all of a group, but only after members with a quorum of votes have confirmed that they are still in
      * {@code epoch}. Later messages may overtake it. Dropped when the epoch ends, or if it may not fence.
+     * If cmand has stood still for a token timeout in this epoch, the message ends the epoch.
      */
     record SendConfirmed(String group, long epoch, byte[] payload) implements CmanRequest {}
 

@@ -2,8 +2,10 @@ package org.quorate.cman.core;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Peer;
@@ -15,7 +17,8 @@ import org.quorate.time.Moment;
 
 /**
  * Group messages that wait until a quorum has confirmed the epoch. A node that resumes from a pause still believes in
- * its old epoch for a token timeout, and must not start fencing by it.
+ * its old epoch for a token timeout, and must not start fencing by it. Nor by the confirmations that it then reads:
+ * they may have been sent before the pause. So after a pause, such a message ends the epoch.
  */
 final class EpochConfirmation {
     private final LocalMember me;
@@ -28,10 +31,36 @@ final class EpochConfirmation {
     private final SortedMap<Peer, Integer> diskVotes = new TreeMap<>();
     /** Whether a ConfirmationOverdue timer is pending; there is at most one. */
     private boolean timing;
+    /** The groups that have sent such a message in the current epoch. */
+    private final Set<String> askers = new TreeSet<>();
+    /** Whether this cmand has stood still for a token timeout in the current epoch. */
+    private boolean paused;
+    private Moment lastEvent = Moment.START;
 
     EpochConfirmation(LocalMember me, Ordering ordering) {
         this.me = me;
         this.ordering = ordering;
+    }
+
+    /** Must precede each event. A member that is not alone has one at least twice in a token timeout. */
+    void timeIs(Moment now) {
+        if (me.epoch().members().size() > 1 && lastEvent.plus(me.settings().silence()).isBefore(now)) {
+            paused = true;
+            endEpochIfOutdated();
+        }
+        lastEvent = now;
+    }
+
+    private void endEpochIfOutdated() {
+        if (paused && !askers.isEmpty()) {
+            clear();
+            me.hasNews();
+        }
+    }
+
+    /** Whether a group hears nothing more in this epoch: its confirmed message may be on its way back. */
+    boolean silences(String group) {
+        return paused && askers.contains(group);
     }
 
     List<MembershipEffect> hold(MembershipEvent.ClientAsked asked, CmanRequest.SendConfirmed send, Moment now) {
@@ -41,8 +70,10 @@ final class EpochConfirmation {
         var effects = new ArrayList<MembershipEffect>();
         if (send.epoch() == me.epoch().number() && me.epoch().mayFence()) {
             held.add(send);
+            askers.add(send.group());
             me.epoch().members().forEach(one -> unconfirmed.put(ordering.peerOf(one.id()).orElseThrow(), one.votes()));
             unconfirmed.remove(me.self().peer());
+            endEpochIfOutdated();
             effects.addAll(ask(now));
         }
         effects.add(ClientRequests.done(asked));
@@ -98,6 +129,8 @@ final class EpochConfirmation {
 
     void install(Agreement agreement) {
         clear();
+        askers.clear();
+        paused = false;
         diskVotes.clear();
         agreement.nodes().stream().filter(member -> member.deviceVotes() > 0)
                 .forEach(member -> diskVotes.put(member.peer(), agreement.tally().device()));

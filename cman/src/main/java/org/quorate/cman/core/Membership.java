@@ -103,6 +103,7 @@ public final class Membership {
             return List.of();
         }
         confirmations.timeIs(now);
+        confirmation.timeIs(now);
         var effects = new ArrayList<>(switch (event) {
             case ViewInstalled(var view, var members) -> rounds.enter(view, members, now);
             case Received(var from, var message) -> hear(from, message, now);
@@ -184,7 +185,9 @@ public final class Membership {
                 yield List.of();
             }
             case CmanMessage.Submit submit -> ordering.hear(from, submit).map(List::of).orElse(List.of());
-            case Ordered ordered -> ordering.isNext(from, ordered) ? deliver(ordered) : List.of();
+            case Ordered ordered -> ordering.isNext(from, ordered) && !confirmation.silences(ordered.group())
+                    ? deliver(ordered)
+                    : List.of();
             case CmanMessage.Leaving(var standing) -> departing.hear(from, standing);
             case CmanMessage.LeaveHeard(var incarnation) -> departing.heardBy(from, incarnation);
             case CmanMessage.Settled settled -> ordering.isOfMember(from, settled) && me.followsFormerRules()
