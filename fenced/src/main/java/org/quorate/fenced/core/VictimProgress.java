@@ -19,6 +19,8 @@ final class VictimProgress {
         CLAIMED,
         /** The agents of this node. */
         RUNNING,
+        /** That claims can be made, after a method has failed. This node still holds its claim. */
+        BETWEEN_METHODS,
         /** That the cluster is told it is settled. */
         CUT
     }

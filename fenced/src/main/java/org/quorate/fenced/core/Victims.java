@@ -77,7 +77,7 @@ final class Victims {
                 drop(view, progress, Reason.SETTLED, todo);
             } else if (otherRules) {
                 drop(view, progress, Reason.TAKEOVER_CHANGED, todo);
-            } else if (progress.stage == Stage.CLAIMED) {
+            } else if (progress.stage == Stage.CLAIMED || progress.stage == Stage.BETWEEN_METHODS) {
                 progress.stage = Stage.WAITING;
             }
         }
@@ -162,6 +162,9 @@ final class Victims {
         for (var progress : progressByVictim.values()) {
             assert view.inDomain() && view.epoch().mayFence() : "fencing without quorum or outside the fence domain";
             assert view.epoch().isVictim(progress.node()) : "fencing node " + progress.node() + ", which is no victim";
+            if (progress.stage == Stage.BETWEEN_METHODS && view.mayClaim()) {
+                sendClaim(progress, todo);
+            }
             if (progress.stage != Stage.WAITING) {
                 continue;
             }
@@ -296,7 +299,7 @@ final class Victims {
         int last = view.policy().lastLevelOf(progress.victim.name());
         if (progress.level < last) {
             // This node may have been paused while the agent ran, and the victim may be a member again elsewhere.
-            sendClaim(progress, todo);
+            progress.stage = Stage.BETWEEN_METHODS;
             return;
         }
         int round = progress.round;
