@@ -93,7 +93,7 @@ public final class LiveUpdates {
     }
 
     private void propose(ConfigurationNode node, ClusterConfig next) {
-        if (node.active().isEmpty()) {
+        if (node.active().isEmpty() || node.machine().isPaused()) {
             return;
         }
         var candidate = candidate(next);
