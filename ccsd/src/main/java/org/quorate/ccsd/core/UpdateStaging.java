@@ -95,7 +95,7 @@ final class UpdateStaging {
         if (asked.dryRun()) {
             return List.of(new Try(asked.ticket()));
         }
-        // An older ccsd does not say it.
+        // The public request Stage allows 0 for the epoch of the update.
         long since = asked.since() > 0 ? asked.since() : asked.epoch();
         staged = Optional.of(new Staged(asked.update(), asked.initiator(), asked.candidate(), since, false));
         return List.of(new Store(asked.ticket(), asked.update(), since));
