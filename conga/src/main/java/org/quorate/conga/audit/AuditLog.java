@@ -30,6 +30,7 @@ public final class AuditLog {
     private static final int LONGEST_FIELD = 400;
     private static final int ANONYMOUS_PER_MINUTE = 60;
     private static final int VERIFIED_DAYS = 31;
+    private static final long KEPT_BYTES = 1L << 30;
 
     private final Path folder;
     private final Seals seals;
@@ -69,7 +70,7 @@ public final class AuditLog {
         previous = lines.isEmpty() ? "" : Tokens.digest(lines.getLast());
     }
 
-    /** Seals the current file if its day (UTC) is over. */
+    /** Seals the current file if its day (UTC) is over, and then deletes the days that exceed the limit. */
     public synchronized void sealFinishedDay() {
         if (today().isAfter(day)) {
             try {
@@ -77,7 +78,25 @@ public final class AuditLog {
             } catch (IOException failed) {
                 LOG.error("cannot seal {}: {}", currentFile(), failed.getMessage());
             }
+            deleteOldestDays();
             day = today();
+        }
+    }
+
+    /** The latest day stays, however large: the next entry continues its chain. */
+    private void deleteOldestDays() {
+        try {
+            long newer = 0;
+            for (var file : files(LocalDate.MIN, day).reversed()) {
+                long size = Files.size(file);
+                if (newer > 0 && newer + size > KEPT_BYTES) {
+                    seals.deleteWith(file);
+                    LOG.warn("audit: deleted {}, as the log exceeds {} GiB", file.getFileName(), KEPT_BYTES >> 30);
+                }
+                newer += size;
+            }
+        } catch (IOException failed) {
+            LOG.error("cannot delete old days of the audit log in {}: {}", folder, failed.getMessage());
         }
     }
 

@@ -39,6 +39,12 @@ record Seals(Identity identity) {
         return Files.exists(sealOf(file));
     }
 
+    /** Deletes a file and its seal. */
+    void deleteWith(Path file) throws IOException {
+        Files.delete(file);
+        Files.deleteIfExists(sealOf(file));
+    }
+
     boolean verifies(Path file) throws IOException {
         try {
             var verifier = identity.signature();

@@ -4,13 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.conga.security.Identity;
 import org.quorate.system.AtomicFile;
 
@@ -50,6 +55,29 @@ class AuditLogTest {
         assertThat(open().recent().intact()).isTrue();
         editFirstDay();
         assertThat(open().recent().intact()).isFalse();
+    }
+
+    @ParameterizedTest(name = "days of {0} MiB: the last {1} stay")
+    @CsvSource({"1 1 1, 3", "511 511 1, 3", "1 512 512, 1", "1 1 600 600, 1", "600 600 1, 2", "1 2000, 0"})
+    void daysBeyondOneGibibyteAreDeletedOldestFirst(String mebibytes, int kept) throws IOException {
+        var written = new ArrayList<Path>();
+        for (String size : mebibytes.split(" ")) {
+            var file = folder.resolve(LocalDate.EPOCH.plusDays(written.size() / 2) + ".jsonl");
+            try (var sparse = new RandomAccessFile(file.toFile(), "rw")) {
+                sparse.setLength(Long.parseLong(size) << 20);
+            }
+            written.addAll(List.of(file, Files.createFile(Path.of(file + ".sig"))));
+        }
+        now = now.plus(Duration.ofDays(10));
+        var log = open();
+        add(log, "ann");
+
+        now = now.plus(Duration.ofDays(1));
+        add(log, "bob");
+
+        assertThat(written.stream().filter(Files::exists))
+                .isEqualTo(written.subList(written.size() - 2 * kept, written.size()));
+        assertThat(folder.resolve("1970-01-11.jsonl")).content().contains("ann");
     }
 
     @Test
