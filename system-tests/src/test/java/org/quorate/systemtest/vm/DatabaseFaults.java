@@ -116,9 +116,10 @@ abstract class DatabaseFaults {
     @Test
     @Order(6)
     void fenceScsiKeepsAPausedMachineOffTheDisk() {
-        owner();
+        int owner = owner();
         cluster.update(WITH_ARBITER, VirtualCluster.BY_DISK, recipe.block("xml"));
-        NODES.forEach(node -> site.sh(node, "fence_node -U"));
+        site.sh(owner, "fence_node -U");
+        NODES.stream().filter(node -> node != owner).forEach(node -> site.sh(node, "fence_node -U"));
 
         int victim = inject("paused, with fence_scsi", node -> site.monitor(node, "stop"));
         assertThat(cluster.fencingsOf(victim)).contains("fence_scsi");
