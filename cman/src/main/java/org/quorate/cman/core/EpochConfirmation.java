@@ -35,6 +35,7 @@ final class EpochConfirmation {
     private final Set<String> askers = new TreeSet<>();
     /** Whether this cmand has stood still for a token timeout in the current epoch. */
     private boolean paused;
+    /** When the latest event was handled; never goes back. */
     private Moment lastEvent = Moment.START;
 
     EpochConfirmation(LocalMember me, Ordering ordering) {
