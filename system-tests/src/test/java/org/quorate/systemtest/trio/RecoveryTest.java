@@ -74,7 +74,8 @@ class RecoveryTest {
         // Without failback, it is wherever the first node to boot has put it.
         trio.clusvcadm(1, "-r", "mail", "-m", "amcluster3").text();
         int pid = trio.pid("work:a");
-        trio.update("<rm ", "<rm stop_failure=\"fence\" ");
+        // A stop that fails before rgmanager has the setting waits for the administrator.
+        trio.awaitApplied(3, trio.update("<rm ", "<rm stop_failure=\"fence\" "));
         assertThat(trio.pid("work:a")).as("the setting restarts nothing").isEqualTo(pid);
 
         trio.at(3, "rm", "/etc/init.d/worker-a").text();

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowingConsumer;
@@ -32,6 +31,7 @@ final class Trio implements AutoCloseable {
             "web db app log mail cold alone again away off parts extra fresh a b placed lead";
     private static final Duration SETTLING = Duration.ofSeconds(90);
     private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Pattern VERSION = Pattern.compile("config_version=\"(\\d+)\"");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Site site;
@@ -205,17 +205,26 @@ final class Trio implements AutoCloseable {
     /** The cluster.conf of a node with some text replaced and the next version. */
     String changed(int node, String from, String to) {
         String now = at(node, "cat", "/etc/cluster/cluster.conf").text();
-        Matcher version = Pattern.compile("config_version=\"(\\d+)\"").matcher(now);
-        assertThat(version.find()).isTrue();
         assertThat(now).contains(from);
-        return version.replaceFirst("config_version=\"" + (Integer.parseInt(version.group(1)) + 1) + "\"")
-                .replace(from, to);
+        return VERSION.matcher(now).replaceFirst("config_version=\"" + (versionOf(now) + 1) + "\"").replace(from, to);
     }
 
-    /** Updates the cluster, from node 1, to its cluster.conf with some text replaced. */
-    void update(String from, String to) {
-        put(1, "/tmp/next.conf", changed(1, from, to));
+    private static int versionOf(String conf) {
+        return Integer.parseInt(VERSION.matcher(conf).results().findFirst().orElseThrow().group(1));
+    }
+
+    /** Updates the cluster, from node 1, to its cluster.conf with some text replaced; returns the new version. */
+    int update(String from, String to) {
+        String next = changed(1, from, to);
+        put(1, "/tmp/next.conf", next);
         at(1, "ccs_tool", "update", "/tmp/next.conf").text();
+        return versionOf(next);
+    }
+
+    /** Waits until a node's rgmanager applies that version, which may be after the update has returned. */
+    void awaitApplied(int node, int version) {
+        await("rgmanager applies version " + version, () -> at(node, "grep", "-q",
+                "applying configuration version " + version + "$", "/var/log/cluster/rgmanager.log").success());
     }
 
     /** Puts a text into a file that all nodes see. */
