@@ -1,32 +1,73 @@
 package org.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.cman.NodeId;
 
 /** Five nodes lose one after the other. */
 class LastNodeStandingTest {
+    /** Without failover domains, any node may run every service. */
+    private static final String CONF = Scenario.lastNodeStanding(
+            Simulation.text("five-nodes.conf").replaceAll(" domain=\"[^\"]*\"| exclusive=\"1\"", ""));
 
     @ParameterizedTest(name = "nodes fail in the order {0}")
     @ValueSource(strings = {"12345", "54321", "31524"})
     void theLastNodeRunsEveryService(String order) {
-        // Without failover domains, any node may run every service.
-        var conf = Simulation.text("five-nodes.conf").replaceAll(" domain=\"[^\"]*\"| exclusive=\"1\"", "");
-        Script.play(Scenario.lastNodeStanding(conf), script -> {
+        Script.play(CONF, script -> {
             script.startAll();
             int last = order.charAt(4) - '0';
             order.chars().limit(4).map(digit -> digit - '0').forEach(failing -> {
                 script.node(failing).machine().dismantle();
                 script.await("node " + failing + " is fenced", () -> !script.epoch(last).has(new NodeId(failing))
                         && script.epoch(last).victims().isEmpty());
-                script.await("every service runs", () -> script.site().services().stream().allMatch(service ->
-                        IntStream.rangeClosed(1, 5).anyMatch(node -> script.isStarted(service.text(), node))));
+                awaitServices(script);
             });
             assertThat(script.epoch(last).members()).hasSize(1);
             assertThat(script.isStarted("service:web", last)).isTrue();
         });
+    }
+
+    @Test
+    void nodesThatLostTheirVotesTakeOverOnceTheOthersAreOff() {
+        Script.play(CONF, script -> {
+            loseTheMajority(script, node -> script.node(node).machine().powerOff());
+
+            script.await("the takeover has ended", () -> script.epoch(1).quorate());
+            awaitServices(script);
+        });
+    }
+
+    /** A known limit: the members see exactly what they see in the test above. */
+    @Test
+    void theyAlsoFenceARunningMajorityWhoseDevicesAllSayOff() {
+        assertThatThrownBy(() -> Script.play(CONF, script -> {
+            loseTheMajority(script, node -> script.site().fences().deny(new NodeId(node), 1));
+            script.runFor(90);
+        })).hasMessageFindingMatch("node 1, together with 1 votes, cuts off node [23], which is together with 2");
+    }
+
+    /** Leaves the votes to the nodes 2 to 4. Then 2 and 3 get this fault and are cut off, and 1 and 5 return. */
+    private static void loseTheMajority(Script script, IntConsumer fault) {
+        script.startAll();
+        IntStream.of(1, 5).forEach(failing -> {
+            script.node(failing).machine().powerOff();
+            script.await("node " + failing + " is fenced",
+                    () -> !script.epoch(4).has(new NodeId(failing)) && script.epoch(4).victims().isEmpty());
+        });
+        IntStream.of(2, 3).forEach(fault);
+        script.breakFenceDevice(4);
+        script.separate(2, 3);
+        IntStream.of(1, 5).forEach(node -> script.node(node).machine().powerOn());
+    }
+
+    private static void awaitServices(Script script) {
+        script.await("every service runs", () -> script.site().services().stream().allMatch(service ->
+                IntStream.rangeClosed(1, 5).anyMatch(node -> script.isStarted(service.text(), node))));
     }
 }
