@@ -19,7 +19,11 @@ command_options() {
     options="$options -Xms8m -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10
         -Djdk.reflect.useNativeAccessorOnly=true
         -XX:+IgnoreUnrecognizedVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching -XX:-AOTReplayTraining"
-    [ "$name" != what-if ] || options="$options -XX:CompileThresholdScaling=1 -Xms48m"     # this one computes
+    # These compute, the longer the more services there are.
+    case "$name $*" in
+        what-if* | ccs_config_validate* | 'ccs_tool update'*)
+            options="$options -XX:CompileThresholdScaling=1 -Xms48m" ;;
+    esac
     # Naming these providers saves searching every jar for them.
     options="$options -Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider
         -Djavax.xml.stream.XMLInputFactory=com.ctc.wstx.stax.WstxInputFactory"
