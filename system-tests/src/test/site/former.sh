@@ -6,6 +6,9 @@
 set -eu
 
 source=$1 commit=$2 folder=$3
+# Tests in other JVMs may want the same release.
+exec 9> "$folder.lock"
+flock 9
 [ ! -e "$folder/whole" ] || exit 0
 git() { command git -c safe.directory='*' -C "$source" "$@"; }
 git cat-file -e "$commit^{commit}" 2>/dev/null || exit 3
