@@ -19,10 +19,10 @@ command_options() {
     options="$options -Xms8m -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10
         -Djdk.reflect.useNativeAccessorOnly=true
         -XX:+IgnoreUnrecognizedVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching -XX:-AOTReplayTraining"
-    # These compute, the longer the more services there are.
+    # These run long enough to gain from compiling.
     case "$name $*" in
-        what-if* | ccs_config_validate* | 'ccs_tool update'*)
-            options="$options -XX:CompileThresholdScaling=1 -Xms48m" ;;
+        what-if*) options="$options -XX:CompileThresholdScaling=1 -Xms48m" ;;
+        ccs_config_validate* | 'ccs_tool update'*) options="$options -XX:CompileThresholdScaling=1" ;;
     esac
     # Naming these providers saves searching every jar for them.
     options="$options -Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider
