@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.cman.NodeId;
 
-/** Five nodes lose one after the other. */
+/** Five nodes with last_node_standing, which fail one after the other. */
 class LastNodeStandingTest {
     /** Without failover domains, any node may run every service. */
     private static final String CONF = Scenario.lastNodeStanding(
@@ -24,8 +24,7 @@ class LastNodeStandingTest {
             int last = order.charAt(4) - '0';
             order.chars().limit(4).map(digit -> digit - '0').forEach(failing -> {
                 script.node(failing).machine().dismantle();
-                script.await("node " + failing + " is fenced", () -> !script.epoch(last).has(new NodeId(failing))
-                        && script.epoch(last).victims().isEmpty());
+                awaitFenced(script, failing, last);
                 awaitServices(script);
             });
             assertThat(script.epoch(last).members()).hasSize(1);
@@ -43,9 +42,9 @@ class LastNodeStandingTest {
         });
     }
 
-    /** A known limit: the members see exactly what they see in the test above. */
+    /** A known limit: the members cannot tell this from nodes that are really off. */
     @Test
-    void theyAlsoFenceARunningMajorityWhoseDevicesAllSayOff() {
+    void aMinorityFencesRunningNodesWhoseDevicesAllSayOff() {
         assertThatThrownBy(() -> Script.play(CONF, script -> {
             loseTheMajority(script, node -> script.site().fences().deny(new NodeId(node), 1));
             script.runFor(90);
@@ -57,13 +56,17 @@ class LastNodeStandingTest {
         script.startAll();
         IntStream.of(1, 5).forEach(failing -> {
             script.node(failing).machine().powerOff();
-            script.await("node " + failing + " is fenced",
-                    () -> !script.epoch(4).has(new NodeId(failing)) && script.epoch(4).victims().isEmpty());
+            awaitFenced(script, failing, 4);
         });
         IntStream.of(2, 3).forEach(fault);
         script.breakFenceDevice(4);
         script.separate(2, 3);
         IntStream.of(1, 5).forEach(node -> script.node(node).machine().powerOn());
+    }
+
+    private static void awaitFenced(Script script, int victim, int member) {
+        script.await("node " + victim + " is fenced",
+                () -> !script.epoch(member).has(new NodeId(victim)) && script.epoch(member).victims().isEmpty());
     }
 
     private static void awaitServices(Script script) {

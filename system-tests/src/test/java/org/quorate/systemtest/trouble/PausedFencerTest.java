@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.systemtest.kit.Host;
 import org.quorate.systemtest.kit.NamespaceHosts;
 
-/** The cmand of a node that fences stands still, after it has asked the other members to confirm its epoch. */
+/** The cmand of a node that fences is paused after it has asked the other members to confirm its epoch. */
 @Tag("installed")
 @Tag("nightly")
 class PausedFencerTest {
@@ -56,24 +56,24 @@ class PausedFencerTest {
     void aVictimThatHasRejoinedMeanwhileIsLeftAlone() throws Exception {
         try (var network = NamespaceHosts.open(folder)) {
             var fencer = network.a().withKey();
-            var witness = network.b();
+            var peer = network.b();
             var victim = network.c();
-            start(List.of(fencer, witness, victim));
+            start(List.of(fencer, peer, victim));
             victim.killWithSupervisor("cmand");
             await("the first method").atMost(LIMIT).until(() -> Files.exists(folder.resolve("first.runs")));
 
-            witness.signal("cmand", "STOP");
+            peer.signal("cmand", "STOP");
             Files.createFile(folder.resolve("first.ends"));
             await("its failure").atMost(LIMIT).until(() -> fencer.logs().contains("result: error from agent"));
             // These answers come after the claim for the second method has passed fenced and cmand.
             assertThat(fencer.run("fence_tool", "ls").status()).isZero();
             assertThat(fencer.run("cman_tool", "status").status()).isZero();
             fencer.signal("cmand", "STOP");
-            witness.signal("cmand", "CONT");
+            peer.signal("cmand", "CONT");
             // The confirmation now waits in the fencer's socket, and nothing follows it.
-            assertThat(witness.run("cman_tool", "status").status()).isZero();
+            assertThat(peer.run("cman_tool", "status").status()).isZero();
             fencer.run("ip", "link", "set", "eth0", "down").well();
-            await("the witness goes on").atMost(LIMIT).until(() -> witness.logs().contains("10.77.0.1 failed"));
+            await("the peer goes on").atMost(LIMIT).until(() -> peer.logs().contains("10.77.0.1 failed"));
             victim.run("cman_tool", "join", "-w", "-q", "-t", "50").well();
 
             fencer.signal("cmand", "CONT");
