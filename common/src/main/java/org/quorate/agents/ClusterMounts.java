@@ -40,7 +40,7 @@ record ClusterMounts(Set<Path> points) {
 
     /** Whether a path leads to one of them or below it, also by symbolic links. */
     boolean cover(Path path) {
-        return cover(path.normalize(), MOST_LINKS);
+        return !points.isEmpty() && cover(path.normalize(), MOST_LINKS);
     }
 
     private boolean cover(Path path, int linksLeft) {
@@ -63,7 +63,8 @@ record ClusterMounts(Set<Path> points) {
 
     static Optional<Path> linkTarget(Path link) {
         try {
-            return Optional.of(link.resolveSibling(Files.readSymbolicLink(link)));
+            return Files.isSymbolicLink(link) ? Optional.of(link.resolveSibling(Files.readSymbolicLink(link)))
+                    : Optional.empty();
         } catch (IOException noLink) {
             return Optional.empty();
         }

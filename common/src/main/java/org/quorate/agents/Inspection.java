@@ -33,12 +33,12 @@ public record Inspection(List<Finding> lacks, List<Finding> atBoot, List<FenceRe
         var known = new HashMap<String, Boolean>();
         var lacks = new ArrayList<Finding>();
         var atBoot = new ArrayList<Finding>();
+        var index = new RmIndex(config.root().child("rm").orElse(config.root()));
         for (var service : ServiceSettings.allOf(config.root()).values()) {
-            var rm = config.root().child("rm").orElseThrow();
-            var parts = MissingPrograms.parts(service.use(), rm);
+            var parts = index.parts(service.use());
             parts.stream().flatMap(part -> boot.starter(part).stream()).distinct()
                     .forEach(file -> atBoot.add(new Finding(service.name(), file.toString())));
-            if (MissingPrograms.runsOn(Optional.of(node), service.definition(), rm)) {
+            if (index.runsOn(Optional.of(node), service.definition())) {
                 var missing = new LinkedHashSet<>(programs.ofService(parts, mounts, known).keySet());
                 for (var part : parts) {
                     boot.missingUnit(part).ifPresent(unit -> missing.add("unit " + unit));

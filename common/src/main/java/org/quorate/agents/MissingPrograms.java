@@ -64,9 +64,10 @@ public final class MissingPrograms {
                         .ifPresent(agent -> missing.putIfAbsent("fence agent " + agent, called(device))));
         var mounts = ClusterMounts.of(cluster);
         for (Element rm : cluster.children("rm").toList()) {
+            var index = new RmIndex(rm);
             for (Element service : rm.children()) {
-                if (List.of("service", "vm").contains(service.name()) && runsOn(node, service, rm)) {
-                    ofService(parts(service, rm), mounts, known).forEach(missing::putIfAbsent);
+                if (List.of("service", "vm").contains(service.name()) && index.runsOn(node, service)) {
+                    ofService(index.parts(service), mounts, known).forEach(missing::putIfAbsent);
                 }
             }
         }
@@ -77,16 +78,6 @@ public final class MissingPrograms {
             lines.add((missing.size() - MOST) + " other required programs, files or devices");
         }
         return lines;
-    }
-
-    static boolean runsOn(Optional<String> node, Element service, Element rm) {
-        Optional<Element> domain = rm.children("failoverdomains").flatMap(all -> all.children("failoverdomain"))
-                .filter(one -> one.attribute("name").isPresent()
-                        && one.attribute("name").equals(service.attribute("domain"))).findFirst()
-                // A service may leave a domain that is not restricted.
-                .filter(one -> one.attribute("restricted", "0").matches("\\s*[-+]?0*[1-9].*"));
-        return node.isEmpty() || domain.isEmpty() || domain.get().children("failoverdomainnode")
-                .anyMatch(member -> member.attribute("name").equals(node));
     }
 
     private void agent(Element element, Map<String, Boolean> known, Map<String, String> missing) {
@@ -157,19 +148,6 @@ public final class MissingPrograms {
             WindowsScript.trait(Path.of(script)).ifPresent(trait -> missing.putIfAbsent(
                     "Unix version of " + script + " (" + trait + "; convert it with dos2unix)", called(user)));
         }
-    }
-
-    /** All that a service is made of, each where it is defined. */
-    static List<Element> parts(Element service, Element rm) {
-        List<Element> parts = new ArrayList<>();
-        collect(service, rm.child("resources").orElse(rm), parts);
-        return parts;
-    }
-
-    private static void collect(Element element, Element shared, List<Element> parts) {
-        parts.add(element.attribute("ref").flatMap(to -> shared.children(element.name())
-                .filter(one -> ResourceNaming.nameOf(one).equals(to)).findFirst()).orElse(element));
-        element.children().forEach(child -> collect(child, shared, parts));
     }
 
     private static String called(Element element) {

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -125,6 +126,23 @@ class MissingProgramsTest {
                 new AgentCatalogue(List.of(folder)));
         assertThat(programs.of(file(use.replace("@", folder + "/job")).root().orElseThrow(), Optional.empty()))
                 .anyMatch(line -> line.startsWith("Unix version of " + folder + "/job (the first line ends"));
+    }
+
+    /** A search of all services or resources for each service would take a minute. */
+    @Test
+    @Timeout(15)
+    void resolvesReferencesAndDomainsInLinearTime() {
+        int count = 50_000;
+        var shared = IntStream.range(0, count).mapToObj("<script name='w%d' file='/no/such'/>"::formatted);
+        var services = IntStream.range(0, count).mapToObj(n -> "<service name='s%d' domain='%s'><script ref='w%1$d'/>"
+                .formatted(n, n == count - 1 ? "open" : "d") + "</service>");
+        var root = file("<rm>" + services.collect(Collectors.joining()) + "<failoverdomains><failoverdomain name='d'"
+                + " restricted='1'/></failoverdomains><resources>" + shared.collect(Collectors.joining())
+                + "</resources></rm>").root().orElseThrow();
+        var programs = new MissingPrograms(new InstalledAgents(machine.resolve("cluster")),
+                new OcfFolder(machine.resolve("ocf")), new AgentCatalogue(List.of()));
+
+        assertThat(programs.of(root, Optional.of("a"))).containsExactly("/no/such for script \"w49999\" (line 1)");
     }
 
     @Test
