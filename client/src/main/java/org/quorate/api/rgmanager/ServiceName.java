@@ -38,6 +38,17 @@ public record ServiceName(String text) implements Comparable<ServiceName>, Bare 
         return text.compareTo(other.text);
     }
 
+    // The generated equals and hashCode are slow without the optimizing compiler, and each event needs them often.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ServiceName name && text.equals(name.text);
+    }
+
+    @Override
+    public int hashCode() {
+        return text.hashCode();
+    }
+
     @Override
     public String toString() {
         return text;

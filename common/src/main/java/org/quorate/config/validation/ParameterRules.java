@@ -152,7 +152,7 @@ final class ParameterRules {
     }
 
     private static boolean counts(Element resource, String attribute) {
-        return !resource.attribute(attribute, "0").matches("0*");
+        return !resource.attribute(attribute, "").replace("0", "").isEmpty();
     }
 
     private void serviceName(Element resource) {

@@ -1,9 +1,10 @@
 package org.quorate.rgmanager.core.rule;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.quorate.config.xml.Element;
 
 /**
@@ -32,19 +33,25 @@ public record ConfigPath(String path, List<Element> elements) {
 
     /** The child of a name at a position, counted from 1. */
     public ConfigPath child(String name, int position) {
-        return new ConfigPath(path + "/" + name + "[" + position + "]",
-                elements.stream().flatMap(e -> e.children(name).skip(position - 1L).limit(1)).toList());
+        return new ConfigPath(path + "/" + name + "[" + position + "]", at(elements, e -> e.all(name), position));
     }
 
     /** {@link #child} for every position that has one. */
     public List<ConfigPath> eachChild(String name) {
         var named = elements.stream().map(e -> e.all(name)).toList();
         return IntStream.rangeClosed(1, named.stream().mapToInt(List::size).max().orElse(0))
-                .mapToObj(n -> new ConfigPath(path + "/" + name + "[" + n + "]", at(named.stream(), n))).toList();
+                .mapToObj(n -> new ConfigPath(path + "/" + name + "[" + n + "]", at(named, all -> all, n))).toList();
     }
 
-    private static List<Element> at(Stream<List<Element>> siblings, int position) {
-        return siblings.filter(all -> position <= all.size()).map(all -> all.get(position - 1)).toList();
+    private static <P> List<Element> at(List<P> parents, Function<P, List<Element>> children, int position) {
+        var found = new ArrayList<Element>(1);
+        for (P parent : parents) {
+            var siblings = children.apply(parent);
+            if (position <= siblings.size()) {
+                found.add(siblings.get(position - 1));
+            }
+        }
+        return found;
     }
 
     /** The children of a name from the first position on, up to the one that lacks an attribute. */
@@ -60,8 +67,7 @@ public record ConfigPath(String path, List<Element> elements) {
 
     /** The child at a position, counted from 1, whatever its name. */
     public ConfigPath anyChild(int position) {
-        return new ConfigPath(path + "/child::*[" + position + "]",
-                at(elements.stream().map(Element::children), position));
+        return new ConfigPath(path + "/child::*[" + position + "]", at(elements, Element::children, position));
     }
 
     /** Whether anything is there. */
@@ -76,7 +82,14 @@ public record ConfigPath(String path, List<Element> elements) {
 
     /** The attribute of the first element that has it; an empty one counts. */
     public Optional<String> attribute(String name) {
-        return elements.stream().flatMap(e -> e.attribute(name).stream()).findFirst();
+        // A loop, because each resource asks for every parameter of its type.
+        for (Element element : elements) {
+            var value = element.attribute(name);
+            if (value.isPresent()) {
+                return value;
+            }
+        }
+        return Optional.empty();
     }
 
     /** The text of the first element that has some; else empty. */

@@ -76,7 +76,13 @@ public final class Resource {
 
     /** The attribute of a name. */
     public Optional<ResourceAttribute> attribute(String attribute) {
-        return attributes.stream().filter(a -> a.name().equals(attribute)).findFirst();
+        // A loop, because an update asks this for every attribute of every resource.
+        for (var one : attributes) {
+            if (one.name().equals(attribute)) {
+                return Optional.of(one);
+            }
+        }
+        return Optional.empty();
     }
 
     /** A property that rgmanager itself reads, such as {@code recovery}: an inherited one counts as absent. */
