@@ -1,7 +1,10 @@
 package org.quorate.wire;
 
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -90,6 +93,19 @@ public final class Messages<M> {
         var packed = new byte[frame.remaining()];
         frame.get(packed);
         return packed;
+    }
+
+    /** Separates packed messages that follow each other. From an impossible length on, the rest is one piece. */
+    public static List<byte[]> split(byte[] packed) {
+        var pieces = new ArrayList<byte[]>();
+        var rest = ByteBuffer.wrap(packed);
+        while (rest.hasRemaining()) {
+            long length = rest.remaining() < Integer.BYTES ? 0 : Integer.toUnsignedLong(rest.getInt(rest.position()));
+            var piece = new byte[(int) Math.min(rest.remaining(), Integer.BYTES + length)];
+            rest.get(piece);
+            pieces.add(piece);
+        }
+        return pieces;
     }
 
     /**

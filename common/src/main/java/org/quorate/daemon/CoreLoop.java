@@ -42,6 +42,7 @@ public final class CoreLoop<E, F> implements Closeable {
     private final PriorityQueue<Due<E>> timers =
             new PriorityQueue<>(Comparator.comparing(Due<E>::when).thenComparingLong(Due::order));
     private final Thread thread;
+    private Runnable afterEachEvent = () -> { };
     private long timersSet;
     private boolean closed;
 
@@ -66,6 +67,21 @@ public final class CoreLoop<E, F> implements Closeable {
     public CoreLoop<E, F> start() {
         thread.start();
         return this;
+    }
+
+    /** Sets a task that the loop's thread runs after the effects of each event. Call it before {@link #start}. */
+    public void afterEachEvent(Runnable task) {
+        afterEachEvent = task;
+    }
+
+    /** Whether events wait in the event queue. */
+    public boolean hasBacklog() {
+        lock.lock();
+        try {
+            return !eventQueue.isEmpty();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Drops an event into the event queue; waits while that is full, unless the loop's own thread calls. */
@@ -108,6 +124,7 @@ public final class CoreLoop<E, F> implements Closeable {
                 for (F effect : core.apply(event, clock.now())) {
                     effects.accept(effect);
                 }
+                afterEachEvent.run();
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();

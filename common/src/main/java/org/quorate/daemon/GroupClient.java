@@ -2,6 +2,8 @@ package org.quorate.daemon;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanEvent;
@@ -35,7 +37,12 @@ public record GroupClient<M>(CmanClient client, String group, Messages<M> messag
 
     /** Sends to all members of the group, this one included; cmand drops it if the epoch is over. */
     public void broadcast(long epoch, M message) {
-        tell(new CmanRequest.Send(group, epoch, 0, messages.pack(message)));
+        broadcastPacked(epoch, messages.pack(message));
+    }
+
+    /** The same for one or more packed messages in a row. Several need receivers that call {@link #unpackAll}. */
+    public void broadcastPacked(long epoch, byte[] packed) {
+        tell(new CmanRequest.Send(group, epoch, 0, packed));
     }
 
     /** The same, once a quorum has confirmed the epoch; see {@link CmanRequest.SendConfirmed}. */
@@ -45,11 +52,21 @@ public record GroupClient<M>(CmanClient client, String group, Messages<M> messag
 
     /** The delivered message; empty if it is for another group or unknown to this version. */
     public Optional<M> unpack(CmanEvent.Delivered delivered) {
-        if (!delivered.group().equals(group)) {
-            return Optional.empty();
+        return delivered.group().equals(group) ? unpack(delivered, delivered.payload()) : Optional.empty();
+    }
+
+    /** The messages of a delivery that may have several, without those that {@link #unpack} would leave out. */
+    public List<M> unpackAll(CmanEvent.Delivered delivered) {
+        var all = new ArrayList<M>();
+        if (delivered.group().equals(group)) {
+            Messages.split(delivered.payload()).forEach(packed -> unpack(delivered, packed).ifPresent(all::add));
         }
+        return all;
+    }
+
+    private Optional<M> unpack(CmanEvent.Delivered delivered, byte[] packed) {
         try {
-            return Optional.of(messages.unpack(delivered.payload()));
+            return Optional.of(messages.unpack(packed));
         } catch (MalformedFrameException unknown) {
             LOG.warn("ignoring a message from node {} that this version does not understand: {}", delivered.from(),
                     unknown.getMessage());

@@ -52,6 +52,18 @@ class CoreLoopTest {
     }
 
     @Test
+    void theTaskAfterEachEventFollowsItsEffectsAndSeesTheBacklog() throws Exception {
+        try (var loop = new CoreLoop<String, String>("test", (event, now) -> List.of(event), effects::add,
+                Clock.MONOTONIC)) {
+            loop.afterEachEvent(() -> effects.add(loop.hasBacklog() ? "busy" : "idle"));
+            loop.tell("first");
+            loop.tell("second");
+            loop.start();
+            assertThat(List.of(next(), next(), next(), next())).containsExactly("first", "busy", "second", "idle");
+        }
+    }
+
+    @Test
     void closingEndsAfterTheEventInHandAndSendersDoNotHang() throws Exception {
         var closer = new AtomicReference<Runnable>();
         var loop = new CoreLoop<String, String>("test", (event, now) -> List.of(event), action -> {

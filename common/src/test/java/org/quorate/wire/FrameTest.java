@@ -3,7 +3,9 @@ package org.quorate.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
+import java.util.Random;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.ccs.CcsPeerRequest;
@@ -43,6 +45,27 @@ class FrameTest {
             } catch (MalformedFrameException malformed) {
                 assertThat(malformed).hasMessageMatching("invalid frame length.*|unknown kind.*");
             }
+        }
+    }
+
+    @Test
+    void splitsFramesInARowAndLosesNoByteOfAnythingElse() {
+        var random = new Random(1);
+        for (int round = 0; round < 2_000; round++) {
+            var frames = random.ints(random.nextInt(4), 0, 20)
+                    .mapToObj(length -> new Frame(Kind.EVENT, 1, 0, new byte[length]).bytes().array()).toList();
+            var tail = new byte[random.nextInt(9)];
+            random.nextBytes(tail);
+            var row = new ByteArrayOutputStream();
+            frames.forEach(row::writeBytes);
+            row.writeBytes(tail);
+
+            var pieces = Messages.split(row.toByteArray());
+
+            assertThat(pieces.subList(0, frames.size())).containsExactlyElementsOf(frames);
+            var rest = new ByteArrayOutputStream();
+            pieces.stream().skip(frames.size()).forEach(rest::writeBytes);
+            assertThat(rest.toByteArray()).isEqualTo(tail);
         }
     }
 

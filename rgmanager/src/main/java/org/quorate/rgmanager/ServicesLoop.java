@@ -11,8 +11,10 @@ import java.util.function.UnaryOperator;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.daemon.ClassicLines;
 import org.quorate.daemon.CoreLoop;
+import org.quorate.daemon.GroupClient;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.core.Services;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEffect;
@@ -44,6 +46,7 @@ final class ServicesLoop implements Closeable {
     private final CountDownLatch ended = new CountDownLatch(1);
     /** No service waits for a disk. */
     private final WriteQueue files = WriteQueue.open("rgmanager-files", WriteQueue.LIMIT, LOG::error);
+    private final GroupOutbox outbox = new GroupOutbox(this::send, Clock.MONOTONIC);
     private Links links;
     private volatile int running;
 
@@ -74,7 +77,8 @@ final class ServicesLoop implements Closeable {
     ServicesLoop(int self, ServiceConfiguration configuration, LocalRequests.Reading reading) {
         var clock = Clock.MONOTONIC;
         var core = new Services(self, configuration, clock.now(), System.currentTimeMillis() / MILLIS);
-        loop = new CoreLoop<>("services", core::on, this::carryOut, clock);
+        loop = new CoreLoop<>("services", (event, now) -> core.on(noted(event), now), this::carryOut, clock);
+        loop.afterEachEvent(() -> outbox.eventHandled(loop.hasBacklog()));
         localRequests = new LocalRequests(this::tell, reading, checks);
     }
 
@@ -102,13 +106,32 @@ final class ServicesLoop implements Closeable {
         return running == 0;
     }
 
+    private ServicesEvent noted(ServicesEvent event) {
+        if (event instanceof ServicesEvent.EpochInstalled(var epoch)) {
+            outbox.installed(epoch);
+        } else if (event instanceof ServicesEvent.Told(long epoch, int from, GroupMessage.Report report)) {
+            outbox.reported(epoch, from, report);
+        }
+        return event;
+    }
+
+    private void send(long epoch, byte[] packed) {
+        links.cman().group().broadcastPacked(epoch, packed);
+    }
+
+    /** The link to cmand, for a request that must not overtake the messages before it. */
+    private GroupClient<GroupMessage> flushed() {
+        outbox.flush();
+        return links.cman().group();
+    }
+
     private void carryOut(ServicesEffect effect) {
         log(effect);
         switch (effect) {
-            case ServicesEffect.JoinGroup _ -> links.cman().group().join();
-            case ServicesEffect.LeaveGroup _ -> links.cman().group().leave();
-            case ServicesEffect.Tell(long epoch, var message) -> links.cman().group().broadcast(epoch, message);
-            case ServicesEffect.KillNode(var node, _) -> links.cman().group().ask(new CmanRequest.Kill(node));
+            case ServicesEffect.JoinGroup _ -> flushed().join();
+            case ServicesEffect.LeaveGroup _ -> flushed().leave();
+            case ServicesEffect.Tell(long epoch, var message) -> outbox.add(epoch, message);
+            case ServicesEffect.KillNode(var node, _) -> flushed().ask(new CmanRequest.Kill(node));
             case ServicesEffect.TakeLock(var service, long number) -> links.locks().take(service, number);
             case ServicesEffect.DropLock(var service, _) -> links.locks().drop(service);
             case ServicesEffect.TakePart(var part, boolean shared, long number) ->
@@ -159,8 +182,12 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.TellScript(long number, var answer) -> links.scripts().answer(number, answer);
             case ServicesEffect.EndScript(long number, _, _) -> links.scripts().end(number);
             case ServicesEffect.WriteDump(var text) -> files.write(DumpFile.class, () -> links.dump().write(text));
-            case ServicesEffect.Reboot(var why) -> links.node().reboot(why);
+            case ServicesEffect.Reboot(var why) -> {
+                outbox.flush();
+                links.node().reboot(why);
+            }
             case ServicesEffect.End(boolean inOrder, boolean allStopped, var why) -> {
+                outbox.flush();
                 if (allStopped) {
                     links.active().remove();
                 }

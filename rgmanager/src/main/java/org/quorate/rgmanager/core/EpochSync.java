@@ -95,7 +95,7 @@ public final class EpochSync {
             exchange = Optional.of(new ReportExchange(context.members().managers()));
             context.tell(new GroupMessage.Report(fresh, known, context.records().all(), List.copyOf(adopted),
                     workers.busy(), context.records().locked(), context.records().lockings(), context.wallSeconds(),
-                    events.unhandled(), context.history().numbers(), GroupMessage.Report.MAINTENANCE,
+                    events.unhandled(), context.history().numbers(), GroupMessage.Report.BATCHES,
                     context.configuration().maintained().contains(context.self()), context.attributes().report()));
             context.members().managers().keySet().forEach(node -> awaitedSince.putIfAbsent(node, context.now()));
             var left = PeerCalls.SILENCE.minus(awaitedSince.values().stream().min(Comparator.naturalOrder())
@@ -178,6 +178,7 @@ public final class EpochSync {
         awaitedSince.remove(from);
         if (running.isComplete()) {
             agree(running);
+            running.dropServices();
         }
     }
 

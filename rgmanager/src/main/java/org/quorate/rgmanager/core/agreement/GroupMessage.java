@@ -29,7 +29,8 @@ public sealed interface GroupMessage {
      * @param wallSeconds its wall-clock time, for what is concluded from all reports
      * @param unhandled where one member decides for all: what happened and was not decided about yet
      * @param decided  how many decisions about each service it knows of, without the decisions
-     * @param rules    always {@link #MAINTENANCE}; without it, release 0.2.0 ignores maintenance
+     * @param rules    what its version can do: {@link #BATCHES}, or 1 in release 0.2.0, which ignores maintenance if a
+     *                 report has less
      * @param maintained whether its node is in maintenance by its cluster.conf
      * @param attributes its table of node attributes
      */
@@ -37,8 +38,8 @@ public sealed interface GroupMessage {
             List<ServiceName> running, List<ServiceName> busy, boolean locked, long lockings,
             long wallSeconds, List<Occurrence> unhandled, List<Decided> decided, int rules,
             boolean maintained, AttributeReport attributes) implements GroupMessage {
-        /** The rules of a manager that gives nothing to nodes in maintenance. */
-        public static final int MAINTENANCE = 1;
+        /** The rules of a manager that reads several messages from one delivery. */
+        public static final int BATCHES = 2;
 
         public Report {
             known = Collections.unmodifiableSortedMap(known == null ? new TreeMap<>() : new TreeMap<>(known));

@@ -34,8 +34,8 @@ public record RecoveryNote(Intent intent, boolean startDue, SortedMap<Integer, I
 
     public RecoveryNote {
         intent = Objects.requireNonNullElse(intent, Intent.UNKNOWN);
-        failedStarts = Collections.unmodifiableSortedMap(
-                failedStarts == null ? new TreeMap<>() : new TreeMap<>(failedStarts));
+        failedStarts = failedStarts == null || failedStarts.isEmpty() ? Collections.emptySortedMap()
+                : Collections.unmodifiableSortedMap(new TreeMap<>(failedStarts));
     }
 
     /** How many times in a row the members were tried in vain. */

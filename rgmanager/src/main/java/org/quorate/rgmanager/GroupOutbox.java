@@ -1,0 +1,86 @@
+package org.quorate.rgmanager;
+
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.quorate.api.cman.Epoch;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.ManagerMembers;
+import org.quorate.time.Clock;
+import org.quorate.time.Moment;
+
+/**
+ * Messages on their way to the other managers. A busy manager sends them in batches, because every delivery wakes
+ * several threads on every node. Their order stays, and an idle manager sends each at once.
+ *
+ * <p>Release 0.2.0 reads only one message of a delivery, so an epoch has batches only after all managers' reports have
+ * allowed them. Only the loop's thread may call.
+ */
+final class GroupOutbox {
+    /** The longest that a message waits for others, not counting the event in hand. */
+    static final Duration LONGEST_WAIT = Duration.ofMillis(20);
+    /** A batch of this size is sent at once. */
+    static final int FULL_BYTES = 16 << 10;
+
+    private final BiConsumer<Long, byte[]> sender;
+    private final Clock clock;
+    private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
+    /** The managers of {@link #epoch} that are not known to read batches. */
+    private final Set<Integer> unconfirmed = new HashSet<>();
+    /** The number of the current epoch, which is that of {@link #batch}. */
+    private long epoch;
+    /** When the first message of {@link #batch} was added. */
+    private Moment begun;
+
+    /** Takes the receiver of each delivery's epoch and bytes. */
+    GroupOutbox(BiConsumer<Long, byte[]> sender, Clock clock) {
+        this.sender = sender;
+        this.clock = clock;
+    }
+
+    void installed(Epoch next) {
+        flush();
+        epoch = next.number();
+        unconfirmed.clear();
+        next.members().stream().filter(member -> member.isIn(ManagerMembers.GROUP))
+                .forEach(member -> unconfirmed.add(member.id().number()));
+    }
+
+    void reported(long inEpoch, int from, GroupMessage.Report report) {
+        if (inEpoch == epoch && report.rules() >= GroupMessage.Report.BATCHES) {
+            unconfirmed.remove(from);
+        }
+    }
+
+    void add(long inEpoch, GroupMessage message) {
+        byte[] packed = GroupWire.ALL.pack(message);
+        if (inEpoch != epoch || !unconfirmed.isEmpty() || packed.length >= FULL_BYTES) {
+            flush();
+            sender.accept(inEpoch, packed);
+            return;
+        }
+        if (batch.size() == 0) {
+            begun = clock.now();
+        }
+        batch.writeBytes(packed);
+        if (batch.size() >= FULL_BYTES) {
+            flush();
+        }
+    }
+
+    /** Ends an event: sends the batch, unless waiting events may add to it in time. */
+    void eventHandled(boolean moreWait) {
+        if (batch.size() > 0 && (!moreWait || begun.until(clock.now()).compareTo(LONGEST_WAIT) >= 0)) {
+            flush();
+        }
+    }
+
+    void flush() {
+        if (batch.size() > 0) {
+            sender.accept(epoch, batch.toByteArray());
+            batch.reset();
+        }
+    }
+}
