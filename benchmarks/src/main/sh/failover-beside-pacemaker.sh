@@ -1,13 +1,14 @@
 #!/bin/bash
 # failover beside Corosync and Pacemaker: crash (power cut), panic (power stays), move (planned), process (killed)
 #
-#   failover-beside-pacemaker.sh SOURCE-TREE INSTALLED-TREE [crash|panic|move|process|default]...   all without a word
+#   failover-beside-pacemaker.sh SOURCE-TREE INSTALLED-TREE [crash|panic|move|agents|process|default]...   or all
 #   failover-beside-pacemaker.sh SOURCE-TREE INSTALLED-TREE report      once more what was measured last
 #
 # Environment: NODES ("2 3"), TOKENS ("1000 3000 10000"), ROUNDS of everything (5); KEEP=yes adds to what was measured
 # last. Moves and killed processes are measured with the first of each. The word "default" is a killed process with
 # default checks and recovery, in clusters of its own. With WATCHDOG=yes, Quorate's nodes have a watchdog in place of
 # the fence device. With ARBITER=yes, they have an arbiter in place of two_node; that needs the default token.
+# The word "agents" is the least that a move can take: a shell calls Quorate's agents, and no manager takes part.
 set -eu
 
 source=$1
@@ -258,6 +259,8 @@ panic() { crash; }
 move() {
     local suite host
     for suite in $suites; do
+        # The other suite is still busy after its service answers, and both share the cores.
+        sleep 2
         host=$(owner "$suite")
         since=$(now)
         case $suite in
@@ -267,6 +270,27 @@ move() {
         recovered "$suite"
         [ "$suite" != pacemaker ] || site enter "$host" crm_resource --clear --resource service > "$work/said" 2>&1
     done
+}
+
+# by_agents FROM TO: the two hosts meet at a pipe, so the start follows the stop at once.
+by_agents() {
+    local setup="cd /usr/share/cluster && export OCF_RESKEY_address=${address[quorate]}"
+    setup="$setup OCF_RESKEY_file=/etc/init.d/answer"
+    sleep 2
+    since=$(now)
+    site enter "$2" sh -c "$setup && read -r _ < /srv/shared/stopped && ./ip.sh start && ./script.sh start" &
+    site enter "$1" sh -c "$setup && exec 3> /srv/shared/stopped && ./script.sh stop && ./ip.sh stop && echo >&3" &&
+        wait $! && recovered quorate
+} > "$work/said" 2>&1
+
+agents() {
+    local host away
+    host=$(owner quorate)
+    away=$(other quorate "$host")
+    [ -p "$shared/stopped" ] || mkfifo "$shared/stopped"
+    site enter "$host" clusvcadm -Z answer > "$work/said"
+    by_agents "$host" "$away" && by_agents "$away" "$host" || { cat "$work/said" >&2; fail "the agents fail"; }
+    site enter "$host" clusvcadm -U answer > "$work/said"
 }
 
 process() {
@@ -282,14 +306,18 @@ process() {
 
 report() { "$java" -cp "$classes" org.quorate.benchmarks.FailoverReport "$work/rounds"; }
 
-[ $# != 0 ] || set -- crash panic move process default
+[ $# != 0 ] || set -- crash panic move agents process default
 if [ "$1" = report ]; then
     report
     exit
 fi
 faults=()
 for word; do
-    case $word in crash | panic | move | process) faults+=("$word") ;; default) ;; *) fail "$word: not known" ;; esac
+    case $word in
+        crash | panic | move | agents | process) faults+=("$word") ;;
+        default) ;;
+        *) fail "$word: not known" ;;
+    esac
 done
 [ "${KEEP:-}" = yes ] || rm -rf "$work"
 sizes=${NODES:-2 3}
