@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.quorate.system.HeapSizing;
+import org.quorate.system.IdleCollector;
 import org.quorate.system.Paths;
 import org.quorate.system.SystemLog;
 import org.quorate.system.Version;
@@ -132,14 +133,13 @@ public final class Daemon {
 
     /** The launcher sets the growth, together with the JVM's options that make a collection return memory. */
     private static void watchHeapForever() throws InterruptedException {
-        String growth = System.getProperty("quorate.heap.growth");
-        if (growth == null) {
-            new CountDownLatch(1).await();
-        }
-        var heap = new HeapSizing(HeapSizing.ABOVE_IDLE_BYTES, Double.parseDouble(growth));
+        var growing = Optional.ofNullable(System.getProperty("quorate.heap.growth"))
+                .map(growth -> new HeapSizing(HeapSizing.ABOVE_IDLE_BYTES, Double.parseDouble(growth)));
+        var resting = new IdleCollector();
         while (true) {
             Thread.sleep(HEAP_CHECK_INTERVAL);
-            heap.check();
+            growing.ifPresent(HeapSizing::check);
+            resting.check();
         }
     }
 

@@ -37,13 +37,14 @@ final class DlmdLoop implements Closeable {
     private final LockspacesFile lockspaces;
     private final LockDaemon core;
     private final LocalRequests programs;
-    private final HeapSizing heap = new HeapSizing(HeapSizing.ABOVE_IDLE_BYTES, 2);
+    private final HeapSizing heap = new HeapSizing(HeapSizing.ABOVE_IDLE_BYTES, 3);
     private GroupClient<GroupMessage> cman;
     private Peers peers;
     private volatile boolean holdsState;
 
     private boolean stopped;
     private int events;
+
     DlmdLoop(Reactor reactor, NodeId self, Tuning tuning, Path socket) {
         this.socket = socket;
         lockspaces = new LockspacesFile(socket.resolveSibling("dlmd.lockspaces"));

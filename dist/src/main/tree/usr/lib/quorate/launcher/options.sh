@@ -6,8 +6,10 @@
 options='-Xlog:disable -Xlog:all=warning,aot*=off,cds*=off:stderr -Djdk.lang.Process.launchMechanism=FORK
     --enable-native-access=ALL-UNNAMED -ea:org.quorate...'
 # Several JVMs run on each node, so each must be small. They share the pages of a cache that is not relocated.
-options="$options -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:-UsePerfData
-    -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
+options="$options -XX:+UseSerialGC -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
+# Naming these providers saves searching every jar for them.
+options="$options -Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider
+    -Djavax.xml.stream.XMLInputFactory=com.ctc.wstx.stax.WstxInputFactory"
 export MALLOC_ARENA_MAX=1
 # Names in cluster.conf may have any letters, and Java can pass an agent only those that the locale has.
 export LC_ALL=C.UTF-8
@@ -17,16 +19,13 @@ command_options() {
     # A command ends before compiling, or generating code for reflection, pays off. Java would store machine code in a
     # cache, and load it without checking that this CPU can run it.
     options="$options -Xms8m -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10
-        -Djdk.reflect.useNativeAccessorOnly=true
+        -Djdk.reflect.useNativeAccessorOnly=true -XX:+UseCompactObjectHeaders
         -XX:+IgnoreUnrecognizedVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching -XX:-AOTReplayTraining"
     # These run long enough to gain from compiling.
     case "$name $*" in
         what-if*) options="$options -XX:CompileThresholdScaling=1 -Xms48m" ;;
         ccs_config_validate* | 'ccs_tool update'*) options="$options -XX:CompileThresholdScaling=1" ;;
     esac
-    # Naming these providers saves searching every jar for them.
-    options="$options -Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider
-        -Djavax.xml.stream.XMLInputFactory=com.ctc.wstx.stax.WstxInputFactory"
     # Java loads all classes of a cache, so commands that only talk to a daemon have smaller ones.
     case "$name $*" in
         clustat* | clusvcadm* | group_tool* | dlm_tool* | 'fence_tool ls'* | 'fence_tool dump' | 'ccs_tool status' | \
@@ -46,8 +45,9 @@ command_options() {
 
 # Adds to options, and sets cache to one more option or to nothing.
 daemon_options() {
-    options="$options -Xms4m -XX:StringTableSize=4096 -XX:TrimNativeHeapInterval=10000 -XX:+CrashOnOutOfMemoryError
-        -XX:ErrorFile=/var/log/cluster/$name-crash.log"
+    # Compact object headers would align each class of the archives to 1 KiB, which costs more than a small heap gains.
+    options="$options -Xms4m -XX:StringTableSize=4096 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=4096
+        -XX:TrimNativeHeapInterval=10000 -XX:+CrashOnOutOfMemoryError -XX:ErrorFile=/var/log/cluster/$name-crash.log"
     # What agents start gets the system's limit of open files, not the highest one, which Java would set.
     case $name in ccsd | cmand | dlmd) ;; *) options="$options -XX:-MaxFDLimit" ;; esac
     add_compiler_options
@@ -64,7 +64,13 @@ daemon_options() {
 }
 
 add_compiler_options() {
+    options="$options -XX:CompileCommand=quiet"
+    # These load and generate classes, which happens mostly at the start.
+    compile_late java.util.jar java.util.zip jdk.internal.classfile jdk.internal.constant jdk.internal.jimage sun.invoke
     if [ "$name" = dlmd ]; then
+        # These read cluster.conf and write the log. dlmd's first compiler adds counters, which triple the code.
+        compile_late org.quorate.config org.quorate.daemon org.quorate.system com.ctc.wstx ch.qos.logback java.net \
+            java.lang.foreign jdk.internal.foreign sun.nio.fs
         # Only heavy lock traffic reaches the thresholds of tier 4, so an idle dlmd pays little for the optimizing
         # compiler. A small code cache would trigger full collections. Recovery's loops run once, so they are compiled
         # early. Each lock changes an old object, and small cards make that cheaper to collect.
@@ -75,20 +81,29 @@ add_compiler_options() {
         return
     fi
     # The others sleep most of the time. The optimizing compiler would still be at work when a failover is over.
-    options="$options -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=24m"
+    # Without it, the code that Java generates for reflection gains little, and takes a megabyte.
+    options="$options -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=24m -Djdk.reflect.useNativeAccessorOnly=true"
     # Most of ricci's code runs only at the start, and is not worth the memory to compile it.
     [ "$name" != ricci ] || options="$options -XX:CompileThresholdScaling=3"
 }
 
+# compile_late PACKAGE...: their methods need ten times the calls to be compiled, because compiled code stays in memory.
+compile_late() {
+    for package; do
+        options="$options -XX:CompileCommand=CompileThresholdScaling,$package.*::*,10.0"
+    done
+}
+
 # Java collects old garbage only when the heap is at its limit. So a daemon asks for that whenever its heap has grown by
-# some factor, and then returns the memory. dlmd and luci choose the moment themselves.
+# some factor, and then returns the memory. dlmd and luci choose the moment themselves. A collection resizes the young
+# generation by NewRatio; most of dlmd's objects die at once, so a small one is enough.
 add_heap_options() {
+    options="$options -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=25 -XX:-ShrinkHeapInSteps"
     case $name in
-        dlmd) return ;;
+        dlmd) options="$options -XX:NewRatio=4 -XX:MaxHeapFreeRatio=15" ;;
         luci) options="$options -XX:MaxNewSize=16m" ;;
         *) options="$options -Dquorate.heap.growth=1.25" ;;
     esac
-    options="$options -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=25 -XX:-ShrinkHeapInSteps"
 }
 
 # use_archive BASE [LAYER]: a layer records the path of its base, so that path must not depend on where the tree is.

@@ -31,6 +31,7 @@ play() {
     quietly clustat -x
     quietly clusvcadm -d training
     quietly clusvcadm -e training
+    quietly clusvcadm -r training
     quietly ccs_tool update /etc/cluster/cluster.conf
 }
 
