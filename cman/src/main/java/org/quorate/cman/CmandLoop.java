@@ -147,7 +147,7 @@ final class CmandLoop implements Closeable {
             case MembershipEffect.SendTo(var peer, var message) -> group.sendTo(peer, message);
             case MembershipEffect.TellSubscribers(var event, var line) -> {
                 log(line);
-                told.then(() -> subscribers.forEach(client -> tellClient(client, event)));
+                told.thenForEach(subscribers, client -> tellClient(client, event));
             }
             case MembershipEffect.TellClient(var client, var event) -> told.then(() -> tellClient(client, event));
             case MembershipEffect.Reply(var client, var request, var reply) ->

@@ -1,7 +1,10 @@
 package org.quorate.cman;
 
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
 
 /** Ordered output to local clients, some of which waits for other work to finish. One thread uses it. */
 final class DeferredOutput {
@@ -26,6 +29,12 @@ final class DeferredOutput {
         } else {
             waiting.add(new Later(lastTicket, what));
         }
+    }
+
+    /** The same for each receiver of this moment. One that is added during the wait has been told the present state. */
+    <R> void thenForEach(Collection<R> receivers, Consumer<R> what) {
+        var present = List.copyOf(receivers);
+        then(() -> present.forEach(what));
     }
 
     /** What was waited for with this ticket, and any before it, is done. */

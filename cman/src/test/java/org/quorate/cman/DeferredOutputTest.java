@@ -3,6 +3,7 @@ package org.quorate.cman;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DeferredOutputTest {
@@ -22,6 +23,17 @@ class DeferredOutputTest {
         told.then(() -> heard.add("last"));
         told.release(second);
         assertThat(heard).containsExactly("at once", "after the first", "after the second", "last");
+    }
+
+    @Test
+    void aSubscriberThatArrivesDuringTheWaitHearsTheEpochOnce() {
+        var subscribers = new ArrayList<>(List.of("dlmd"));
+        long stored = told.hold();
+        told.thenForEach(subscribers, heard::add);
+        subscribers.add("fenced");
+        told.then(() -> heard.add("fenced"));
+        told.release(stored);
+        assertThat(heard).containsExactly("dlmd", "fenced");
     }
 
     @Test
