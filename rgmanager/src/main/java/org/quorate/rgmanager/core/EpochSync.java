@@ -178,7 +178,6 @@ public final class EpochSync {
         awaitedSince.remove(from);
         if (running.isComplete()) {
             agree(running);
-            running.dropServices();
         }
     }
 

@@ -123,12 +123,6 @@ public final class ReportExchange {
         return lines;
     }
 
-    /** Frees what the reports say about each service. Call it once all conclusions are drawn. */
-    public void dropServices() {
-        reports.replaceAll((_, r) -> new Report(r.fresh(), r.known(), List.of(), r.running(), r.busy(), r.locked(),
-                r.lockings(), r.wallSeconds(), r.unhandled(), List.of(), r.rules(), r.maintained(), r.attributes()));
-    }
-
     /**
      * Who is to tell the last decisions about which service: of those who know most of them the first, where somebody
      * knows less.
