@@ -2,22 +2,17 @@ package org.quorate.system;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static org.quorate.system.CLibrary.call;
 
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.nio.charset.Charset;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Starts programs with posix_spawn(3), on 64-bit Linux with glibc 2.34 or later.
@@ -25,7 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>The JDK has two ways of its own. One needs a helper program that an update of the JDK removes. The other is a
  * fork, which copies the JVM's page tables and so costs more than a whole shell script.
  */
-@SuppressWarnings("restricted")
 final class PosixSpawn {
     private static final String CLOSE_FROM = "posix_spawn_file_actions_addclosefrom_np";
     /** Room for posix_spawnattr_t or posix_spawn_file_actions_t, which have 336 and 80 bytes. */
@@ -43,16 +37,7 @@ final class PosixSpawn {
     private static final int KILLED_BY_SIGNAL = 128;
     /** The exit status of a child that somebody else has waited for. */
     private static final int STATUS_UNKNOWN = 255;
-    private static final int ARGUMENTS = 6;
     private static final Charset NAMES = Charset.forName(System.getProperty("sun.jnu.encoding"));
-
-    /**
-     * One handle serves all functions, as each further signature costs memory. They take only integers and pointers,
-     * and none is variadic, so every ABI lets them ignore surplus arguments.
-     */
-    private static final MethodHandle CALL = Linker.nativeLinker().downcallHandle(
-            FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
-    private static final Map<String, Optional<MemorySegment>> FUNCTIONS = new ConcurrentHashMap<>();
 
     static {
         // As the JDK does before its first child: an ignored SIGCHLD is inherited, and would discard every exit status.
@@ -70,7 +55,7 @@ final class PosixSpawn {
      */
     static Optional<Child> start(ProcessBuilder builder) {
         var output = builder.redirectOutput();
-        if (find(CLOSE_FROM).isEmpty() || builder.directory() != null || !builder.redirectErrorStream()
+        if (!CLibrary.has(CLOSE_FROM) || builder.directory() != null || !builder.redirectErrorStream()
                 || builder.redirectInput().type() != Redirect.Type.READ || !builder.command().getFirst().startsWith("/")
                 || builder.command().stream().anyMatch(word -> word.indexOf(0) >= 0)
                 || output != Redirect.PIPE && output.type() != Redirect.Type.APPEND) {
@@ -164,18 +149,5 @@ final class PosixSpawn {
     private static long text(String text, Arena arena) {
         byte[] bytes = text.getBytes(NAMES);
         return arena.allocate(bytes.length + 1L).copyFrom(MemorySegment.ofArray(bytes)).address();
-    }
-
-    private static Optional<MemorySegment> find(String function) {
-        return FUNCTIONS.computeIfAbsent(function, Linker.nativeLinker().defaultLookup()::find);
-    }
-
-    private static int call(String function, long... arguments) {
-        long[] all = Arrays.copyOf(arguments, ARGUMENTS);
-        try {
-            return (int) CALL.invokeExact(find(function).orElseThrow(), all[0], all[1], all[2], all[3], all[4], all[5]);
-        } catch (Throwable mismatch) {
-            throw new IllegalStateException("cannot call " + function, mismatch);
-        }
     }
 }

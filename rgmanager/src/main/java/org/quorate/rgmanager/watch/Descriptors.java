@@ -3,6 +3,7 @@ package org.quorate.rgmanager.watch;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
+import static org.quorate.system.CLibrary.call;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -24,44 +25,34 @@ final class Descriptors {
     private static final long EVENTS_OFFSET = 4;
     private static final long REVENTS_OFFSET = 6;
 
-    private static final MethodHandle SYSCALL = link("syscall",
+    /** It is variadic, so it needs a handle of its own. */
+    private static final MethodHandle SYSCALL = Linker.nativeLinker().downcallHandle(
+            Linker.nativeLinker().defaultLookup().findOrThrow("syscall"),
             FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG), Linker.Option.firstVariadicArg(1));
-    private static final MethodHandle POLL =
-            link("poll", FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
-    private static final MethodHandle EVENTFD = link("eventfd", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
-    private static final MethodHandle EVENTFD_WRITE =
-            link("eventfd_write", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG));
-    private static final MethodHandle EVENTFD_READ =
-            link("eventfd_read", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG));
-    private static final MethodHandle CLOSE = link("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
-    private static final MethodHandle GETDTABLESIZE = link("getdtablesize", FunctionDescriptor.of(JAVA_INT));
-
-    /** A function of the C library with its arguments bound. */
-    @FunctionalInterface
-    private interface Call {
-        int run() throws Throwable;
-    }
 
     private Descriptors() {}
 
     /** A descriptor that is readable once the process has exited, whoever gets its pid next; negative on failure. */
     static int ofProcess(long pid) {
-        return call(() -> (int) (long) SYSCALL.invokeExact(SYS_PIDFD_OPEN, pid, 0L));
+        try {
+            return (int) (long) SYSCALL.invokeExact(SYS_PIDFD_OPEN, pid, 0L);
+        } catch (Throwable mismatch) {
+            throw new IllegalStateException("cannot call pidfd_open", mismatch);
+        }
     }
 
     /** A descriptor that is readable from {@link #raise} until {@link #lower}; negative on failure. */
     static int ofEvent() {
-        return call(() -> (int) EVENTFD.invokeExact(0, EFD_CLOEXEC | EFD_NONBLOCK));
+        return call("eventfd", 0, EFD_CLOEXEC | EFD_NONBLOCK);
     }
 
     static void raise(int event) {
-        call(() -> (int) EVENTFD_WRITE.invokeExact(event, 1L));
+        call("eventfd_write", event, 1);
     }
 
     static void lower(int event) {
         try (var arena = Arena.ofConfined()) {
-            long counter = arena.allocate(JAVA_LONG).address();
-            call(() -> (int) EVENTFD_READ.invokeExact(event, counter));
+            call("eventfd_read", event, arena.allocate(JAVA_LONG).address());
         }
     }
 
@@ -81,7 +72,7 @@ final class Descriptors {
                 table.set(JAVA_INT, i * POLLFD_BYTES, descriptors.get(i));
                 table.set(JAVA_SHORT, i * POLLFD_BYTES + EVENTS_OFFSET, POLLIN);
             }
-            call(() -> (int) POLL.invokeExact(table.address(), (long) descriptors.size(), timeoutMillis));
+            call("poll", table.address(), descriptors.size(), timeoutMillis);
             return IntStream.range(0, descriptors.size())
                     .filter(i -> table.get(JAVA_SHORT, i * POLLFD_BYTES + REVENTS_OFFSET) != 0)
                     .mapToObj(descriptors::get).toList();
@@ -89,24 +80,11 @@ final class Descriptors {
     }
 
     static void close(int descriptor) {
-        call(() -> (int) CLOSE.invokeExact(descriptor));
+        call("close", descriptor);
     }
 
     /** How many descriptors this process may have open. */
     static int limit() {
-        return call(() -> (int) GETDTABLESIZE.invokeExact());
-    }
-
-    private static int call(Call call) {
-        try {
-            return call.run();
-        } catch (Throwable mismatch) {
-            throw new IllegalStateException("cannot call the C library", mismatch);
-        }
-    }
-
-    private static MethodHandle link(String name, FunctionDescriptor type, Linker.Option... options) {
-        var linker = Linker.nativeLinker();
-        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type, options);
+        return call("getdtablesize");
     }
 }
