@@ -31,6 +31,9 @@ play() {
     quietly clustat -x
     quietly clusvcadm -d training
     quietly clusvcadm -e training
+    quietly clusvcadm -d training
+    # With -F, rgmanager chooses a node and starts the service as it does for another node.
+    quietly clusvcadm -e training -F
     quietly clusvcadm -r training
     quietly ccs_tool update /etc/cluster/cluster.conf
 }
