@@ -171,9 +171,12 @@ public final class EpochSync {
         return epoch == context.members().epoch() && exchange.isPresent();
     }
 
-    /** A manager reports. */
+    /** A manager reports. An epoch has one agreement: a second would undo what was written after the first. */
     void reported(int from, GroupMessage.Report report) {
         var running = exchange.orElseThrow();
+        if (running.isComplete()) {
+            return;
+        }
         running.hear(from, report);
         awaitedSince.remove(from);
         if (running.isComplete()) {

@@ -53,6 +53,24 @@ class TakingOverTest {
     }
 
     @Test
+    void aRepeatedReportUndoesNoWrite() {
+        tell(new ServicesEvent.Began(List.of(), List.of(), false));
+        tell(new ServicesEvent.EpochInstalled(epoch(1, List.of(), member(1, 1, false))));
+        tell(new ServicesEvent.EpochInstalled(epoch(2, List.of(), member(1, 1, true))));
+        reportIsHeard(2);
+        var disabled = ServiceRecord.unwritten(SERVICE).in(ServiceState.DISABLED, 1000);
+        tell(new ServicesEvent.Told(2, 1, new GroupMessage.Write(disabled, 1, true, false, List.of())));
+
+        reportIsHeard(2);
+
+        tell(new ServicesEvent.EpochInstalled(epoch(3, List.of(), member(1, 1, true))));
+        var reported = effects.stream().flatMap(effect ->
+                effect instanceof ServicesEffect.Tell(_, GroupMessage.Report report)
+                        ? report.records().stream() : Stream.empty());
+        assertThat(reported).extracting(VersionedRecord::record).containsExactly(disabled);
+    }
+
+    @Test
     void aServiceIsTakenOverFromANodeThatIsBackBeforeItIsKnownToBeFenced() {
         var ran = new ServiceRecord(SERVICE, 2, 0, ServiceState.STARTED, 0, 1000, false, false);
         var other = new GroupMessage.Report(false, new TreeMap<>(), List.of(new VersionedRecord(ran, 1, 1)), List.of(),
