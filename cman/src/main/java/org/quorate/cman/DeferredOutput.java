@@ -31,7 +31,7 @@ final class DeferredOutput {
         }
     }
 
-    /** The same for each receiver of this moment. One that is added during the wait has been told the present state. */
+    /** Like {@link #then}, for each current receiver. One that subscribes later gets the state when it subscribes. */
     <R> void thenForEach(Collection<R> receivers, Consumer<R> what) {
         var present = List.copyOf(receivers);
         then(() -> present.forEach(what));

@@ -25,7 +25,7 @@ final class Descriptors {
     private static final long EVENTS_OFFSET = 4;
     private static final long REVENTS_OFFSET = 6;
 
-    /** It is variadic, so it needs a handle of its own. */
+    /** Variadic, so it needs its own handle. Linking it with SystemCalls would link three more signatures. */
     private static final MethodHandle SYSCALL = Linker.nativeLinker().downcallHandle(
             Linker.nativeLinker().defaultLookup().findOrThrow("syscall"),
             FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG), Linker.Option.firstVariadicArg(1));
