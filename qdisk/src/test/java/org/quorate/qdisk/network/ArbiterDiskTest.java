@@ -37,8 +37,9 @@ import org.quorate.wire.arbiter.ArbiterKey;
 
 /** Cycles on arbiters that are processes of their own, each at a loopback address. */
 class ArbiterDiskTest {
-    private static final String FIRST = "127.0.0.1";
-    private static final String SECOND = "127.0.0.2";
+    /** No other test uses these addresses, so a port that is free on one is free on both, and stays free. */
+    private static final String FIRST = "127.0.54.1";
+    private static final String SECOND = "127.0.54.2";
     private static final NodeId ONE = new NodeId(1);
     private static final NodeId LAST = new NodeId(16);
     private static final RecordArea AREA = new RecordArea(0, 1, List.of(), PackedText.of("records").orElseThrow());
@@ -53,7 +54,7 @@ class ArbiterDiskTest {
 
     @BeforeEach
     void enrol() throws IOException {
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (var free = new ServerSocket(0, 1, InetAddress.ofLiteral(FIRST))) {
             port = free.getLocalPort();
         }
         key = enrolAt(FIRST);
@@ -84,9 +85,9 @@ class ArbiterDiskTest {
 
     @Test
     void anUnreachableArbiterGetsOneLine() throws IOException {
-        assertFails(disk(ONE), "arbiter third:" + port + " (127.0.0.1) is unreachable (Connection refused); start"
+        assertFails(disk(ONE), "arbiter third:" + port + " (127.0.54.1) is unreachable (Connection refused); start"
                 + " quorate-arbiter there, and open TCP port " + port + " to it");
-        try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+        try (var _ = new ServerSocket(port, 1, InetAddress.ofLiteral(FIRST))) {
             assertFails(disk(ONE, Duration.ofMillis(50)), "is unreachable (no answer within 50 ms)");
         }
         addresses = List.of();
@@ -102,9 +103,9 @@ class ArbiterDiskTest {
         write(disk, ONE, 1);
 
         first.destroyForcibly().onExit().join();
-        assertFails(disk, "(127.0.0.2) does not know cluster shop; if two arbiters answer to this name, give each");
+        assertFails(disk, "(127.0.54.2) does not know cluster shop; if two arbiters answer to this name, give each");
         enrolAt(SECOND);
-        assertFails(disk, "(127.0.0.2) has another key than this node's arbiter.key; if two arbiters answer");
+        assertFails(disk, "(127.0.54.2) has another key than this node's arbiter.key; if two arbiters answer");
         serve(FIRST);
         assertThat(write(disk, ONE, 2).blocks()).containsValue(block(ONE, 2));
     }
