@@ -11,6 +11,8 @@ public final class Releases {
     public static final String FIRST = "0f321f5";
     /** The commit of 0.2.0. */
     public static final String SECOND = "3aa7ea56";
+    /** The commit of 0.3.0. */
+    public static final String THIRD = "d4624bc0";
 
     private static final int TOO_SHORT = 3;
 

@@ -47,7 +47,7 @@ public final class Decision {
      */
     public static Agreement of(Admission admission, Settings settings) {
         var nodes = admission.admitted();
-        boolean mixed = nodes.stream().anyMatch(node -> node.rules() < NodeReport.RULES);
+        boolean mixed = nodes.stream().anyMatch(node -> node.rules() < NodeReport.FIRST_WITH_RECORDS);
         if (!mixed && latest(nodes, VotingReport::unrecordedIn) <= latest(nodes, VotingReport::recordedIn)) {
             return new Decision(admission, ReturningNodes.of(nodes)).decide();
         }

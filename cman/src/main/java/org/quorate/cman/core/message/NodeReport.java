@@ -42,7 +42,8 @@ import org.quorate.cman.core.voting.VotingRecord;
  * @param addresses      as numbers
  * @param joinedAtMillis wall-clock time of its start, for display only
  * @param standings      what it knows of failures
- * @param rules          the rules of agreeing that it knows: 0 in release 0.1.0, 1 in 0.2.0, or {@link #RULES}
+ * @param rules          the rules of agreeing that it knows: 0 in release 0.1.0, 1 in 0.2.0, 3 in 0.3.0, or
+ *                       {@link #RULES}
  * @param whole          whether it has been in an epoch with all nodes since it started, or with somebody who had
  * @param waitForAll     whether it started to be quorate only once all have been together
  * @param counted        its votes as they counted in its last epoch
@@ -88,8 +89,10 @@ public record NodeReport(
         CommandedVotes commanded,
         VotingReport voting) {
 
-    /** The rules of voting records. */
-    public static final int RULES = 3;
+    /** The rules of this release. */
+    public static final int RULES = 4;
+    /** The rules of release 0.3.0, the first with voting records. */
+    public static final int FIRST_WITH_RECORDS = 3;
     private static final Comparator<Start> BY_ID = Comparator.comparing(Start::id);
 
     public NodeReport {
