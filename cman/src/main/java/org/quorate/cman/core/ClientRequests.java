@@ -13,6 +13,7 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
+import org.quorate.cman.core.decision.RecordAgreement;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Complaint;
 import org.quorate.cman.core.message.ConfiguredNode;
@@ -27,6 +28,7 @@ import org.quorate.cman.core.state.MembershipEvent.ClientAsked;
 import org.quorate.cman.core.watchdog.WatchdogGuard;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
+import org.quorate.wire.internal.Keepers;
 
 /** The handler of local programs' requests, except those to leave and those about votes. */
 final class ClientRequests {
@@ -111,12 +113,24 @@ final class ClientRequests {
     }
 
     List<MembershipEffect> send(ClientAsked asked, CmanRequest.Send send) {
+        if (send.group().equals(Keepers.GROUP) && me.groups().isOwner(asked.client(), Keepers.OWNER)) {
+            Keepers.read(send.payload()).filter(_ -> send.epoch() == me.epoch().number()).ifPresent(this::askFor);
+            return List.of(done(asked));
+        }
         if (!me.groups().isOwner(asked.client(), send.group())) {
             return refuse(asked, "EINVAL", "not in group " + send.group());
         }
         return send.epoch() == me.epoch().number()
                 ? List.of(ordering.send(me.self().id(), send.group(), send.to(), send.payload()), done(asked))
                 : List.of(done(asked));
+    }
+
+    /** An epoch without a record, as in a takeover, would only be followed by another such epoch. */
+    private void askFor(Keepers keepers) {
+        if (me.agreement().orElse(null) instanceof RecordAgreement recorded && recorded.record().isPresent()) {
+            me.voting().askFor(keepers);
+            me.hasNews();
+        }
     }
 
     List<MembershipEffect> reportFenced(ClientAsked asked, CmanRequest.ReportFenced report, Moment now) {

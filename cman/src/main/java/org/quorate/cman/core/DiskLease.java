@@ -53,9 +53,9 @@ final class DiskLease {
         return end;
     }
 
-    /** Asks qdiskd to store these records, or nothing if there are none. */
+    /** Asks qdiskd to store these records, or nothing if there are none. The disk's format has no notes. */
     void store(VotingHistory history) {
-        toStore = VotingText.write(history);
+        toStore = VotingText.write(history.withoutNotes());
     }
 
     void drop() {

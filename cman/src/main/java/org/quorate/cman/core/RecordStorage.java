@@ -161,7 +161,7 @@ final class RecordStorage {
             if (!known.knowsAllOf(found)) {
                 return rounds.next(now);
             }
-            if (!found.pending().contains(record)) {
+            if (!found.pending().contains(record.withoutNotes())) {
                 return List.of();
             }
         }

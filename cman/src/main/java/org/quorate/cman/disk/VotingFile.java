@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.cman.core.voting.VotingText;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
@@ -24,17 +25,19 @@ import org.slf4j.LoggerFactory;
  * is safe, while one with outdated records could help a second quorum.
  *
  * <p>Format 1 is the lines {@code format 1}, {@code cluster NAME} and {@code node NAME}, then {@link VotingText}, then
- * {@code crc32c HEX} of all that.
+ * {@code crc32c HEX} of all that. Format 2 is the same with the records' notes. Records without notes are written in
+ * format 1, which release 0.3.0 reads too.
  */
 public final class VotingFile implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(VotingFile.class);
-    private static final String FORMAT = "format 1\n";
+    private static final String WITHOUT_NOTES = "format 1\n";
+    private static final String WITH_NOTES = "format 2\n";
     private static final String CHECKSUM = "crc32c ";
     /** Far more than 128 nodes need. */
     private static final int MOST_BYTES = 4 << 20;
 
     private final Path file;
-    private final String header;
+    private final String owner;
     private final Consumer<String> fails;
     private final WriteQueue disk;
 
@@ -46,7 +49,7 @@ public final class VotingFile implements Closeable {
     public VotingFile(Paths paths, String cluster, NodeName node, Consumer<String> fails) {
         this.fails = fails;
         file = paths.stateFolder().resolve("cmand.votes");
-        header = FORMAT + "cluster " + cluster + "\nnode " + node + "\n";
+        owner = "cluster " + cluster + "\nnode " + node + "\n";
         disk = WriteQueue.open("cmand-votes", WriteQueue.LIMIT, fails);
     }
 
@@ -57,13 +60,15 @@ public final class VotingFile implements Closeable {
             var text = new String(in.readNBytes(MOST_BYTES), StandardCharsets.UTF_8);
             var body = text.substring(0, Math.max(0, text.lastIndexOf(CHECKSUM)));
             boolean intact = text.equals(sealed(body));
+            var format = body.startsWith(WITH_NOTES) ? WITH_NOTES : WITHOUT_NOTES;
+            var header = format + owner;
             var history = Optional.of(body).filter(_ -> intact && body.startsWith(header))
                     .flatMap(_ -> VotingText.parse(body.substring(header.length())));
             if (history.isPresent()) {
                 return history.get();
             }
             why = !intact || body.startsWith(header) ? "is damaged"
-                    : body.startsWith(FORMAT) ? "belongs to another node or cluster" : "has an unknown format";
+                    : body.startsWith(format) ? "belongs to another node or cluster" : "has an unknown format";
         } catch (NoSuchFileException _) {
             LOG.info("{}", withoutVote("does not exist"));
             return VotingHistory.BLANK;
@@ -95,6 +100,7 @@ public final class VotingFile implements Closeable {
             remove();
             return;
         }
+        var header = (history.all().anyMatch(VotingRecord::hasNotes) ? WITH_NOTES : WITHOUT_NOTES) + owner;
         try {
             AtomicFile.write(file, sealed(header + VotingText.write(history)).getBytes(StandardCharsets.UTF_8), 0600);
         } catch (IOException refused) {

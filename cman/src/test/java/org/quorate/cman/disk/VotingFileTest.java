@@ -15,9 +15,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.voting.RecordNotes;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingText;
 import org.quorate.system.Paths;
+import org.quorate.wire.internal.Keepers;
 
 class VotingFileTest {
     private static final VotingHistory HISTORY =
@@ -56,6 +58,18 @@ class VotingFileTest {
     void laterStartReadsWhatWasStored() {
         assertThat(read("shop", "节点")).isEqualTo(HISTORY);
         assertThat(file).content(StandardCharsets.UTF_8).startsWith("format 1\ncluster shop\nnode 节点\nformed 7 ");
+    }
+
+    @Test
+    void formatOneBecomesFormatTwoWithTheFirstNotes() throws InterruptedException {
+        var notes = new RecordNotes(new Keepers(3, List.of(1, 2), 1), List.of(new NodeName("third")));
+        var noted = VotingHistory.of(read("shop", "节点").last().orElseThrow().with(notes));
+
+        assertThat(store(noted)).isEqualTo("stored");
+
+        assertThat(read("shop", "节点")).isEqualTo(noted);
+        assertThat(file).content(StandardCharsets.UTF_8).startsWith("format 2\n")
+                .contains("\nkeepers 3 1\nkeeper 1\nkeeper 2\nexcluded third\n");
     }
 
     @Test

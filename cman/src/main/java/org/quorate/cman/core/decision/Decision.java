@@ -99,7 +99,7 @@ public final class Decision {
         assert partition.isMajorityOf(votes) : "the members have no majority of " + votes;
         var members = partition.members().stream().filter(node -> !partition.isLeaving(node)).toList();
         var record = new VotingRecord(number, votes, members.stream().map(NodeReport::start).toList(), victims,
-                watchdogs(members, victims));
+                watchdogs(members, victims), NextNotes.of(partition));
         // A disk without a record gets its vote by storing one. Otherwise it is waited for only if it is needed.
         boolean blankDisk = partition.diskMaster().isPresent() && !partition.diskRemembers();
         boolean withoutDisk = history.hasMajority(partition.voters(), false)

@@ -16,6 +16,7 @@ import org.quorate.cman.core.quorum.Tally;
 import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.wire.internal.Keepers;
 
 /**
  * The result of an exchange by the voting records.
@@ -38,6 +39,12 @@ public record RecordAgreement(Admission admission, Survivors survivors, Tally ta
     /** The record that all members must store before any of them installs the epoch. */
     public Optional<VotingRecord> proposal() {
         return record.filter(one -> !history.formed().contains(one));
+    }
+
+    /** The keepers of rgmanager's stored values; empty while a member is too old to store any. */
+    public Optional<Keepers> keepers() {
+        return NextNotes.areStoredBy(nodes()) ? Optional.of(record.map(one -> one.notes().keepers())
+                .orElseGet(() -> Keepers.unknown(NextNotes.highestEra(nodes())))) : Optional.empty();
     }
 
     /** What the members know of failures and clean leaves. */

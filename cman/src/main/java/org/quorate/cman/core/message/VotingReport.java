@@ -5,6 +5,7 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.wire.Positional;
+import org.quorate.wire.internal.Keepers;
 
 /**
  * The part of a report from which quorum is decided by voting records.
@@ -21,10 +22,12 @@ import org.quorate.wire.Positional;
  * @param unrecordedIn the number of the last quorate epoch that it knows of by the former rules; 0 for none
  * @param services     the number of services that run on it
  * @param watchdog     what it promises about its watchdog
+ * @param keepers      that its rgmanager has asked for in its last epoch; {@link Keepers#NONE} if it has not
  */
 public record VotingReport(VotingHistory history, boolean diskStores, VotingHistory disk, VoteSettings settings,
         List<Fencing> fencings, List<VoteChange> orders, TakeoverState takeover, List<NodeName> tookOverWith,
-        long recordedIn, long unrecordedIn, int services, SelfFencing watchdog) implements Positional {
+        long recordedIn, long unrecordedIn, int services, SelfFencing watchdog, Keepers keepers)
+        implements Positional {
 
     /** What a node of release 0.2.0 reports. */
     public static final VotingReport NONE = new VotingReport(VotingHistory.BLANK, false, VotingHistory.BLANK,
@@ -36,5 +39,14 @@ public record VotingReport(VotingHistory history, boolean diskStores, VotingHist
         orders = List.copyOf(orders);
         tookOverWith = List.copyOf(tookOverWith);
         watchdog = watchdog == null ? SelfFencing.NONE : watchdog;
+        keepers = keepers == null ? Keepers.NONE : keepers;
+    }
+
+    /** The report of a node that asks for no keepers. */
+    public VotingReport(VotingHistory history, boolean diskStores, VotingHistory disk, VoteSettings settings,
+            List<Fencing> fencings, List<VoteChange> orders, TakeoverState takeover, List<NodeName> tookOverWith,
+            long recordedIn, long unrecordedIn, int services, SelfFencing watchdog) {
+        this(history, diskStores, disk, settings, fencings, orders, takeover, tookOverWith, recordedIn, unrecordedIn,
+                services, watchdog, Keepers.NONE);
     }
 }

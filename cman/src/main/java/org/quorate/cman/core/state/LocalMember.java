@@ -32,6 +32,7 @@ import org.quorate.cman.core.state.MembershipEffect.TellSubscribers;
 import org.quorate.cman.core.state.MembershipEffect.Warn;
 import org.quorate.cman.core.voting.Start;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.Keepers;
 
 /** The state of this member: what it tells the others of itself, and what it takes over from an agreement. */
 public final class LocalMember {
@@ -240,8 +241,10 @@ public final class LocalMember {
         epoch = new Epoch(next.number(), next.members(), next.quorate(), quorum.needed(), quorum.present(), joined,
                 left, victims, met(), next instanceof RecordAgreement recorded ? recorded.progress() : Takeover.NONE);
 
-        var effects = new ArrayList<>(List.of(remember(), new TellSubscribers(new CmanEvent.EpochInstalled(epoch),
-                EpochLines.installed(epoch, next.tally(), before))));
+        var effects = new ArrayList<>(List.of(remember()));
+        announceKeepers(next).ifPresent(effects::add);
+        effects.add(new TellSubscribers(new CmanEvent.EpochInstalled(epoch),
+                EpochLines.installed(epoch, next.tally(), before)));
         // An abandoned takeover drops victims of which nothing is known.
         boolean settles = !(next instanceof RecordAgreement recorded) || recorded.record().isPresent();
         effects.addAll(settledSince(before.stream()
@@ -252,6 +255,14 @@ public final class LocalMember {
                 .max()
                 .ifPresent(version -> effects.add(new ReadConfiguration(version)));
         return effects;
+    }
+
+    /** rgmanager needs the keepers for its report, which it sends as soon as it hears of the epoch. */
+    private Optional<MembershipEffect> announceKeepers(Agreement next) {
+        var keepers = next instanceof RecordAgreement recorded && next.quorate() ? recorded.keepers()
+                : Optional.<Keepers>empty();
+        return keepers.flatMap(named -> groups.ownerOf(Keepers.OWNER)
+                .map(client -> new MembershipEffect.TellClient(client, named.announcement(next.number(), self.id()))));
     }
 
     private List<Victim> install(RecordAgreement next, NodeReport own) {

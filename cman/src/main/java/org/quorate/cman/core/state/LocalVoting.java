@@ -21,6 +21,7 @@ import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.Keepers;
 
 /** This member's voting records, its victims, and the news that it has for the next record. */
 public final class LocalVoting {
@@ -46,6 +47,8 @@ public final class LocalVoting {
     private int services;
     /** The promise about the watchdog that this node's reports make. */
     private SelfFencing watchdog = SelfFencing.NONE;
+    /** The keepers that rgmanager has asked for in the present epoch. */
+    private Keepers keepers = Keepers.NONE;
 
     private record Reported(Fencing fencing, Moment when) {}
 
@@ -87,6 +90,11 @@ public final class LocalVoting {
         orders.add(order);
     }
 
+    /** Takes rgmanager's request into the next report. It is void after the next epoch. */
+    public void askFor(Keepers next) {
+        keepers = next;
+    }
+
     /** Takes note of a fencing that began in the epoch that the report names, and returns whether that is news. */
     public boolean fenced(CmanRequest.ReportFenced report, NodeId self, long wallMillis, Moment now) {
         var news = victims.stream()
@@ -115,6 +123,7 @@ public final class LocalVoting {
         fencings.removeIf(known -> victims.stream().flatMap(victim -> victim.node().entries().stream())
                 .noneMatch(known.fencing().holder()::isSame));
         orders.clear();
+        keepers = Keepers.NONE;
         takeover = agreement.takeover();
         if (agreement.record().isPresent()) {
             installed = agreement.record();
@@ -144,6 +153,7 @@ public final class LocalVoting {
         installed = Optional.empty();
         fencings.clear();
         orders.clear();
+        keepers = Keepers.NONE;
         takeover = TakeoverState.NONE;
         unrecordedIn = agreement.quorate() ? agreement.number()
                 : agreement.nodes().stream().mapToLong(NodeReport::informed).reduce(unrecordedIn, Math::max);
@@ -152,6 +162,6 @@ public final class LocalVoting {
     VotingReport report(VoteSettings settings, Optional<VotingHistory> disk, Moment now) {
         return new VotingReport(history, disk.isPresent(), disk.orElse(VotingHistory.BLANK), settings,
                 fencings.stream().map(known -> known.fencing().aged(known.when().until(now))).toList(), orders,
-                takeover, tookOverWith, recordedIn, unrecordedIn, services, watchdog);
+                takeover, tookOverWith, recordedIn, unrecordedIn, services, watchdog, keepers);
     }
 }

@@ -31,11 +31,27 @@ public record VotingHistory(List<VotingRecord> formed, List<VotingRecord> pendin
     public static VotingHistory merge(List<VotingHistory> histories) {
         long newest = histories.stream().flatMap(one -> one.formed.stream()).mapToLong(VotingRecord::number)
                 .max().orElse(0);
+        var noted = histories.stream().flatMap(VotingHistory::all)
+                .filter(record -> record.number() >= newest && record.hasNotes()).distinct().toList();
         var formed = histories.stream().flatMap(one -> one.formed.stream())
-                .filter(record -> record.number() == newest).distinct().toList();
+                .filter(record -> record.number() == newest).map(record -> completed(record, noted)).distinct()
+                .toList();
         return new VotingHistory(formed, histories.stream().flatMap(one -> one.pending.stream())
-                .filter(record -> record.number() >= newest && !formed.contains(record)).distinct()
+                .filter(record -> record.number() >= newest).map(record -> completed(record, noted))
+                .filter(record -> !formed.contains(record)).distinct()
                 .sorted(Comparator.comparingLong(VotingRecord::number)).toList());
+    }
+
+    /** A copy that has lost its notes is the same record as one that has them. */
+    private static VotingRecord completed(VotingRecord copy, List<VotingRecord> noted) {
+        return copy.hasNotes() ? copy
+                : noted.stream().filter(one -> one.withoutNotes().equals(copy)).findFirst().orElse(copy);
+    }
+
+    /** These records as a quorum disk keeps them. */
+    public VotingHistory withoutNotes() {
+        return new VotingHistory(formed.stream().map(VotingRecord::withoutNotes).toList(),
+                pending.stream().map(VotingRecord::withoutNotes).toList());
     }
 
     /**

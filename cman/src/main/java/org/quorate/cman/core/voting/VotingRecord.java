@@ -17,9 +17,10 @@ import org.quorate.wire.Positional;
  * @param members   in the order of their ids, without those that have said goodbye
  * @param victims   the absent nodes that may still hold locks, in the order of their ids
  * @param watchdogs the promises of the holders that fence themselves, by name
+ * @param notes     what it hands on to later quorums
  */
 public record VotingRecord(long number, VoteTable votes, List<Start> members, List<Holder> victims,
-        SortedMap<String, SelfFencing> watchdogs) implements Positional {
+        SortedMap<String, SelfFencing> watchdogs, RecordNotes notes) implements Positional {
 
     public VotingRecord {
         members = List.copyOf(members);
@@ -27,11 +28,32 @@ public record VotingRecord(long number, VoteTable votes, List<Start> members, Li
         var promised = watchdogs == null ? new TreeMap<String, SelfFencing>() : new TreeMap<>(watchdogs);
         promised.values().removeIf(promise -> !promise.isPromised());
         watchdogs = Collections.unmodifiableSortedMap(promised);
+        notes = notes == null ? RecordNotes.NONE : notes;
+    }
+
+    /** A record without notes. */
+    public VotingRecord(long number, VoteTable votes, List<Start> members, List<Holder> victims,
+            SortedMap<String, SelfFencing> watchdogs) {
+        this(number, votes, members, victims, watchdogs, RecordNotes.NONE);
     }
 
     /** A record of nodes without watchdogs. */
     public VotingRecord(long number, VoteTable votes, List<Start> members, List<Holder> victims) {
         this(number, votes, members, victims, Collections.emptySortedMap());
+    }
+
+    /** The same record with these notes. */
+    public VotingRecord with(RecordNotes other) {
+        return notes.equals(other) ? this : new VotingRecord(number, votes, members, victims, watchdogs, other);
+    }
+
+    /** This record as a quorum disk keeps it. */
+    public VotingRecord withoutNotes() {
+        return with(RecordNotes.NONE);
+    }
+
+    public boolean hasNotes() {
+        return !notes.equals(RecordNotes.NONE);
     }
 
     /** What a holder has promised. */
@@ -61,6 +83,6 @@ public record VotingRecord(long number, VoteTable votes, List<Start> members, Li
     /** Whether the other differs only in its number. */
     public boolean saysTheSame(VotingRecord other) {
         return votes.equals(other.votes) && victims.equals(other.victims) && members.equals(other.members)
-                && watchdogs.equals(other.watchdogs);
+                && watchdogs.equals(other.watchdogs) && notes.equals(other.notes);
     }
 }

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.wire.internal.Keepers;
 
 /**
  * A history as text, for a node's file and for the quorum disk. A name ends its line.
@@ -20,6 +21,9 @@ import org.quorate.api.cman.NodeName;
  * member ID INCARNATION NAME
  * victim ID INCARNATION SINCE NAME
  * watchdog LEASE-MS TIMEOUT-MS NAME
+ * keepers ERA NEEDED                                      from here on the notes, which format 1 lacks
+ * keeper ID
+ * excluded NAME
  * </pre>
  */
 public final class VotingText {
@@ -42,6 +46,12 @@ public final class VotingText {
         record.members().forEach(one -> line(text, "member", one.id(), one.incarnation(), one.name()));
         record.victims().forEach(one -> line(text, "victim", one.id(), one.incarnation(), one.since(), one.name()));
         record.watchdogs().forEach((name, one) -> line(text, "watchdog", one.leaseMillis(), one.timeoutMillis(), name));
+        var keepers = record.notes().keepers();
+        if (!keepers.equals(Keepers.NONE)) {
+            line(text, "keepers", keepers.era(), keepers.needed());
+        }
+        keepers.nodes().forEach(node -> line(text, "keeper", node));
+        record.notes().excluded().forEach(name -> line(text, "excluded", name));
     }
 
     private static void line(StringBuilder text, Object... words) {
@@ -77,7 +87,16 @@ public final class VotingText {
         var watchdogs = new TreeMap<String, SelfFencing>();
         words(lines, "watchdog", 4).forEach(words ->
                 watchdogs.put(words[3], new SelfFencing(Long.parseLong(words[1]), Long.parseLong(words[2]))));
-        return new VotingRecord(Long.parseLong(head[1]), table, members.toList(), victims.toList(), watchdogs);
+        return new VotingRecord(Long.parseLong(head[1]), table, members.toList(), victims.toList(), watchdogs,
+                notes(lines));
+    }
+
+    private static RecordNotes notes(List<String> lines) {
+        var nodes = words(lines, "keeper", 2).map(words -> Integer.valueOf(words[1])).toList();
+        var keepers = words(lines, "keepers", 3)
+                .map(words -> new Keepers(Long.parseLong(words[1]), nodes, Integer.parseInt(words[2]))).findFirst();
+        return new RecordNotes(keepers.orElse(Keepers.NONE),
+                words(lines, "excluded", 2).map(words -> new NodeName(words[1])).toList());
     }
 
     private static Stream<String[]> words(List<String> lines, String kind, int count) {

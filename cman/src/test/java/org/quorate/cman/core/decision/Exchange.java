@@ -21,6 +21,7 @@ import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.Notation;
 import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.wire.internal.Keepers;
 
 /** The reports of one exchange, as the tables write them. */
 final class Exchange {
@@ -31,19 +32,31 @@ final class Exchange {
     private final List<VoteChange> orders = new ArrayList<>();
     private final List<FailureRecord> known = new ArrayList<>();
     private TakeoverState takeover = TakeoverState.NONE;
+    private Keepers keepers = Keepers.NONE;
 
     /**
      * An exchange without any news.
      *
      * @param file    the votes of cluster.conf as in {@link Notation}, then attributes of {@code <cman>}
      * @param members each a name and marks: * has restarted, + holds state, $ runs a service, ! has no quorum and
-     *                orders to expect one vote, ^ took over alone, &lt; runs release 0.1.0
+     *                orders to expect one vote, ^ took over alone, &lt; runs release 0.1.0, ~ runs 0.3.0
      * @param records in {@link Notation}: those of all, or of each with semicolons between them
      */
     Exchange(String file, String members, String records) {
+        this(file, members, Stream.of(records.split(";")).map(Notation::history).toList());
+    }
+
+    /** The same with these histories: one for all, or one for each member. */
+    Exchange(String file, String members, List<VotingHistory> histories) {
         this.file = List.of(file.split(" "));
         this.members = List.of(members.split(" "));
-        histories = Stream.of(records.split(";")).map(Notation::history).toList();
+        this.histories = histories;
+    }
+
+    /** Adds rgmanager's request for these keepers. */
+    Exchange asking(Keepers next) {
+        keepers = next;
+        return this;
     }
 
     /** Adds the news that a holder was off that long ago. */
@@ -86,13 +99,17 @@ final class Exchange {
         var voting = new VotingReport(history, false, VotingHistory.BLANK, settings, fencings,
                 overrides ? List.of(VoteChange.expected(1, Notation.id(node), 1)) : orders, takeover,
                 member.contains("^") ? List.of(Notation.name(node)) : List.of(), running ? 1 : 0, 0,
-                member.contains("$") ? 1 : 0, SelfFencing.NONE);
+                member.contains("$") ? 1 : 0, SelfFencing.NONE, keepers);
         long last = 1 + Math.max(1, takeover.victims().stream().mapToLong(Holder::since).max().orElse(0));
         return new NodeReport(new Peer(member), Notation.id(node), Notation.name(node), member.contains("*") ? 2 : 1,
                 "test", 1, 1, settings.own(), settings.expected(), file.contains("two_node"), -1, 0, List.of(), running,
                 member.contains("+"), running && !overrides, last, 0, 0, last, takeover.members(), List.of(), 1,
-                new TreeMap<>(), List.of(), 1000, known, member.contains("<") ? 0 : NodeReport.RULES, false,
+                new TreeMap<>(), List.of(), 1000, known, rules(member), false,
                 file.contains("wait_for_all"), settings.own(), List.of(), List.of(), CommandedVotes.NONE, voting);
+    }
+
+    private static int rules(String member) {
+        return member.contains("<") ? 0 : member.contains("~") ? NodeReport.FIRST_WITH_RECORDS : NodeReport.RULES;
     }
 
     private VoteSettings settings(char node) {

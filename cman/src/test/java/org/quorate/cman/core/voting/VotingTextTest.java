@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.wire.internal.Keepers;
 
 class VotingTextTest {
     private static final List<String> NAMES = List.of("a", "节点一", "with space", "formed 1", " x ", "10.0.0.1");
@@ -66,7 +67,10 @@ class VotingTextTest {
                     random.nextBoolean() ? "" : name.name(), random.nextInt()),
                     Collections.nCopies(random.nextInt(3), new Start(id, name, random.nextLong())),
                     Collections.nCopies(random.nextInt(3), new Holder(id, name, random.nextLong(), random.nextLong())),
-                    new TreeMap<>(Map.of(name.name(), new SelfFencing(random.nextLong(), random.nextInt(3)))));
+                    new TreeMap<>(Map.of(name.name(), new SelfFencing(random.nextLong(), random.nextInt(3)))),
+                    random.nextBoolean() ? RecordNotes.NONE : new RecordNotes(
+                            new Keepers(random.nextLong(), List.of(1, 1 + id.number()), 1 + random.nextInt(2)),
+                            Collections.nCopies(random.nextInt(2), name)));
         }).limit(random.nextInt(3)).toList();
     }
 }

@@ -12,11 +12,12 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.Victim;
+import org.quorate.wire.internal.Keepers;
 
 /** The managers and victims of the current epoch, with the changes reported since. */
 public final class ManagerMembers {
     /** The group of all managers. */
-    public static final String GROUP = "rgmanager";
+    public static final String GROUP = Keepers.OWNER;
     /** The group of all fence daemons. */
     private static final String FENCE_GROUP = "fence";
 

@@ -1,0 +1,49 @@
+package org.quorate.cman.core.decision;
+
+import java.util.Comparator;
+import java.util.List;
+import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.message.ConfiguredNode;
+import org.quorate.cman.core.message.NodeReport;
+import org.quorate.cman.core.voting.RecordNotes;
+import org.quorate.wire.internal.Keepers;
+
+/** The notes of the next record. */
+final class NextNotes {
+    private NextNotes() {}
+
+    /** Whether all members store notes. Each computes the record by itself, so one that cannot decides for all. */
+    static boolean areStoredBy(List<NodeReport> members) {
+        return members.stream().allMatch(node -> node.rules() > NodeReport.FIRST_WITH_RECORDS);
+    }
+
+    static RecordNotes of(Partition partition) {
+        return areStoredBy(partition.members()) ? new RecordNotes(keepers(partition), excluded(partition))
+                : RecordNotes.NONE;
+    }
+
+    /** The highest era that any member has stored, also in records that the merge drops. */
+    static long highestEra(List<NodeReport> members) {
+        return members.stream().flatMap(node -> node.voting().history().all())
+                .mapToLong(record -> record.notes().keepers().era()).max().orElse(0);
+    }
+
+    /**
+     * Only a majority of the records knows the newest one. If the records that may have formed name different keepers,
+     * any of those may have confirmed writes.
+     */
+    private static Keepers keepers(Partition partition) {
+        long era = highestEra(partition.members());
+        var named = partition.history().all().map(record -> record.notes().keepers()).distinct().toList();
+        var inherited = partition.hasMajority() && named.size() == 1 && named.getFirst().era() == era
+                ? named.getFirst() : Keepers.unknown(era);
+        return partition.members().stream().map(node -> node.voting().keepers()).filter(asked -> asked.era() > era)
+                .max(Comparator.comparingLong(Keepers::era)).orElse(inherited);
+    }
+
+    private static List<NodeName> excluded(Partition partition) {
+        var configured = partition.settings().nodes().stream().map(ConfiguredNode::name).toList();
+        return partition.history().all().flatMap(record -> record.notes().excluded().stream())
+                .filter(name -> configured.contains(name) && !partition.names().contains(name)).toList();
+    }
+}

@@ -1,0 +1,6 @@
+/**
+ * Messages between the daemons of one node that are no API. They travel inside the API's group messages.
+ *
+ * <p><b>Knows:</b> {@code wire}, {@code api.cman}. <b>Must not know:</b> any daemon.
+ */
+package org.quorate.wire.internal;
