@@ -4,7 +4,8 @@
  *   watchdog FILE      FILE must exist. What happens is appended to /var/log/watchdog.log.
  *
  * Like the kernel's devices, it can be opened once, starts when it is opened, stops only if it is closed after a "V",
- * and is fed once more by any other close.
+ * and is fed once more by any other close. While /srv/shared/watchdog.broken exists, it accepts every call and resets
+ * nothing.
  */
 #define FUSE_USE_VERSION 31
 #include <errno.h>
@@ -34,6 +35,9 @@ static void note(const char *line)
 
 static void fire(int number)
 {
+    if (access("/srv/shared/watchdog.broken", F_OK) == 0) {
+        return;
+    }
     note("fired\n");
     append("/run/power", "b\n");
 }

@@ -22,6 +22,7 @@ import org.quorate.cman.group.GroupSettings;
 import org.quorate.cman.group.Hosts;
 import org.quorate.cman.group.JGroupsGroup;
 import org.quorate.cman.group.SealKey;
+import org.quorate.cman.watchdog.WatchdogDevice;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.host.LinkResolver;
 import org.quorate.config.host.LocalHost;
@@ -73,6 +74,7 @@ public final class Cmand {
         if (refusal.isPresent()) {
             throw new StartFailure(ExitStatus.NOT_IN_CLUSTER, refusal.get());
         }
+        WatchdogDevice.cancelPendingReset(context.paths());
         var memory = CounterFile.begin(context.paths(), System.currentTimeMillis(),
                 why -> context.halt(ExitStatus.FAILED, why));
         var votes = new VotingFile(context.paths(), config.name(), node.name(),

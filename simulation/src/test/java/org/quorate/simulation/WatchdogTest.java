@@ -75,6 +75,21 @@ class WatchdogTest {
         });
     }
 
+    /** The wait has room for the second that the script takes, even with the shortest timeout and a late last feed. */
+    @Test
+    void outwaitsTheResetBySoftware() {
+        play(THREE.replace("watchdog_timeout='4'", "watchdog_timeout='2'"), script -> {
+            script.startAll();
+            script.node(1).watchdog().neverFires();
+            script.process(1, "rgmanager").pause();
+            script.node(1).watchdog().stallsFrom(script.node(1).now().plus(Duration.ofMillis(9400)),
+                    Duration.ofMillis(1700));
+            script.isolate(1);
+            script.await("web runs again", () -> script.isStarted(WEB, 2));
+            assertThat(script.node(1).watchdog().resets()).isOne();
+        });
+    }
+
     @Test
     void servesWhenNoFenceDeviceAnswers() {
         play(WatchdogScenario.withWatchdog(Simulation.text("three-nodes.conf"), 4), script -> {

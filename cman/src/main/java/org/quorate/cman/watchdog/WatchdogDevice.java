@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The watchdog of this node. It is fed on the core's thread: feeds that waited in a queue could keep the node alive
- * long after its lease, and a driver that hangs resets the node anyway.
+ * long after its lease, and a driver that hangs resets the node anyway. A {@link ResetTimer} runs beside the armed
+ * device, which may accept every call and still never fire.
  */
 public final class WatchdogDevice implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(WatchdogDevice.class);
@@ -22,12 +23,19 @@ public final class WatchdogDevice implements Closeable {
     private final Consumer<MembershipEvent> eventQueue;
     /** The device while it is armed. Only the core's thread uses it. */
     private Optional<ArmedDevice> armed = Optional.empty();
+    /** The timer of the latest arming; cancelled unless the device is armed. */
+    private volatile Optional<ResetTimer> timer = Optional.empty();
     /** Whether cmand is ending, so that a test could leave the device armed. */
     private boolean closed;
 
     public WatchdogDevice(Paths paths, Consumer<MembershipEvent> eventQueue) {
         this.paths = paths;
         this.eventQueue = eventQueue;
+    }
+
+    /** Cancels the reset that an earlier cmand has left pending. Call it only if nothing relies on its locks. */
+    public static void cancelPendingReset(Paths paths) throws IOException {
+        ResetTimer.cancelLeftover(paths);
     }
 
     public void carryOut(MembershipEffect.OfWatchdog effect) {
@@ -39,12 +47,8 @@ public final class WatchdogDevice implements Closeable {
                 case MembershipEffect.TestWatchdog(var config) ->
                     Thread.ofPlatform().daemon().name("watchdog-test").start(() -> eventQueue.accept(test(config)));
                 case MembershipEffect.ArmWatchdog(var config) -> report(arm(config));
-                case MembershipEffect.FeedWatchdog() -> armed.orElseThrow().feed();
-                case MembershipEffect.DisarmWatchdog _ -> {
-                    var device = armed.orElseThrow();
-                    armed = Optional.empty();
-                    device.disarm();
-                }
+                case MembershipEffect.FeedWatchdog() -> feed(armed.orElseThrow());
+                case MembershipEffect.DisarmWatchdog _ -> disarm(armed.orElseThrow());
             }
         } catch (IOException failed) {
             LOG.error("cannot write to the watchdog, so it may reset this node: {}", failed.getMessage());
@@ -58,10 +62,31 @@ public final class WatchdogDevice implements Closeable {
 
     private MembershipEvent arm(WatchdogConfig config) {
         try {
-            armed = Optional.of(ArmedDevice.open(paths.at(config.device()), config.timeout()));
-            return new MembershipEvent.WatchdogOpened(armed.get().timeout());
+            var device = ArmedDevice.open(paths.at(config.device()), config.timeout());
+            try {
+                timer = Optional.of(ResetTimer.start(paths, device.timeout()));
+            } catch (IOException failed) {
+                device.disarm();
+                throw failed;
+            }
+            armed = Optional.of(device);
+            return new MembershipEvent.WatchdogOpened(device.timeout());
         } catch (IOException unfit) {
             return new MembershipEvent.WatchdogFailed(unfit.getMessage());
+        }
+    }
+
+    private void feed(ArmedDevice device) throws IOException {
+        timer.orElseThrow().renew(device.timeout());
+        device.feed();
+    }
+
+    private void disarm(ArmedDevice device) throws IOException {
+        armed = Optional.empty();
+        try {
+            device.disarm();
+        } finally {
+            timer.orElseThrow().cancel();
         }
     }
 
@@ -95,9 +120,16 @@ public final class WatchdogDevice implements Closeable {
         return device;
     }
 
-    /** Waits for a test that is under way. An armed device stays armed, as this node may hold locks. */
+    /** Waits for a test that is under way. An armed device and its timer run on, as this node may hold locks. */
     @Override
     public synchronized void close() {
         closed = true;
+        try {
+            if (timer.isPresent()) {
+                timer.get().awaitEnd();
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -61,6 +61,7 @@ guard() {
             wait $child || status=$?
         done
         if [ "$name" = cmand ]; then
+            (exec "$lib/reset-timer" 3>&- 4<&- 5<&-) &      # ends at once unless the watchdog is armed
             # Not after a clean end, nor if another cmand runs. The caller reads the pipe until it is closed.
             case $told$status in yes* | no0 | no3) break ;; esac
             (exec "$lib/rejoin" 3>&- 4<&- 5<&-) &

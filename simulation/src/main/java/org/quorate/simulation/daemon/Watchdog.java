@@ -5,8 +5,13 @@ import java.util.Optional;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.time.Moment;
 
-/** A hardware watchdog: it runs on while its machine stands still, and closing it armed feeds it once more. */
+/**
+ * A hardware watchdog: it runs on while its machine stands still, and closing it armed feeds it once more. If it is
+ * broken, the script {@code reset-timer} resets the machine, a second after the timeout from cmand's last feed.
+ */
 public final class Watchdog {
+    private static final Duration SCRIPT_DELAY = Duration.ofSeconds(1);
+
     private final SimulatedNode node;
     /** The real length of its timeout; empty while it is disarmed. */
     private Optional<Duration> timeout = Optional.empty();
@@ -14,6 +19,7 @@ public final class Watchdog {
     private long feeds;
     private double rate = 1;
     private boolean busy;
+    private boolean broken;
     private Optional<Stall> stall = Optional.empty();
     private int resets;
 
@@ -32,6 +38,11 @@ public final class Watchdog {
     /** Sets whether another program has it open. */
     public void isBusy(boolean now) {
         busy = now;
+    }
+
+    /** From its next feed on, the device accepts every call and never fires. The script needs a running machine. */
+    public void neverFires() {
+        broken = true;
     }
 
     /** Gives the next feed from that moment on the worst course: late, and followed by cmand's late death. */
@@ -83,17 +94,18 @@ public final class Watchdog {
 
     /** cmand has ended, or its machine is off. */
     void closed() {
-        if (node.machine().isOn()) {
-            restart();
-        } else {
+        if (!node.machine().isOn()) {
             disarm();
+        } else if (!broken) {
+            restart();
         }
     }
 
     private void restart() {
         long feed = ++feeds;
         int boot = node.machine().boots();
-        timeout.ifPresent(length -> node.site().world().time().after(length, () -> {
+        var delay = broken ? SCRIPT_DELAY : Duration.ZERO;
+        timeout.ifPresent(length -> node.site().world().time().after(length.plus(delay), () -> {
             if (feed == feeds && node.machine().isOn() && node.machine().boots() == boot) {
                 node.say("watchdog", "resets the machine");
                 resets++;

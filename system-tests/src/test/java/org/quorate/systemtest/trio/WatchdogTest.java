@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.demo.site.Links;
 import org.quorate.systemtest.kit.BladeWatchdog;
 import org.quorate.systemtest.kit.TwoOwners;
@@ -114,6 +117,42 @@ class WatchdogTest {
     }
 
     @Test
+    @Order(1)
+    void softwareResetsANodeThatIsCutOffWhenItsDeviceDoesNot() {
+        failsOverWithABrokenDevice(_ -> { });
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @Order(1)
+    @Tag("nightly")
+    @ValueSource(strings = {"kill -STOP $cmand", "kill -KILL $cmand", "kill -TERM $cmand", "cman_tool leave force",
+        "kill -KILL $(pgrep -x reset-timer) $cmand"})
+    void softwareResetsANodeWithoutCmandWhenItsDeviceDoesNot(String fault) {
+        failsOverWithABrokenDevice(victim ->
+                trio.at(victim, "sh", "-c", "cmand=$(cat /run/cluster/cmand.pid); " + fault).text());
+    }
+
+    /** The owner's cable is pulled and its service does not stop, so only a reset keeps that from running twice. */
+    private static void failsOverWithABrokenDevice(IntConsumer fault) {
+        int victim = owner();
+        trio.await("its timer runs", () -> trio.at(victim, "pgrep", "-x", "reset-timer").success());
+        trio.share("watchdog.broken", "");
+        trio.share("web.hangs", "");
+        trio.blade(victim).links(Links.NONE);
+        fault.accept(victim);
+
+        trio.await("it runs elsewhere", () -> trio.where(WEB).stream().anyMatch(node -> node != victim));
+
+        assertThat(trio.where(WEB)).doesNotContain(victim);
+        trio.unshare("web.hangs");
+        trio.unshare("watchdog.broken");
+        trio.blade(victim).links(Links.BOTH);
+        trio.settle();
+        assertThat(trio.at(victim, "cat", "/var/log/cluster/cmand.log").text())
+                .contains("rebooting this node: cmand has not fed the watchdog in time");
+    }
+
+    @Test
     @Order(2)
     @Tag("nightly")
     void anOutageOfTheSwitchResetsNobody() {
@@ -168,6 +207,7 @@ class WatchdogTest {
         owner();
         trio.at(3, "/etc/init.d/cluster.sh", "stop").text();
         assertThat(device(3)).endsWith("disarmed");
+        assertThat(trio.at(3, "pgrep", "-x", "reset-timer").out()).isEmpty();
 
         trio.at(3, "sh", "-c", """
                 setsid sh -c 'exec > /run/watchdog; while [ ! -e /run/enough ]; do printf V; sleep 0.5; done' \\

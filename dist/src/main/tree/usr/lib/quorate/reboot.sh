@@ -1,0 +1,21 @@
+# shellcheck shell=sh disable=SC2154
+# What "rejoin" and "reset-timer" share: a line in cmand's log, and the reset of this node. Reads root and tree.
+
+log() {
+    echo "$(date '+%F %T.%3N') cmand WARN  $1" >> "$root/var/log/cluster/cmand.log" &     # the disk may hang
+    timeout 1 logger -t cmand "$1"
+}
+
+# As the daemons do it: without waiting for any service or disk, and never from below another root.
+reboot_node() {
+    if [ -n "$root$tree" ]; then
+        log "rebooting is disabled, so reboot this node manually: $1"
+        exit 0
+    fi
+    # The line gets a second to be written, and no more: the other nodes may be counting.
+    log "rebooting this node: $1" &
+    sleep 1
+    { echo s > /proc/sysrq-trigger && echo b > /proc/sysrq-trigger; } || timeout 5 /sbin/reboot -fn ||
+        log "cannot reboot; reboot this node manually"
+    exit 0
+}
