@@ -145,6 +145,7 @@ final class CmandLoop implements Closeable {
             }
             case MembershipEffect.Multicast(var message) -> group.multicast(message);
             case MembershipEffect.SendTo(var peer, var message) -> group.sendTo(peer, message);
+            case MembershipEffect.LeaveView() -> group.leaveView();
             case MembershipEffect.TellSubscribers(var event, var line) -> {
                 log(line);
                 told.thenForEach(subscribers, client -> tellClient(client, event));

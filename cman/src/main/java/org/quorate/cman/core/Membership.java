@@ -36,6 +36,7 @@ import org.quorate.cman.core.state.MembershipEvent.ShutdownOverdue;
 import org.quorate.cman.core.state.MembershipEvent.ViewInstalled;
 import org.quorate.cman.core.watchdog.Confirmations;
 import org.quorate.cman.core.watchdog.DiskMastery;
+import org.quorate.cman.core.watchdog.MembershipLease;
 import org.quorate.cman.core.watchdog.ResetWaits;
 import org.quorate.cman.core.watchdog.WatchdogGuard;
 import org.quorate.time.Moment;
@@ -55,6 +56,7 @@ public final class Membership {
     private final LocalMember me;
     private final AdmissionWait waiting = new AdmissionWait();
     private final Confirmations confirmations;
+    private final MembershipLease lease;
     private final WatchdogGuard watchdog;
     private final ResetWaits resets;
     private final DiskLease disk;
@@ -78,6 +80,7 @@ public final class Membership {
         me = new LocalMember(self, settings);
         var mastery = new DiskMastery();
         confirmations = new Confirmations(me, mastery);
+        lease = new MembershipLease(me);
         watchdog = new WatchdogGuard(me, confirmations);
         resets = new ResetWaits(me, confirmations);
         disk = new DiskLease(me, mastery);
@@ -128,6 +131,7 @@ public final class Membership {
             case DeviceOverdue() -> device.overdue(now);
             case MembershipEvent.DiskOverdue() -> diskWait.overdue(now);
             case MembershipEvent.MergeOverdue() -> mergeWait.overdue(now);
+            case MembershipEvent.LeaseDue() -> renewLease(now);
             case MembershipEvent.WatchdogDue() -> watchdog.beat(now);
             case MembershipEvent.WatchdogOpened(var timeout) -> watchdog.opened(timeout, now);
             case MembershipEvent.WatchdogFailed(var why) -> watchdog.failed(why, now);
@@ -167,7 +171,10 @@ public final class Membership {
     }
 
     private List<MembershipEffect> hear(Peer from, CmanMessage message, Moment now) {
-        neighbour.heard(from);
+        // A peer that hears nothing still asks for its lease.
+        if (!(message instanceof CmanMessage.AskConfirmation asked && asked.asMember())) {
+            neighbour.heard(from);
+        }
         if (waiting.refusal().isPresent() && rounds.completed()) {
             return hearFromOutside(from, message, now);
         }
@@ -179,8 +186,10 @@ public final class Membership {
                 yield List.of();
             }
             case CmanMessage.AskStored(var view, var round) -> storage.tellAgain(from, view, round);
-            case CmanMessage.AskConfirmation asked -> confirmations.answer(from, asked, now);
+            case CmanMessage.AskConfirmation asked ->
+                asked.asMember() ? lease.answer(from, asked) : confirmations.answer(from, asked, now);
             case CmanMessage.Confirmed confirmed -> {
+                lease.heard(from, confirmed);
                 confirmations.heard(from, confirmed);
                 yield List.of();
             }
@@ -271,6 +280,7 @@ public final class Membership {
         mergeWait.epochInstalled();
         effects.addAll(diskWait.epochInstalled());
         effects.addAll(resets.epochInstalled(agreement, storage.quietTimes(), now));
+        effects.addAll(lease.epochInstalled(agreement, now));
         effects.addAll(watchdog.epochInstalled(agreement, now));
         effects.addAll(watchdog.follow(now));
         resets.settle(now);
@@ -282,6 +292,30 @@ public final class Membership {
             effects.addAll(hear(early.from(), early.message(), now));
         }
         return effects;
+    }
+
+    /** At rest, a peer that was not admitted does not count: it answers no question, and nothing waits for it. */
+    private List<MembershipEffect> renewLease(Moment now) {
+        var peers = rounds.counting().stream().filter(peer -> !isAtRest() || ordering.isMember(peer)).toList();
+        var effects = new ArrayList<>(lease.renew(peers, now));
+        var silent = lease.endedBy(now);
+        if (!silent.isEmpty()) {
+            effects.addAll(goOnWithout(silent, now));
+        }
+        return effects;
+    }
+
+    /**
+     * The rest may still get quorum from a quorum disk or a fence race, and then removes the silent peers as usual.
+     * Otherwise this node goes on alone: a view with some of the others could take them away from the majority.
+     */
+    private List<MembershipEffect> goOnWithout(List<Peer> silent, Moment now) {
+        var time = lease.length().toMillis() + " ms";
+        var removal = rounds.complain(silent.stream()
+                .map(peer -> new Complaint(peer, "it has not confirmed the membership for " + time)).toList(), now);
+        return !removal.isEmpty() ? removal : List.of(new MembershipEffect.Warn("no majority has confirmed this node's"
+                + " membership for " + time + ", although heartbeats arrive: it goes on alone; check the firewall, and"
+                + " the logs of the other nodes"), new MembershipEffect.LeaveView());
     }
 
     /** Whether the next member hangs is found out by an exchange, in which all wait for it. */

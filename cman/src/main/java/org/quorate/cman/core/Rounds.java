@@ -63,6 +63,11 @@ final class Rounds {
         return exchange.completed();
     }
 
+    /** The peers of the view, less those without whom this one goes on. */
+    List<Peer> counting() {
+        return exchange.counting();
+    }
+
     boolean isIn(ViewId view, int round) {
         return exchange.isIn(view, round);
     }

@@ -20,6 +20,9 @@ public interface GroupTransport extends Closeable {
     /** A member is known to have no power: it fails at once. */
     void isOff(String node);
 
+    /** Goes on in a view of this peer alone, and returns at once. A merge that is under way may prevent it. */
+    void leaveView();
+
     /** The addresses that recently sent messages with a different cluster key. */
     List<String> keyMismatches();
 

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
+import org.jgroups.Event;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
 import org.jgroups.Receiver;
@@ -246,6 +247,15 @@ public final class JGroupsGroup implements GroupTransport {
         // Started again meanwhile, it is heard by the same name.
         addresses.values().stream().filter(member -> node.equals(NameCache.get(member)) && heartbeats.isQuiet(member))
                 .forEach(ring::isOff);
+    }
+
+    /** Only this node's membership protocol is told, so no other member takes up the suspicion. */
+    @Override
+    public void leaveView() {
+        var others = addresses.values().stream().filter(member -> !peer(member).equals(self)).toList();
+        var membership = channel.getProtocolStack().<BatchedJoins>findProtocol(BatchedJoins.class);
+        // JGroups installs the view in the calling thread.
+        Thread.ofVirtual().name("leave-view").start(() -> membership.up(new Event(Event.SUSPECT, others)));
     }
 
     @Override

@@ -65,7 +65,7 @@ class MembershipScenariosTest {
             "arming the watchdog", "this node holds no lock", "its settings have changed", "an older release",
             "for the watchdog of", "ran without a watchdog", "no majority has confirmed", "confirms this node again",
             "this node runs no service", "cannot be recovered by its watchdog", "cannot take locks again",
-            " is fenced (watchdog, by node ");
+            " is fenced (watchdog, by node ", "it goes on alone", "has not confirmed the membership");
 
     static Stream<String> scenarios() throws IOException {
         try (var files = Files.walk(FOLDER)) {

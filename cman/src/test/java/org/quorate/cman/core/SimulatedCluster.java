@@ -258,6 +258,7 @@ final class SimulatedCluster {
                 case MembershipEffect.Multicast(var message) ->
                     node.view.forEach(to -> transfer(node, to, message));
                 case MembershipEffect.SendTo(var to, var message) -> transfer(node, to, message);
+                case MembershipEffect.LeaveView() -> view(List.of(node.number));
                 case MembershipEffect.StoreRecords write -> store(node, write);
                 case MembershipEffect.WakeAt(var when, var then) -> wake(node, when, then);
                 case MembershipEffect.TestWatchdog(var config) -> openWatchdog(node, config);

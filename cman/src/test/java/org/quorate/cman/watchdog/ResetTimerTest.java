@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,8 +56,9 @@ class ResetTimerTest {
     private List<ProcessHandle> awaitSleeping() {
         return await().until(() -> ProcessHandle.current().children()
                 .filter(child -> child.info().commandLine().orElse("").contains(root.toString()))
-                .flatMap(script -> script.children().filter(child -> child.info().command().orElse("").endsWith("sleep"))
-                        .flatMap(sleep -> List.of(script, sleep).stream())).toList(), found -> !found.isEmpty());
+                .flatMap(script -> script.children()
+                        .filter(child -> child.info().command().orElse("").endsWith("sleep"))
+                        .flatMap(sleep -> Stream.of(script, sleep))).toList(), found -> !found.isEmpty());
     }
 
     @Test

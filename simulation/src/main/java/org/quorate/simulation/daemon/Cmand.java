@@ -123,6 +123,11 @@ public final class Cmand implements GroupMember.Listener {
         return process;
     }
 
+    /** No write of the voting records ends during this time. */
+    public void stallWrites(Duration time) {
+        written = (written.isBefore(node.now()) ? node.now() : written).plus(time);
+    }
+
     /** Connects a daemon of this node. */
     public CmanLink connect(SimulatedProcess daemon, Consumer<CmanEvent> events, Runnable lost) {
         long id = ++lastClient;
@@ -215,6 +220,7 @@ public final class Cmand implements GroupMember.Listener {
             }
             case MembershipEffect.Multicast(var message) -> member.multicast(message);
             case MembershipEffect.SendTo(var peer, var message) -> member.send(peer.address(), message);
+            case MembershipEffect.LeaveView() -> process.at(node.now(), member::leaveView);
             case MembershipEffect.TellSubscribers(var event, _) -> {
                 tellWorld(event);
                 clients.values().stream().filter(one -> one.subscribed).forEach(one -> tell(one, event));

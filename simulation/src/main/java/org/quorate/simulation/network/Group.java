@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.quorate.api.cman.NodeId;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.World;
 import org.quorate.time.Chance;
@@ -19,6 +21,7 @@ public final class Group {
     private final Chance chance;
     private final Duration token;
     private final TreeMap<String, GroupMember> members = new TreeMap<>();
+    private final TreeSet<NodeId> heartbeatsOnly = new TreeSet<>();
     private boolean spreadsSilence = true;
 
     /** A group without members that takes a silent one for gone after the token timeout. */
@@ -36,6 +39,11 @@ public final class Group {
      */
     public void judgeSilenceLocally() {
         spreadsSilence = false;
+    }
+
+    /** From now on, this node receives the others' heartbeats and nothing else, as if unicast were blocked. */
+    public void passOnlyHeartbeatsTo(NodeId node) {
+        heartbeatsOnly.add(node);
     }
 
     boolean spreadsSilence() {
@@ -92,7 +100,7 @@ public final class Group {
     /** A datagram to everybody else who listens. */
     void sendToAll(GroupMember from, Consumer<GroupMember> action) {
         for (var receiver : members.values()) {
-            if (receiver != from && reaches(from, receiver) && !links.loses()) {
+            if (receiver != from && isLinked(from, receiver) && !links.loses()) {
                 receiver.process().at(links.arrival(), () -> action.accept(receiver));
             }
         }
@@ -104,6 +112,10 @@ public final class Group {
     }
 
     boolean reaches(GroupMember from, GroupMember to) {
-        return from == to || links.hears(from.process().machine().id(), to.process().machine().id());
+        return from == to || isLinked(from, to) && !heartbeatsOnly.contains(to.process().machine().id());
+    }
+
+    private boolean isLinked(GroupMember from, GroupMember to) {
+        return links.hears(from.process().machine().id(), to.process().machine().id());
     }
 }

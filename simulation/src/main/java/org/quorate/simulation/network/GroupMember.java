@@ -154,6 +154,11 @@ public final class GroupMember {
         }
     }
 
+    /** Goes on in a view of its own, and tells nobody. */
+    public void leaveView() {
+        install(new View(highest + 1, address, List.of(address)));
+    }
+
     private void suspect(String member) {
         if (suspects.add(member)) {
             view.ifPresent(present -> present.members().stream().filter(one -> !one.equals(address))

@@ -72,13 +72,15 @@ public sealed interface CmanMessage {
      *
      * @param record     the number of the record that it has installed
      * @param askedNanos the time on its monotonic clock
+     * @param asMember   whether a later record will do that has the sender as a member; 0.3.0 ignores it
      */
-    record AskConfirmation(NodeName node, long record, long askedNanos) implements CmanMessage {}
+    record AskConfirmation(NodeName node, long record, long askedNanos, boolean asMember) implements CmanMessage {}
 
     /**
      * The sender has stored no later record than the one that was asked about at that time.
      *
      * @param withDisk whether it is the master of a quorum disk of which the same is true
+     * @param asMember whether it says only that the asker is still a member; no watchdog may be fed for that
      */
-    record Confirmed(long askedNanos, boolean withDisk) implements CmanMessage {}
+    record Confirmed(long askedNanos, boolean withDisk, boolean asMember) implements CmanMessage {}
 }

@@ -93,6 +93,9 @@ public record NodeReport(
     public static final int RULES = 4;
     /** The rules of release 0.3.0, the first with voting records. */
     public static final int FIRST_WITH_RECORDS = 3;
+    /** The rules of release 0.4.0, the first that confirms a node's membership. */
+    public static final int FIRST_WITH_LEASE = 4;
+
     private static final Comparator<Start> BY_ID = Comparator.comparing(Start::id);
 
     public NodeReport {

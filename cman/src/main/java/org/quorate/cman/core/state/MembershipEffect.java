@@ -22,6 +22,9 @@ public sealed interface MembershipEffect {
     /** Goes to one peer of the present view, which may be this one. */
     record SendTo(Peer peer, CmanMessage message) implements MembershipEffect {}
 
+    /** The transport is to install a view of this peer alone, whatever heartbeats it hears. Views may merge later. */
+    record LeaveView() implements MembershipEffect {}
+
     /** Goes to all programs that subscribed. */
     record TellSubscribers(CmanEvent event, String line) implements MembershipEffect {}
 

@@ -90,6 +90,9 @@ public sealed interface MembershipEvent {
     /** The wait for the remaining nodes after an outage may have ended. */
     record MergeOverdue() implements MembershipEvent {}
 
+    /** The lease on this node's quorum is to be renewed, and may have ended. */
+    record LeaseDue() implements MembershipEvent {}
+
     /** The watchdog's lease is to be renewed, and the device fed. */
     record WatchdogDue() implements MembershipEvent {}
 

@@ -57,7 +57,7 @@ public final class Confirmations {
             received.put(me.self().name(), now);
         }
         return List.of(new MembershipEffect.Multicast(
-                new CmanMessage.AskConfirmation(me.self().name(), number, now.nanos())));
+                new CmanMessage.AskConfirmation(me.self().name(), number, now.nanos(), false)));
     }
 
     /** Answers whatever this node's own settings are, as an update does not reach all nodes at once. */
@@ -67,7 +67,8 @@ public final class Confirmations {
         }
         given.put(asked.node(), now);
         boolean withDisk = me.voting().installed().filter(record -> disk.confirms(record, now)).isPresent();
-        return List.of(new MembershipEffect.SendTo(from, new CmanMessage.Confirmed(asked.askedNanos(), withDisk)));
+        return List.of(
+                new MembershipEffect.SendTo(from, new CmanMessage.Confirmed(asked.askedNanos(), withDisk, false)));
     }
 
     /** A node without records may have lost a later one. */
@@ -76,8 +77,9 @@ public final class Confirmations {
         return !history.isBlank() && history.highestNumber() <= record;
     }
 
+    /** A mere confirmation of membership does not count: the others' wait does not allow for it. */
     public void heard(Peer from, CmanMessage.Confirmed confirmed) {
-        me.lastHeard(from).ifPresent(node -> {
+        me.lastHeard(from).filter(_ -> !confirmed.asMember()).ifPresent(node -> {
             var asked = new Moment(confirmed.askedNanos());
             received.merge(node.name(), asked, (known, _) -> known.isBefore(asked) ? asked : known);
             if (confirmed.withDisk() && receivedFromDisk.filter(asked::isBefore).isEmpty()) {

@@ -1,0 +1,84 @@
+package org.quorate.systemtest.trio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.systemtest.kit.Needs;
+
+/**
+ * A node that runs on after it was fenced, as one does that is only cut off from its storage. Its service is then on
+ * two nodes until it notices. The logs are in {@code target/resumed}.
+ */
+@Tag("installed")
+class ResumedNodeTest {
+    private static final String FENCE = "<fence><method name=\"1\"><device name=\"storage\"/></method></fence>";
+    private static final String CONF = """
+            <cluster name="trio" config_version="1">
+              <totem token="4000"/>
+              <fence_daemon post_join_delay="20"/>
+              <clusternodes>
+                <clusternode name="amcluster1" nodeid="1">%1$s</clusternode>
+                <clusternode name="amcluster2" nodeid="2">%1$s</clusternode>
+                <clusternode name="amcluster3" nodeid="3">%1$s</clusternode>
+              </clusternodes>
+              <fencedevices><fencedevice name="storage" agent="fence_storage"/></fencedevices>
+              <rm><service name="web"><script name="web" file="/etc/init.d/worker-web"/></service></rm>
+            </cluster>
+            """.formatted(FENCE);
+    private static final String ONLY_MULTICAST = "add table inet fault; add chain inet fault in"
+            + " { type filter hook input priority 0; }; add rule inet fault in iifname != lo meta pkttype host drop";
+    private static final List<String> DAEMONS = List.of("cmand", "dlmd", "fenced", "rgmanager");
+    private static final String WEB = "work:web";
+
+    @Test
+    void stopsItsServiceWhileItHearsOnlyMulticast(@TempDir Path folder) throws IOException {
+        Needs.programs("nft");
+        try (var trio = Trio.boot(folder, ResumedNodeTest::configure)) {
+            try {
+                pauseAndResumeTheOwner(trio);
+            } finally {
+                trio.report(Path.of("target", "resumed"));
+            }
+        }
+    }
+
+    private static void configure(Path disk) throws IOException {
+        Files.writeString(disk.resolve("etc/cluster/cluster.conf"), CONF);
+        var agent = Files.createDirectories(disk.resolve("usr/sbin")).resolve("fence_storage");
+        Files.setPosixFilePermissions(Files.writeString(agent, "#!/bin/sh\ncat > /dev/null\n"),
+                PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    private static void pauseAndResumeTheOwner(Trio trio) {
+        trio.settle();
+        trio.pid(WEB);
+        int victim = trio.where(WEB).getFirst();
+        int other = victim % 3 + 1;
+        trio.at(victim, "nft", ONLY_MULTICAST).text();
+        DAEMONS.forEach(daemon -> trio.blade(victim).signal(daemon, "STOP"));
+        trio.await("it runs elsewhere", () -> trio.where(WEB).size() == 2);
+        var heirs = trio.where(WEB).stream().filter(node -> node != victim).toList();
+
+        DAEMONS.reversed().forEach(daemon -> trio.blade(victim).signal(daemon, "CONT"));
+
+        await("it stops its service").atMost(Duration.ofSeconds(15)).until(() -> trio.where(WEB).equals(heirs));
+        assertThat(log(trio, victim)).contains("no majority has confirmed this node's membership");
+        trio.at(victim, "nft", "delete table inet fault").text();
+        trio.await("it has to exit", () -> log(trio, victim).contains("rejoined the cluster with existing state"));
+        assertThat(log(trio, other).split("is fenced", 2)[1]).doesNotContain("not quorate");
+        assertThat(trio.where(WEB)).isEqualTo(heirs);
+    }
+
+    private static String log(Trio trio, int node) {
+        return trio.at(node, "cat", "/var/log/cluster/cmand.log").text();
+    }
+}
