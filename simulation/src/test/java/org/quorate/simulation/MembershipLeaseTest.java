@@ -17,7 +17,10 @@ class MembershipLeaseTest {
     private static final String WEB = "service:web";
     private static final String THREE = Simulation.text("three-nodes.conf").replace("token=\"1000\"", "token=\"4000\"");
 
-    /** The fence device is broken, since the simulator's devices cut the power and this node is to run on. */
+    /**
+     * The fence device is broken, since the simulator's devices cut the power and this node is to run on. Only its core
+     * is paused: unlike the real transport, the simulated one would blame the others for a pause of its own.
+     */
     @Test
     void aResumedNodeThatHearsOnlyHeartbeatsStopsItsServices() {
         Script.play(THREE, script -> {
@@ -26,9 +29,10 @@ class MembershipLeaseTest {
             script.place(WEB, 1);
             script.breakFenceDevice(1);
             script.site().group().passOnlyHeartbeatsTo(new NodeId(1));
-            script.node(1).machine().pause();
+            IntStream.of(2, 3).forEach(other -> script.site().links().cut(new NodeId(1), new NodeId(other)));
+            script.process(1, "cmand").hangCore(true);
             script.runFor(12);
-            script.node(1).machine().resume();
+            script.process(1, "cmand").hangCore(false);
 
             script.await("web is stopped", 7, () -> script.resources(WEB, 1).isEmpty());
 
