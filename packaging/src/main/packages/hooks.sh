@@ -28,6 +28,11 @@ disable_scripts() {
     for script; do rm -f /etc/rc?.d/[SK][0-9][0-9]"$script"; done
 }
 
+# Releases up to 0.3.0 let every user read the logs. The owner and the group stay as the administrator set them.
+restrict_logs() {
+    [ ! -d /var/log/cluster ] || chmod -R o= /var/log/cluster/ || :
+}
+
 remove_logs() {
     for daemon; do
         rm -f "/var/log/cluster/$daemon.log"* "/var/log/cluster/$daemon-crash.log"*

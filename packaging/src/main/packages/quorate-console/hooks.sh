@@ -5,6 +5,7 @@ after_install() {
 }
 
 after_upgrade() {
+    restrict_logs
     if has systemd-sysusers; then
         systemd-sysusers quorate-console.conf
     elif ! getent passwd luci >/dev/null; then

@@ -71,6 +71,7 @@ after_install() {
 
 after_upgrade() {
     rm -f $lib/trained
+    restrict_logs
     reload_units
     # rpm runs the trigger at the end of the transaction, when the old version's files are gone.
     [ $format != deb ] || after_trigger

@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.quorate.system.LogAccess;
 import org.quorate.system.LogLimit;
 
 /** A file that lines are appended to; opened with the first of them, and again after a failure. */
@@ -27,8 +28,8 @@ final class LogFile implements LogSink {
     @Override
     public void write(ILoggingEvent event) throws IOException {
         if (out == null) {
-            Files.createDirectories(file.getParent());
-            out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            LogAccess.prepare(file);
+            out = Files.newOutputStream(file, StandardOpenOption.APPEND);
         }
         try {
             if (untilCheck <= 0) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.config.logging.LogPriority;
 import org.quorate.config.logging.LogSettings;
+import org.quorate.system.LogAccess;
 import org.quorate.system.Paths;
 import org.quorate.system.SystemLog;
 import org.slf4j.Logger;
@@ -46,6 +47,19 @@ public final class Logs {
         // To the file alone until the configuration is known: it may not want the system's log.
         use(new LogSettings(false, true, "daemon", LogPriority.INFO, LogPriority.INFO,
                 "/var/log/cluster/" + daemon + ".log", false));
+        // In a thread of its own, because the disk may hang.
+        Thread.ofPlatform().daemon().name("log-access").start(() -> restrict(paths.logFolder()));
+    }
+
+    private static void restrict(Path folder) {
+        try {
+            LogAccess.restrictFolder(folder);
+        } catch (IOException failed) {
+            if (Files.isReadable(folder)) {
+                LoggerFactory.getLogger(Logs.class).warn("cannot close {} to other users: {}; run chmod -R o= on it",
+                        folder, failed.toString());
+            }
+        }
     }
 
     /** Switches debug messages on or off. */

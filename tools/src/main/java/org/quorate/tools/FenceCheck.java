@@ -12,6 +12,7 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceClient;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.cli.CommandLine;
+import org.quorate.system.LogAccess;
 import org.quorate.system.Paths;
 import org.quorate.system.SystemLog;
 import org.quorate.tools.cli.Program;
@@ -91,9 +92,9 @@ public final class FenceCheck {
         }
         int status = report.check(hands.catalogue(), hands.configuration(), members);
         if (!line.has('d')) {
-            Files.createDirectories(paths.logFolder());
-            Files.write(paths.logFolder().resolve("fence_check.log"), report.lines(), StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND);
+            var log = paths.logFile("fence_check");
+            LogAccess.prepare(log);
+            Files.write(log, report.lines(), StandardOpenOption.APPEND);
         }
         SystemLog.write(status == 0 ? 6 : 3, report.summary());
         return status;

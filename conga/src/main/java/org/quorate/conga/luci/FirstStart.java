@@ -3,15 +3,15 @@ package org.quorate.conga.luci;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Optional;
 import org.quorate.conga.access.Accounts;
 import org.quorate.conga.security.Tokens;
 import org.quorate.system.AtomicFile;
+import org.quorate.system.LogAccess;
 import org.quorate.system.Paths;
 import org.slf4j.LoggerFactory;
 
-/** The one-time password of a console without users. It has a log of its own: others can read luci.log and syslog. */
+/** The one-time password of a console without users. It has a log of its own: a group may read luci.log and syslog. */
 final class FirstStart {
     private FirstStart() {}
 
@@ -22,7 +22,7 @@ final class FirstStart {
         }
         String token = Tokens.random(Accounts.SETUP_TOKEN_LENGTH);
         var log = paths.logFile("luci-setup");
-        Files.createDirectories(log.getParent());
+        LogAccess.createFolder(log.getParent());
         AtomicFile.write(log, ("One-time password: " + token + "\n").getBytes(UTF_8), 0600);
         LoggerFactory.getLogger(Luci.class).info("the one-time password for the first log-in is in {}", log);
         return Optional.of(token);

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.system.FileNames;
+import org.quorate.system.LogAccess;
 import org.quorate.system.LogLimit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,10 +57,10 @@ final class OutputFiles implements AutoCloseable {
     ProcessBuilder.Redirect emptied(RunAgent run) {
         Path file = fileOf(run);
         try {
-            Files.createDirectories(folder);
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                 Files.deleteIfExists(file);
             }
+            LogAccess.create(file);
             Files.write(file, new byte[0]);
         } catch (IOException unwritable) {
             // A service is worth more than what it says.
