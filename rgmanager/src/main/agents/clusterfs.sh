@@ -2,7 +2,8 @@
 # clusterfs: a cluster file system, which many nodes mount at the same time.
 #
 # So it may be shared by services of one node, and it stays mounted when a service ends: unless force_unmount is set and
-# no other service here uses it.
+# no other service here uses it. rgmanager takes no lock for it, so the agent mounts nothing but a file system that has
+# cluster locks of its own.
 case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 . "$here/ocf-shellfuncs"
 . "$here/nfs-shellfuncs"
@@ -13,8 +14,8 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="clusterfs">
   <version>1.0</version>
-  <longdesc lang="en">Mounts a cluster file system such as GFS2 or OCFS2, which several nodes may mount at the same
-    time and several services of a node may share.</longdesc>
+  <longdesc lang="en">Mounts a GFS2, GFS or OCFS2 file system, which several nodes may mount at the same time and
+    several services of a node may share. It refuses any other, and one without cluster locking.</longdesc>
   <shortdesc lang="en">A mounted cluster file system.</shortdesc>
   <parameters>
 XML
@@ -77,18 +78,128 @@ release() {
     release_nfs
 }
 
+# is_cluster_type TYPE
+is_cluster_type() {
+    case $1 in
+        gfs2 | ocfs2 | gfs) ;;
+        *) return 1 ;;
+    esac
+}
+
+# check_options OPTIONS: fails, and sets fault, if one turns the locks off or mounts something else than the device.
+check_options() {
+    words=$(printf %s "$1" | tr -d '"' | tr -s ', \t' '\n')
+    while read -r word; do
+        case $word in
+            lockproto=lock_dlm | lockproto=lock_gulm) ;;
+            lock_nolock | lockproto=* | localcaching | nocluster | bind | rbind | move | loop | loop=* | offset=*)
+                fault="the option $word bypasses the cluster locks of $device"
+                return 1
+                ;;
+        esac
+    done <<WORDS
+$words
+WORDS
+}
+
+# bytes_at OFFSET COUNT: the device's bytes there, up to the first zero.
+bytes_at() {
+    dd if="$device" bs=1 skip="$1" count="$2" 2> /dev/null | tr '\0' '\n' | head -n 1
+}
+
+# check_gfs: the superblock is at 64 KiB, and its sb_lockproto at byte 96.
+check_gfs() {
+    protocol=$(bytes_at $((65536 + 96)) 64)
+    case $protocol in
+        lock_dlm | lock_gulm) return 0 ;;
+    esac
+    fault="$device has the lock protocol \"$protocol\" instead of lock_dlm"
+    return 1
+}
+
+# check_ocfs2: the superblock is block 2, at any block size. Its s_feature_incompat is at byte 224, and bit 8 of that
+# is the feature "local".
+check_ocfs2() {
+    for start in 1024 2048 4096 8192; do
+        [ "$(bytes_at $start 8)" = OCFSV2 ] || continue
+        features=$(od -A n -t u1 -j $((start + 224)) -N 1 "$device")
+        [ $((${features:-8} & 8)) -ne 0 ] || return 0
+        break
+    done
+    fault="$device is an OCFS2 for local mounts, without cluster locks"
+    return 1
+}
+
+# check_superblock: sets type. Fails, and sets fault, unless the device has a file system with cluster locks.
+check_superblock() {
+    # -p reads the device instead of a cache, and names no type if it finds several.
+    type=$(blkid -p -o value -s TYPE "$device" 2> /dev/null)
+    if ! is_cluster_type "$type"; then
+        fault="$device has ${type:-no recognizable file system}, not GFS2 or OCFS2"
+        return 1
+    fi
+    if [ "$type" = ocfs2 ]; then check_ocfs2; else check_gfs; fi
+}
+
+# check_attributes: the same for fstype and options. It is no part of validate, since a stop must work with any.
+check_attributes() {
+    if ! is_cluster_type "${OCF_RESKEY_fstype:-gfs2}"; then
+        fault="fstype=\"$OCF_RESKEY_fstype\" is not a cluster file system"
+        return 1
+    fi
+    check_options "${OCF_RESKEY_options:-}"
+}
+
+# check_mounted: the same for our mount that find_mounts has seen, which an earlier release or the administrator may
+# have made. The result is kept, so that later checks and the stop do not depend on reading the device.
+check_mounted() {
+    { read -r checked && [ "$checked" = "$occupant_entry" ]; } 2> /dev/null < "$record.checked" && return
+    rm -f "$record.checked"
+    while read -r mount_id _ _ _ _ _ rest; do
+        [ "$mount_id" != "${occupant_entry%% *}" ] || mounted_options=${rest##* }
+    done < /proc/self/mountinfo
+    check_options "${mounted_options:-}" && check_superblock || return 1
+    note_checked
+}
+
+note_checked() {
+    (record=$record.checked && write_record "$occupant_entry")
+}
+
+refuse() {
+    ocf_log err "$fault, so several nodes must not mount it; use <fs> to mount it on one node"
+    return "$OCF_ERR_GENERIC"
+}
+
 start() {
     device_is_here || return "$OCF_ERR_GENERIC"
+    rm -f "$record.checked"
+    check_attributes && check_superblock || refuse || return
     # A cluster file system takes care of itself: mounting it at a second place harms nobody.
     free_to_mount shared || return "$OCF_ERR_GENERIC"
-    [ -z "$already" ] || return "$OCF_SUCCESS"
-    mount_here "${OCF_RESKEY_fstype:-}" "${OCF_RESKEY_options:-}" || return "$OCF_ERR_GENERIC"
+    if [ -n "$already" ]; then
+        check_mounted || refuse
+        return
+    fi
+    mount_here "${OCF_RESKEY_fstype:-$type}" "${OCF_RESKEY_options:-}" || return "$OCF_ERR_GENERIC"
+    note_checked
+}
+
+# is_mounted_without_locks: whether the device is at the mount point although no other node may mount it.
+is_mounted_without_locks() {
+    [ ! -e "$record.checked" ] && is_held && find_device || return 1
+    resolve_place
+    find_mounts
+    [ "$occupant" = ours ] && ! check_mounted
 }
 
 stop() {
     if ! ocf_is_true "${OCF_RESKEY_force_unmount:-}"; then
-        ocf_log debug "$mountpoint stays mounted: it is a cluster file system, and force_unmount is not set"
-        return "$OCF_SUCCESS"
+        if ! is_mounted_without_locks; then
+            ocf_log debug "$mountpoint stays mounted: it is a cluster file system, and force_unmount is not set"
+            return "$OCF_SUCCESS"
+        fi
+        ocf_log warning "$fault, so it must not stay mounted"
     fi
     if [ "${OCF_RESKEY_RGMANAGER_meta_refcnt:-0}" -gt 0 ]; then
         ocf_log info "$mountpoint stays mounted: $OCF_RESKEY_RGMANAGER_meta_refcnt other services on this node use it"
@@ -98,7 +209,8 @@ stop() {
 }
 
 status() {
-    check_device
+    check_device || return
+    check_mounted || refuse
 }
 
 dispatch_mount 30 "$@"

@@ -46,6 +46,14 @@
       <action name="status" timeout="0" interval="8"/>
     </actions>
   </resource-agent>
+  <resource-agent name="netfs">
+    <parameters><parameter name="name" primary="1" unique="1" required="1"/></parameters>
+    <actions>
+      <action name="start" timeout="30"/>
+      <action name="stop" timeout="30"/>
+      <action name="status" timeout="10" interval="6"/>
+    </actions>
+  </resource-agent>
   <resource-agent name="fs">
     <parameters>
       <parameter name="name" primary="1" unique="1" required="1"/>

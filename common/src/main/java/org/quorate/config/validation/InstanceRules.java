@@ -1,9 +1,7 @@
 package org.quorate.config.validation;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.xml.Element;
@@ -13,26 +11,16 @@ import org.quorate.config.xml.Section;
 
 /** Validation rules for {@code instances} and {@code primary}. */
 final class InstanceRules {
-    private static final Set<String> ONE_NODE_TYPES = Set.of("ip", "fs", "lvm", "vm");
-    private static final Set<String> ONE_NODE_AGENTS =
-            Set.of("IPaddr", "IPaddr2", "IPv6addr", "LVM", "VirtualDomain", "Xen", "ZFS");
-    private static final Set<String> SHARED_FILE_SYSTEMS = Set.of("nfs", "nfs4", "cifs", "smbfs", "ceph", "cvfs",
-            "gfs2", "glusterfs", "gpfs", "lustre", "ocfs2", "tmpfs", "none");
-
     private final Section rm;
     private final Problems problems;
     private final Map<String, ServiceSettings> services;
     private final ClusterConfig config;
-    /** The OCF resources that references can mean, by name. */
-    private final Map<String, Element> sharedOcf = new HashMap<>();
 
     InstanceRules(Section rm, ClusterConfig config, Map<String, ServiceSettings> services) {
         this.rm = rm;
         this.config = config;
         this.services = services;
         problems = rm.problems();
-        config.root().children("rm").flatMap(all -> all.children("resources")).flatMap(all -> all.children("ocf"))
-                .forEach(ocf -> sharedOcf.putIfAbsent(ocf.attribute("name", ""), ocf));
     }
 
     void check() {
@@ -69,9 +57,6 @@ final class InstanceRules {
     }
 
     private void checkInstances(ServiceSettings service, Section section) {
-        service.instanceElements().filter(this::belongsOnOneNode).forEach(element -> problems.error(element,
-                "instance-exclusive", element.name() + " " + Problem.quoted(ResourceNaming.nameOf(element))
-                        + " would run on all nodes at once", "move it into <primary>"));
         for (String attribute : List.of("exclusive", "apart", "needs")) {
             if (section.text(attribute).filter(value -> !value.matches("|0|no")).isPresent()) {
                 section.error("instance-setting", section.subject() + " has instances, so " + attribute
@@ -85,18 +70,5 @@ final class InstanceRules {
                         + " (line " + section.line() + ")", "rename it"));
         names.stream().filter(ParameterRules::isTooLong).findFirst().ifPresent(name -> section.error("instance-name",
                 "the name of its instance " + Problem.cut(name) + " is too long", "shorten the service's name"));
-    }
-
-    private boolean belongsOnOneNode(Element use) {
-        if (!use.name().equals("ocf")) {
-            return ONE_NODE_TYPES.contains(use.name());
-        }
-        var ocf = use.attribute("ref").map(sharedOcf::get).orElse(use);
-        String agent = ocf.attribute("type", "");
-        // The real servers behind a load balancer all have its address, on their loopback interfaces.
-        boolean loopback = ocf.attribute("nic", "").equals("lo");
-        boolean shared = SHARED_FILE_SYSTEMS.contains(ocf.attribute("fstype", ""))
-                || ocf.attribute("device", "").matches("[^/]+:/.*|//.+");
-        return ONE_NODE_AGENTS.contains(agent) && !loopback || agent.equals("Filesystem") && !shared;
     }
 }

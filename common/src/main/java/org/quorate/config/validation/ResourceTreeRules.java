@@ -50,6 +50,7 @@ final class ResourceTreeRules {
             new ResourceTreeRules(rm, config, types).check();
             var services = ServiceSettings.allOf(config.root());
             new InstanceRules(rm, config, services).check();
+            new ExclusiveRules(rm.problems(), config.root()).check(services.values());
             new RelationRules(rm.problems(), config.root(), services).check();
             new RequirementRules(rm.problems(), config.root()).check(services.values());
         }

@@ -27,7 +27,7 @@ class ChangedMountTest {
     void install() throws IOException {
         node = new Installed(folder);
         disk = node.loopDevice();
-        node.program("mount", "[ $2 != nfs ] || exec /usr/bin/mount -t tmpfs $5 $6\nexec /usr/bin/mount \"$@\"\n");
+        node.mountMemoryForSharedTypes();
         sh("mkdir real elsewhere; ln -s real link; ln -s " + disk.name() + " disk");
     }
 
@@ -56,6 +56,9 @@ class ChangedMountTest {
           netfs     | mv real moved
         """)
     void unmountsWhatItMounted(String type, String damage) {
+        if (type.equals("clusterfs")) {
+            disk.rewrite("gfs2");
+        }
         assertThat(agent(type, "start").status()).isZero();
         sh(damage);
         assertThat(agent(type, "status").status()).as("neither well nor stopped").isEqualTo(1);

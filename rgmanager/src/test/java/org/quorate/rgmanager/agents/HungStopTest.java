@@ -34,7 +34,7 @@ class HungStopTest {
                 + " /proc/sysrq-trigger");
         node.program("reboot", "echo \"$@\" >> \"$QUORATE_ROOT/reboots\"\n");
         node.program("sleep", "[ $1 = 1 ] || exec /bin/sleep $1\n");
-        node.program("mount", "[ $2 != nfs ] || exec /usr/bin/mount -t tmpfs $5 $6\nexec /usr/bin/mount \"$@\"\n");
+        node.mountMemoryForSharedTypes();
         node.program("lvm", "case $* in *_name*) echo vg ;; *lv_active*) echo active ;; *tags*) uname -n ;; esac\n");
     }
 
@@ -51,6 +51,9 @@ class HungStopTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({"fs, umount", "fs, fuser", "clusterfs, umount", "netfs, umount", "lvm, lvm"})
     void selfFencesWhileAProgramHangs(String type, String program) throws IOException {
+        if (type.equals("clusterfs")) {
+            disk.rewrite("gfs2");
+        }
         assertThat(agent(type, "start", "1")).isZero();
         node.program("umount", "exit 32\n");
         node.program(program, HANG);

@@ -56,6 +56,15 @@ final class Installed implements AutoCloseable {
         return LoopDevice.make(node, root, "ext4");
     }
 
+    /** Has mount(8) note its calls, and mount memory in the place of NFS and of cluster file systems. */
+    void mountMemoryForSharedTypes() throws IOException {
+        program("mount", """
+                echo "mount $*" >> "$QUORATE_ROOT/calls"
+                case $2 in nfs | gfs | gfs2 | ocfs2) shift $(($# - 2)) ;; *) exec /usr/bin/mount "$@" ;; esac
+                exec /usr/bin/mount -t tmpfs "$(realpath -qe "$1" || echo "$1")" "$2"
+                """);
+    }
+
     /** Skips the test where one of these programs is missing. */
     void needs(String... programs) {
         Program.needs(programs);

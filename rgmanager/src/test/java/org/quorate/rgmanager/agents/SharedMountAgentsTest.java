@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.rgmanager.agents.Program.Outcome;
 
-/** The agents of file systems that others use as well. What is mounted here is memory; its source is but a name. */
+/** The agent of network file systems. What is mounted here is memory; its source is but a name. */
 @Tag("system")
 class SharedMountAgentsTest {
     /** Mounts memory under the name of what was asked for, and writes down the call. */
@@ -138,34 +138,7 @@ class SharedMountAgentsTest {
                 .status()).isEqualTo(2);
     }
 
-    @Test
-    void unmountsAClusterFileSystemOnlyIfForcedAndUnused() {
-        var made = node.sh("truncate -s 4M " + folder + "/image; mkfs.ext4 -q " + folder
-                + "/image && losetup --find --show " + folder + "/image || echo none").strip();
-        assumeTrue(made.startsWith("/dev/"), "needs loop devices and mkfs.ext4");
-        node.sh("rm " + folder + "/usr/sbin/mount");
-        try {
-            var attributes = new HashMap<>(Map.of("mountpoint", place, "device", made, "fstype", "ext4"));
-            assertThat(clusterfs("start", attributes, "0").status()).isZero();
-            assertThat(clusterfs("start", attributes, "0").status()).isZero();
-            assertThat(clusterfs("status", attributes, "0")).isEqualTo(new Outcome(0, ""));
-            assertThat(clusterfs("stop", attributes, "0").status()).isZero();
-            assertThat(clusterfs("status", attributes, "0").status()).as("force_unmount is not set").isZero();
-            attributes.put("force_unmount", "1");
-            assertThat(clusterfs("stop", attributes, "1").status()).isZero();
-            assertThat(clusterfs("status", attributes, "0").status()).as("another service uses it").isZero();
-            assertThat(clusterfs("stop", attributes, "0").status()).isZero();
-            assertThat(clusterfs("status", attributes, "0").status()).isEqualTo(7);
-        } finally {
-            node.sh("umount " + place + " 2> /dev/null || :; losetup --detach " + made);
-        }
-    }
-
     private Outcome netfs(String action, Map<String, String> attributes, String... more) {
         return node.agent("netfs", action, attributes, more);
-    }
-
-    private Outcome clusterfs(String action, Map<String, String> attributes, String others) {
-        return node.agent("clusterfs", action, attributes, "OCF_RESKEY_RGMANAGER_meta_refcnt", others);
     }
 }

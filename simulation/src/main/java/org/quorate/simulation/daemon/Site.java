@@ -134,11 +134,13 @@ public final class Site {
 
     private void addNames(TreeNode node, SortedSet<String> names) {
         parts.computeIfAbsent(node.resource().fullName(), _ -> PartNames.of(node)).retainAll(PartNames.of(node));
-        names.add(node.resource().fullName());
+        if (PartNames.exclusive(node).isEmpty()) {
+            names.add(node.resource().fullName());
+        }
         node.children().forEach(child -> addNames(child, names));
     }
 
-    /** Whether a cluster.conf that there was gives a resource to several services, so that each may run it. */
+    /** Whether a cluster.conf that there was gives several services a resource that is not exclusive. */
     public boolean isShared(String resource) {
         return shared.contains(resource);
     }

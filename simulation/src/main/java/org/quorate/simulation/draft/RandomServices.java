@@ -113,6 +113,6 @@ final class RandomServices {
         int number = ++drawn;
         return chance.permille(500)
                 ? Tag.of("script", Map.of("name", "script" + number, "file", "/etc/init.d/script" + number))
-                : Tag.of("fs", Map.of("name", "disk" + number, "device", "/dev/disk" + number));
+                : Tag.of("netfs", Map.of("name", "share" + number));
     }
 }

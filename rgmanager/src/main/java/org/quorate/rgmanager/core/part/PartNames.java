@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.quorate.config.exclusive.ExclusiveObject;
 import org.quorate.rgmanager.core.rule.AgentApi;
 import org.quorate.rgmanager.core.tree.ResourceAttribute;
 import org.quorate.rgmanager.core.tree.Role;
@@ -11,10 +12,10 @@ import org.quorate.rgmanager.core.tree.TreeNode;
 
 /** Tells from a resource's type and attributes what it is on the machine. */
 public final class PartNames {
-    private static final String IP = "ip";
-
-    /** These may be on several nodes at once, or are nothing by themselves. */
+    /** These are nothing by themselves, or their agents accept only what several nodes may have at once. */
     private static final List<String> ANYWHERE = List.of("service", "clusterfs", "netfs", "nfsclient", "nfsexport");
+    /** These need no lock by their name. Other types keep that one, because nodes of release 0.3.0 take no other. */
+    private static final List<String> NAMED_BY_OBJECT = List.of("ip", "lvm", "ocf:IPaddr2", "ocf:IPaddr");
 
     private PartNames() {}
 
@@ -29,37 +30,47 @@ public final class PartNames {
                 ? resource.type() + ":" + node.value("type").orElse("") : resource.type();
         for (var attribute : resource.attributes()) {
             kind(type, attribute).ifPresent(kind -> node.value(attribute.name()).filter(value -> !value.isEmpty())
-                    .ifPresent(value -> parts.add(Part.of(kind, kind.equals(IP) ? AddressText.plain(value)
-                            : plain(value)))));
+                    .ifPresent(value -> parts.add(Part.of(kind, ExclusiveObject.path(value)))));
         }
-        if (type.equals("lvm")) {
-            String group = node.value("vg_name").orElse("");
-            parts.add(Part.of(type, group + node.value("lv_name").map(volume -> "/" + volume).orElse("")));
+        var exclusive = exclusive(node);
+        if (NAMED_BY_OBJECT.contains(type)) {
+            exclusive.ifPresent(parts::add);
         }
         if (parts.isEmpty()) {
             parts.add(Part.of(type, resource.name()));
         }
+        exclusive.ifPresent(parts::add);
         return parts;
+    }
+
+    /** The one of its parts that is never shared, whatever cluster.conf gives to several services or instances. */
+    public static Optional<Part> exclusive(TreeNode node) {
+        return objectOf(node).map(PartNames::partOf);
+    }
+
+    /** The volume group of a logical volume. The volume needs that lock too where a resource is the whole group. */
+    public static Optional<Part> group(TreeNode node) {
+        return objectOf(node).flatMap(ExclusiveObject::group).map(PartNames::partOf);
+    }
+
+    private static Optional<ExclusiveObject> objectOf(TreeNode node) {
+        return ExclusiveObject.of(node.resource().type(), node.resource().name(), name -> node.value(name).orElse(""))
+                .filter(_ -> node.role() != Role.PROMOTION);
+    }
+
+    private static Part partOf(ExclusiveObject object) {
+        return Part.of(object.kind(), object.value());
     }
 
     /** What an attribute's value is; nothing where it says how the resource is used, or what it is called. */
     private static Optional<String> kind(String type, ResourceAttribute attribute) {
         // Some things have several types, and agents of the Open Cluster Framework too.
         return switch (type + "/" + attribute.name()) {
-            case "ip/address", "ocf:IPaddr2/ip", "ocf:IPaddr/ip" -> Optional.of(IP);
+            case "ocf:IPaddr2/ip", "ocf:IPaddr/ip" -> Optional.empty();
             case "fs/device", "ocf:Filesystem/device" -> Optional.of("device");
             case "fs/mountpoint", "ocf:Filesystem/directory" -> Optional.of("mountpoint");
             default -> Optional.of(type).filter(_ -> attribute.rule().unique() && !attribute.rule().primary()
                     || attribute.name().equals("config_file"));
         };
-    }
-
-    /** The same file written in the same way. */
-    private static String plain(String value) {
-        if (!value.startsWith("/")) {
-            return value;
-        }
-        String path = value.replaceAll("/(\\./|/)+", "/");
-        return path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
     }
 }

@@ -60,6 +60,8 @@ public final class ServiceConfiguration {
     private final Map<ServiceName, List<ServiceName>> dependents = new LinkedHashMap<>();
     /** How many services have each part; fixed after construction. */
     private final Map<Part, Integer> partUsers = new LinkedHashMap<>();
+    /** The parts that must never be on two nodes; fixed after construction. */
+    private final SortedSet<Part> exclusiveParts = new TreeSet<>();
     /** The keys of {@link #roots}; immutable. */
     private final List<ServiceName> services;
     /** Those of {@link #services} that are exclusive; immutable. */
@@ -79,6 +81,8 @@ public final class ServiceConfiguration {
         resources = ResourceConfiguration.read(cluster.root(), types, Defaults.FOR_INLINE, List.copyOf(nodes.keySet()));
         this.edition = edition.orElse(cluster.version());
         domains = FailoverDomains.read(cluster);
+        resources.tree().roots().stream().flatMap(TreeNode::subtree)
+                .forEach(node -> PartNames.exclusive(node).ifPresent(exclusiveParts::add));
         resources.tree().roots().forEach(this::addRoot);
         services = List.copyOf(roots.keySet());
         var settings = ServiceSettings.allOf(cluster.root());
@@ -111,6 +115,7 @@ public final class ServiceConfiguration {
 
     private void addParts(TreeNode node, SortedSet<Part> all) {
         var own = PartNames.of(node);
+        PartNames.group(node).filter(exclusiveParts::contains).ifPresent(own::add);
         partsOfNodes.put(node.path(), own);
         all.addAll(own);
         node.children().forEach(child -> addParts(child, all));
@@ -238,9 +243,9 @@ public final class ServiceConfiguration {
         node.children().forEach(child -> addPartsInUse(child, used));
     }
 
-    /** Whether several services have a part, so that it may run on as many nodes: it was written so. */
+    /** Whether several services have a part and may run it at once. An exclusive part serves one at a time. */
     public boolean isShared(Part part) {
-        return partUsers.getOrDefault(part, 0) > 1;
+        return partUsers.getOrDefault(part, 0) > 1 && !exclusiveParts.contains(part);
     }
 
     /** What is said of a service as a whole. */

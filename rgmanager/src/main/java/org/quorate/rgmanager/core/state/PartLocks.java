@@ -19,7 +19,8 @@ import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
  * whatever service cluster.conf gives it to. A service of this node has its parts from before its start until it is
  * stopped, whoever dies, and whatever becomes of it in cluster.conf.
  *
- * <p>What one configuration gives to several services is locked in a mode that several nodes can hold.
+ * <p>What one configuration gives to several services is locked in a mode that several nodes can hold, unless
+ * it is exclusive: then one service has it, and the others wait.
  */
 public final class PartLocks {
     private final CoreContext context;

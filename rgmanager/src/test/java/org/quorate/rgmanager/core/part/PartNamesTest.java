@@ -3,10 +3,12 @@ package org.quorate.rgmanager.core.part;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.agents.OcfName;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
@@ -39,7 +41,10 @@ class PartNamesTest {
         var reader = new ResourceRules.Reader();
         ClusterFile.parse(TYPES.getBytes(StandardCharsets.UTF_8)).root().orElseThrow().children().forEach(agent ->
                 reader.add(agent.attribute("name", "") + ".sh", agent));
-        return ServiceConfiguration.read(Xml.config("<cluster><rm>" + services + "</rm></cluster>"), reader.rules());
+        var config = Xml.config("<cluster><rm>" + services.replace("<O=", "<ocf name='o' provider='heartbeat' type=")
+                + "</rm></cluster>");
+        OcfName.in(config.root()).forEach((name, uses) -> reader.addOcf(name, name.type(), Optional.empty(), uses));
+        return ServiceConfiguration.read(config, reader.rules());
     }
 
     @ParameterizedTest(name = "{0}")
@@ -54,6 +59,8 @@ class PartNamesTest {
           <lvm name='a' vg_name='vg' lv_name='data'/>                 | lvm:vg/data
           <lvm name='a' vg_name='vg'/>                                | lvm:vg
           <mysql name='a' config_file='/etc/my.cnf'/>                 | mysql:/etc/my.cnf
+          <fs name='c' mountpoint='/a' device='/dev/disk/by-uuid/1'/> | \
+        device:/dev/disk/by-uuid/1, device:UUID=1, mountpoint:/a
           <vm name='guest'/>                                          | vm:guest
           <clusterfs name='a' mountpoint='/shared'/>                  | ''
         """)
@@ -69,6 +76,32 @@ class PartNamesTest {
                 + "<service name='b'><script ref='x'/><ip address='10.0.0.2'/></service>");
         assertThat(both.isShared(Part.named("script:/x"))).isTrue();
         assertThat(both.isShared(Part.named("ip:10.0.0.2"))).isFalse();
+    }
+
+    @ParameterizedTest(name = "{0} beside {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # in one service                          | in another                                    | their lock | shared
+          <fs name='a' mountpoint='/a' device='/d'/> | <O='Filesystem' device='/d' fstype='xfs'/> | device:/d  | false
+          <fs name='a' mountpoint='/a' device='/d'/> | <O='Filesystem' device='/d' fstype='gfs2'/> | device:/d | false
+          <ip address='10.0.0.1/24'/>             | <O='IPaddr2' ip='10.0.0.1'/>                 | ip:10.0.0.1 | false
+          <IP address='10.0.0.1/24'/>             | <ip address='10.0.0.1/16'/>                  | ip:10.0.0.1 | false
+          <lvm name='a' vg_name='vg'/>            | <lvm name='b' vg_name='vg'/>                  | lvm:vg     | false
+          <lvm name='a' vg_name='vg' lv_name='x'/> | <lvm name='b' vg_name='vg'/>                 | lvm:vg     | false
+          <lvm name='a' vg_name='vg'/>            | <O='LVM-activate' vgname='vg' lvname='x'/>    | lvm:vg     | false
+          <mysql name='a' config_file='/my.cnf'/> | <mysql name='b' config_file='/my.cnf'/>   | mysql:/my.cnf  | true
+        """)
+    void neverSharesAnExclusiveObject(String one, String other, String lock, boolean shared) {
+        var both = read("<service name='a'>" + one + "</service><service name='b'>" + other + "</service>");
+        assertThat(both.services()).hasSize(2)
+                .allSatisfy(service -> assertThat(both.parts(service)).contains(Part.named(lock)));
+        assertThat(both.isShared(Part.named(lock))).isEqualTo(shared);
+    }
+
+    @Test
+    void anAddressOnTheLoopbackInterfaceDoesNotWaitForItsOwner() {
+        var both = read("<service name='a'><ip address='10.0.0.1'/></service>"
+                + "<service name='b'><O='IPaddr2' ip='10.0.0.1' nic='lo'/></service>");
+        assertThat(both.parts(new ServiceName("service:b"))).containsExactly(Part.named("ocf:IPaddr2:o"));
     }
 
     @Test

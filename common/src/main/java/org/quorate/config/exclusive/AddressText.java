@@ -1,4 +1,4 @@
-package org.quorate.rgmanager.core.part;
+package org.quorate.config.exclusive;
 
 import java.util.Arrays;
 import java.util.Collections;
