@@ -61,8 +61,11 @@ final class CmanLink implements Closeable {
             case CmanEvent.EpochInstalled(var epoch) -> eventQueue.accept(new ServicesEvent.EpochInstalled(epoch));
             case CmanEvent.NodeFenced fenced ->
                     eventQueue.accept(new ServicesEvent.NodeFenced(fenced.node().number(), fenced.through()));
-            case CmanEvent.Delivered delivered -> cman.unpackAll(delivered).forEach(message ->
-                    eventQueue.accept(new ServicesEvent.Told(delivered.epoch(), delivered.from().number(), message)));
+            case CmanEvent.Delivered delivered -> {
+                ServicesEvent.KeepersRecorded.of(delivered).ifPresent(eventQueue);
+                cman.unpackAll(delivered).forEach(message -> eventQueue.accept(
+                        new ServicesEvent.Told(delivered.epoch(), delivered.from().number(), message)));
+            }
             case CmanEvent.ShutdownAsked(long attempt, _) ->
                     cman.ask(new CmanRequest.AnswerShutdown(attempt, others.mayLeave()));
             case CmanEvent.ConfigurationActive(int version) -> others.configurationActive(version);

@@ -161,6 +161,7 @@ final class ServicesLoop implements Closeable {
                 links.fenced().running(running);
             }
             case ServicesEffect.StoreAttributes(var copy) -> store(copy);
+            case ServicesEffect.RecordKeepers(long epoch, var keepers) -> flushed().tell(keepers.request(epoch));
             case ServicesEffect.AnswerAgent answer -> agentRequests.answer(answer);
             case ServicesEffect.Answer(long client, var reply) -> localRequests.answer(client, reply);
             case ServicesEffect.Publish(var record) -> localRequests.publish(record);
@@ -202,7 +203,7 @@ final class ServicesLoop implements Closeable {
         files.write(file.path(), () -> file.write(copy), failure -> failure.ifPresentOrElse(
                 why -> LOG.error("cannot write {}: {}; agents that set a lasting attribute may wait for it",
                         file.path(), why.getMessage()),
-                () -> tell(new ServicesEvent.AttributesWritten(copy.stamp()))));
+                () -> tell(new ServicesEvent.AttributesWritten(copy))));
     }
 
     private static void log(ServicesEffect effect) {

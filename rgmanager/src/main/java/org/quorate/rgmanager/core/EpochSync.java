@@ -96,7 +96,8 @@ public final class EpochSync {
             context.tell(new GroupMessage.Report(fresh, known, context.records().all(), List.copyOf(adopted),
                     workers.busy(), context.records().locked(), context.records().lockings(), context.wallSeconds(),
                     events.unhandled(), context.history().numbers(), GroupMessage.Report.BATCHES,
-                    context.configuration().maintained().contains(context.self()), context.attributes().report()));
+                    context.configuration().maintained().contains(context.self()),
+                    replication.attributes().storage().report()));
             context.members().managers().keySet().forEach(node -> awaitedSince.putIfAbsent(node, context.now()));
             var left = PeerCalls.SILENCE.minus(awaitedSince.values().stream().min(Comparator.naturalOrder())
                     .orElse(context.now()).until(context.now()));
@@ -192,7 +193,7 @@ public final class EpochSync {
         fresh = false;
         met |= complete.managers().size() > 1 && !context.members().isTakingOver();
         maintenance.agreed(complete);
-        replication.attributes().agreed(complete);
+        replication.agreed(complete);
         notices.agreed(complete);
         // A member that is new knows nothing of before, and what it hears of first is nothing that changed.
         concluded.stream().map(ReportExchange.Conclusion::service).filter(before::containsKey)

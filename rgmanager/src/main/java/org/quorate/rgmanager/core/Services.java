@@ -126,7 +126,8 @@ public final class Services {
             case ServicesEvent.LockLate(var service, long number) -> workers.of(service).lockLate(number);
             case ServicesEvent.StartDue(var service) -> workers.of(service).startDue();
             case ServicesEvent.RetryDue(var service) -> retries.due(service);
-            case ServicesEvent.RecoveryDue(), ServicesEvent.AgentsDue() -> { /* handled below, as after every event */ }
+            case ServicesEvent.RecoveryDue(), ServicesEvent.AgentsDue(), ServicesEvent.KeepersDue() ->
+                    { /* handled below, as after every event */ }
             case ServicesEvent.FailbackDue(var node) -> deferred.failbackDue(node);
             case ServicesEvent.WatchDue() -> watch();
             case ServicesEvent.CheckInTheWay(var service) -> workers.of(service).checkInTheWay();
@@ -137,7 +138,8 @@ public final class Services {
             case ServicesEvent.EventStepDue(long number) -> events.stepDue(number);
             case ServicesEvent.StopLate(long number) -> emergency.late(number);
             case ServicesEvent.AttributesRead(var copy) -> context.attributes().load(copy);
-            case ServicesEvent.AttributesWritten(var stamp) -> replication.attributes().written(stamp);
+            case ServicesEvent.AttributesWritten(var copy) -> replication.attributes().storage().written(copy);
+            case ServicesEvent.KeepersRecorded named -> replication.attributes().storage().recorded(named);
             case ServicesEvent.AgentAsked(long client, var write) -> replication.agentAsks(client, write);
             case ServicesEvent.CheckEnded(var check, boolean passes) ->
                     replication.attributes().keep(AttributeNames.check(check), Optional.of(passes ? "1" : "0"));
@@ -251,10 +253,10 @@ public final class Services {
             }
             case GroupMessage.Maintained(boolean on) -> maintenance.told(from, on);
             case GroupMessage.SetAttribute write -> replication.attributes().delivered(from, write);
-            case GroupMessage.AttributesStored(var stamp) -> replication.attributes().stored(from, stamp);
+            case GroupMessage.AttributesStored(var stamp) -> replication.attributes().storage().stored(from, stamp);
             case GroupMessage.ForceAttributes() -> {
                 context.say(Weight.WARNING, "no longer waiting for nodes that may have newer data: --force was given");
-                context.attributes().force(context.members().managers().keySet());
+                context.attributes().force();
                 context.nodesChanged();
             }
             case GroupMessage.Exiting() -> {

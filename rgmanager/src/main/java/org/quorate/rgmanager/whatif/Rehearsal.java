@@ -24,6 +24,7 @@ import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Timeline;
+import org.quorate.wire.internal.Keepers;
 
 /** One real core for each manager, on virtual time. Each method returns when they have come to rest. */
 final class Rehearsal {
@@ -182,7 +183,10 @@ final class Rehearsal {
     }
 
     private void installEpoch() {
-        tellAll(new ServicesEvent.EpochInstalled(membership.nextEpoch(configuration)));
+        var epoch = membership.nextEpoch(configuration);
+        // The stand-in agents store nothing, so a rehearsal needs no new keepers.
+        tellAll(new ServicesEvent.KeepersRecorded(epoch.number(), Keepers.NONE));
+        tellAll(new ServicesEvent.EpochInstalled(epoch));
     }
 
     private void settle() {
@@ -233,8 +237,8 @@ final class Rehearsal {
                 scripts.add(name);
                 soon(node, new ServicesEvent.ScriptEnded(number, 0));
             }
-            case ServicesEffect.StoreAttributes(var copy) ->
-                soon(node, new ServicesEvent.AttributesWritten(copy.stamp()));
+            case ServicesEffect.StoreAttributes(var copy) -> soon(node, new ServicesEvent.AttributesWritten(copy));
+            case ServicesEffect.RecordKeepers _ -> { /* see installEpoch */ }
             case ServicesEffect.WakeAt(_, ServicesEvent.CheckDue _),
                     ServicesEffect.WakeAt(_, ServicesEvent.WatchDue _) -> { /* routine checks would all pass */ }
             case ServicesEffect.WakeAt(var when, var event) -> time.at(when, () -> tell(node, event));

@@ -91,10 +91,11 @@ record StartingState(ManagerSnapshot state) {
         var values = state.attributes().stream().map(one -> new NodeAttribute(one.node(), one.name(), one.forever(),
                 one.value(), false, START)).collect(Collectors.partitioningBy(NodeAttribute::forever));
         var absent = configuration.nodes().keySet().stream().filter(node -> !managers.containsKey(node)).toList();
+        var stored = new StoredAttributes(new Stamp(1, 0), absent, values.get(true));
         return new GroupMessage.Report(false, managers, records(), List.of(), List.of(), state.locked(), 1,
                 first.wallSeconds(), List.of(), List.of(), first.rules(), first.maintained(),
-                new AttributeReport(true, state.complete(), new StoredAttributes(Stamp.NONE, absent, values.get(true)),
-                        Stamp.NONE, values.get(false)));
+                new AttributeReport(true, state.complete(), stored, Stamp.NONE, values.get(false),
+                        first.attributes().keepers(), state.complete(), 0, List.of()));
     }
 
     /** A later report, without the marks of {@link #heldBack}. */

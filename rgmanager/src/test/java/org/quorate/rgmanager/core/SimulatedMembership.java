@@ -9,6 +9,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.wire.internal.Keepers;
 
 /** Simulated epochs and fencing. */
 final class SimulatedMembership {
@@ -16,6 +17,8 @@ final class SimulatedMembership {
     private final VirtualTime time;
     private long epochs;
     private long joinings;
+    /** What the voting record says; no test breaks its chain. */
+    private Keepers keepers = Keepers.NONE;
 
     SimulatedMembership(World world, VirtualTime time) {
         this.world = world;
@@ -35,6 +38,13 @@ final class SimulatedMembership {
         newEpoch();
     }
 
+    void record(long epoch, Keepers asked) {
+        if (epoch == epochs) {
+            keepers = asked;
+            newEpoch();
+        }
+    }
+
     void newEpoch() {
         long number = ++epochs;
         world.nodes().stream().filter(n -> n.up && n.cutOff).forEach(n -> installSoon(n, number, false, List.of()));
@@ -47,10 +57,12 @@ final class SimulatedMembership {
     private void installSoon(Node node, long number, boolean quorate, List<ServicesEvent> news) {
         var epoch = epoch(node, number, quorate);
         long life = node.life;
+        var recorded = new ServicesEvent.KeepersRecorded(number, keepers);
         time.at(time.soon(15), () -> {
             boolean awaited = node.up && node.life >= life && node.epoch.number() < number;
             if (awaited && number == epochs) {
                 node.epoch = epoch;
+                node.tell(recorded);
                 node.tell(new ServicesEvent.EpochInstalled(epoch));
                 news.forEach(node::tell);
                 var held = List.copyOf(node.heldBack);

@@ -201,8 +201,10 @@ public final class World {
             case ServicesEffect.Answer(long client, var reply) -> answers.put(client, reply);
             case ServicesEffect.StoreAttributes(var copy) -> node.at(node.diskDelay, () -> {
                 node.attributes = copy;
-                node.tell(new ServicesEvent.AttributesWritten(copy.stamp()));
+                node.tell(new ServicesEvent.AttributesWritten(copy));
             });
+            case ServicesEffect.RecordKeepers(long epoch, var keepers) ->
+                    node.at(time.soon(3), () -> membership.record(epoch, keepers));
             case ServicesEffect.AnswerAgent answer -> databases.answered(answer);
             case ServicesEffect.WakeAt(var when, var event) -> node.at(when, () -> node.tell(event));
             case ServicesEffect.Say say -> {

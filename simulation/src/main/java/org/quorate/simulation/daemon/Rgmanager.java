@@ -166,7 +166,8 @@ public final class Rgmanager {
             case CmanEvent.NodeFenced fenced ->
                     on(new ServicesEvent.NodeFenced(fenced.node().number(), fenced.through()));
             case CmanEvent.ShutdownAsked(var attempt, _) -> cman.tell(new CmanRequest.AnswerShutdown(attempt, false));
-            case CmanEvent.Delivered _, CmanEvent.ConfigurationActive _ -> { }
+            case CmanEvent.Delivered other -> ServicesEvent.KeepersRecorded.of(other).ifPresent(this::on);
+            case CmanEvent.ConfigurationActive _ -> { }
         }
     }
 
@@ -239,8 +240,9 @@ public final class Rgmanager {
             }
             case ServicesEffect.StoreAttributes(var copy) -> process.at(node.now().plus(Duration.ofMillis(20)), () -> {
                 node.machine().disk().put(ATTRIBUTES, copy);
-                on(new ServicesEvent.AttributesWritten(copy.stamp()));
+                on(new ServicesEvent.AttributesWritten(copy));
             });
+            case ServicesEffect.RecordKeepers(long epoch, var keepers) -> cman.tell(keepers.request(epoch));
             case ServicesEffect.AnswerAgent(long client, boolean written, _) -> writes.remove(client).accept(written);
             case ServicesEffect.RunScript(long number, _, _, _) ->
                     process.at(node.now(), () -> on(new ServicesEvent.ScriptEnded(number, 1)));

@@ -10,41 +10,69 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Stream;
+import org.quorate.wire.internal.Keepers;
 
 /**
  * The node attributes. Equal on all members that have heard the same.
  *
  * <p>Stored values guard data: agents mark stale replicas with them. Members that have all just started may lack the
- * newest, so their table is <i>incomplete</i> until enough nodes are there. An incomplete table takes no stored value
- * and keeps its stamp, or a stale node that is alone would come to look newer than the others.
+ * newest, so their table is <i>incomplete</i> until they are a {@link ReadQuorum}. A complete table takes stored values
+ * once a voting record names its keepers ({@link Succession}). Until then it keeps its stamp, or a stale node would
+ * come to look newer than the others.
  */
 public final class AttributeTable {
+    private final int self;
     /** All values, each as its own key; none is deleted. */
     private final SortedMap<NodeAttribute, NodeAttribute> values = new TreeMap<>(NodeAttribute.BY_KEY);
-    /** The age of the stored values and of {@link #view}; only grows, and only while {@link #complete}. */
+    /** The age of the stored values; grows only while there are {@link #keepers}. */
     private Stamp stored = Stamp.NONE;
-    /** The managers that last ran services together, as far as this copy knows; changes with {@link #stored}. */
+    /** See {@link StoredAttributes#view}; shrinks only when a new era begins. */
     private List<Integer> view = List.of();
+    /** What this node itself knows while the table is incomplete; another node's copy would be no evidence. */
+    private StoredAttributes own = StoredAttributes.NONE;
     /** The age of the other values; its era is the epoch of the last agreement. */
     private Stamp passing = Stamp.NONE;
     /** Whether no absent node can have newer stored values; false after a start or a loss of quorum. */
     private boolean complete;
+    /** See {@link AttributeReport#keeps}; implies {@link #complete}. */
+    private boolean keeps;
     /** Whether all managers of the last agreement know attributes. */
     private boolean understood;
-    /** The absent nodes that may have newer stored values; empty while {@link #complete}. */
+    /** Whether the last agreement followed the rules of release 0.3.0, which have no keepers in the record. */
+    private boolean formerRules;
+    /** The nodes that may have newer stored values; empty while {@link #complete}. */
     private List<Integer> missed = List.of();
+    /** The era that the managers of the last agreement have or seek. */
+    private Succession succession = Succession.NONE;
+    /** The nodes that confirm writes now; empty until {@link #succession} has ended, and while incomplete. */
+    private Optional<Keepers> keepers = Optional.empty();
+
+    public AttributeTable(int self) {
+        this.self = self;
+    }
 
     /** Takes what this node's disk holds, before the first agreement. */
     public void load(StoredAttributes copy) {
+        own = copy;
+        show(copy);
+    }
+
+    private void show(StoredAttributes copy) {
         values.keySet().removeIf(NodeAttribute::forever);
         copy.values().forEach(value -> values.put(value, value));
         stored = copy.stamp();
         view = copy.view();
     }
 
-    public AttributeReport report() {
-        return new AttributeReport(true, complete, toStore(), passing,
-                values.values().stream().filter(value -> !value.forever()).toList());
+    /**
+     * The report for an epoch.
+     *
+     * @param recorded the keepers in its voting record, if its cmands store any
+     */
+    public AttributeReport report(Optional<Keepers> recorded) {
+        return new AttributeReport(true, complete, complete ? toStore() : own, passing,
+                values.values().stream().filter(value -> !value.forever()).toList(), recorded.stream().toList(), keeps,
+                succession.era(), succession.managers());
     }
 
     /**
@@ -55,53 +83,87 @@ public final class AttributeTable {
      */
     public void agree(long epoch, SortedMap<Integer, AttributeReport> reports, Collection<Integer> configured,
             IntToLongFunction startOf) {
-        var best = Collections.max(reports.values(), Comparator.comparing(AttributeReport::complete)
-                .thenComparing(report -> report.stored().stamp()));
+        own = complete ? toStore() : own;
+        understood = reports.values().stream().allMatch(AttributeReport::understood);
+        formerRules = reports.values().stream().anyMatch(report -> report.keepers().isEmpty());
+        var recorded = formerRules ? Keepers.NONE : reports.firstEntry().getValue().keepers().getFirst();
+        var read = formerRules ? ReadQuorum.ofFormerRelease(reports, configured)
+                : ReadQuorum.of(recorded, reports, configured);
         values.clear();
-        load(best.stored());
+        show(read.newest());
         Collections.max(reports.values(), Comparator.comparing(AttributeReport::stamp)).passing().stream()
                 .filter(value -> value.node() == 0
                         || value.start() != 0 && value.start() == startOf.applyAsLong(value.node()))
                 .forEach(value -> values.put(value, value));
         passing = new Stamp(epoch, 0);
-        understood = reports.values().stream().allMatch(AttributeReport::understood);
-        complete = false;
-        var last = view.isEmpty() ? List.copyOf(configured) : view.stream().filter(configured::contains).toList();
-        missed = last.stream().filter(node -> !reports.containsKey(node)).toList();
-        int back = last.size() - missed.size();
-        // A majority of all nodes meets every earlier one. That helps only if the last view went down with it.
-        if (best.complete() || missed.isEmpty() || back > missed.size()
-                || back > 0 && 2 * reports.size() > configured.size()) {
-            trust(reports.values().stream().mapToLong(report -> report.stored().stamp().era()).max().orElseThrow(),
-                    reports.keySet());
+        missed = read.missed();
+        complete = missed.isEmpty();
+        keeps = reports.getOrDefault(self, AttributeReport.NONE).keeps();
+        keepers = Optional.empty();
+        var managers = List.copyOf(reports.keySet());
+        if (complete && isClaimedByAll(recorded, reports)) {
+            succession = new Succession(recorded.era(), managers, read.sources(), configured.size());
+            begin(recorded, Collections.max(List.of(stored, new Stamp(recorded.era(), 0))).next());
+            return;
         }
+        long newest = reports.values().stream().mapToLong(report -> Math.max(report.stored().stamp().era(),
+                formerRules ? 0 : Math.max(report.claim(), recorded.era()))).max().orElseThrow();
+        succession = new Succession(newest + 1, managers, read.sources(), configured.size());
+        view = Stream.of(managers.stream(), recorded.nodes().stream(), reports.values().stream()
+                        .map(AttributeReport::stored).filter(copy -> copy.stamp().era() == stored.era())
+                        .flatMap(copy -> copy.view().stream())).flatMap(nodes -> nodes).distinct().sorted().toList();
+        if (complete && formerRules) {
+            beginByFormerRules();
+        }
+    }
+
+    /**
+     * Whether the record names the keepers that exactly these managers have asked for, and all have been together
+     * since. An era is never resumed after a restart: an absent copy may have higher stamps of it than the disks here.
+     */
+    private static boolean isClaimedByAll(Keepers recorded, SortedMap<Integer, AttributeReport> reports) {
+        var managers = List.copyOf(reports.keySet());
+        return recorded.areKnown() && managers.containsAll(recorded.nodes()) && reports.values().stream().allMatch(
+                report -> report.complete() && report.claim() == recorded.era() && report.claimants().equals(managers));
+    }
+
+    private void begin(Keepers named, Stamp stamp) {
+        keepers = Optional.of(named);
+        keeps = named.nodes().contains(self);
+        stored = stamp;
+        view = named.nodes();
+    }
+
+    private void beginByFormerRules() {
+        begin(succession.keepersAmong(succession.managers()).orElseThrow(), new Stamp(succession.era(), 0));
     }
 
     /** An administrator says that these managers know enough. */
-    public void force(Collection<Integer> managers) {
-        if (!complete) {
-            trust(stored.era(), managers);
+    public void force() {
+        if (complete) {
+            return;
+        }
+        complete = true;
+        keeps = true;
+        missed = List.of();
+        if (formerRules) {
+            succession = new Succession(stored.era() + 1, succession.managers(), succession.sources(),
+                    succession.configured());
+            beginByFormerRules();
         }
     }
 
-    private void trust(long newestEra, Collection<Integer> managers) {
-        complete = true;
-        missed = List.of();
-        stored = new Stamp(newestEra + 1, 0);
-        view = List.copyOf(managers);
-    }
-
-    /** A manager is shutting down: what the others do from now on, it will not know. */
+    /** A manager is shutting down. Only release 0.3.0 takes it out of the view before the next agreement. */
     public void leaves(int node) {
-        if (complete && view.size() > 1 && view.contains(node)) {
+        if (formerRules && complete && view.size() > 1 && view.contains(node)) {
             view = view.stream().filter(other -> other != node).toList();
             stored = stored.next();
         }
     }
 
-    /** Applies a write, unless it is one of a stored value and the table is incomplete. */
+    /** Applies a write, unless it is one of a stored value and there are no keepers. */
     public boolean write(NodeAttribute write, long nodeStart) {
-        if (write.forever() && !complete) {
+        if (write.forever() && keepers.isEmpty()) {
             return false;
         }
         if (write.deleted()) {
@@ -119,9 +181,14 @@ public final class AttributeTable {
 
     /** Quorum is lost: the others may go on without this node. */
     public void forget() {
+        own = complete ? toStore() : own;
         values.keySet().removeIf(value -> !value.forever());
         passing = Stamp.NONE;
         complete = false;
+        keeps = false;
+        missed = List.of();
+        succession = Succession.NONE;
+        keepers = Optional.empty();
     }
 
     /** Whether a write would change nothing. */
@@ -154,12 +221,22 @@ public final class AttributeTable {
         return complete;
     }
 
+    /** The nodes that confirm writes now. */
+    public Optional<Keepers> keepers() {
+        return keepers;
+    }
+
+    /** The change of keepers that writes wait for. */
+    public Optional<Succession> succession() {
+        return Optional.of(succession).filter(_ -> complete && keepers.isEmpty());
+    }
+
     /** Whether writes may be sent to the group. */
     public boolean isUnderstood() {
         return understood;
     }
 
-    /** The absent nodes that keep the table incomplete. */
+    /** The nodes that keep the table incomplete. */
     public List<Integer> missed() {
         return missed;
     }

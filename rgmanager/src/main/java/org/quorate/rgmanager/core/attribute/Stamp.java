@@ -3,7 +3,7 @@ package org.quorate.rgmanager.core.attribute;
 /**
  * The age of one copy of a table. A later copy has all that an earlier one had agreed on.
  *
- * @param era    grows with each agreement
+ * @param era    grows with each change of the keepers; for passing values, with each agreement
  * @param writes how many writes the copy has seen in that era
  */
 public record Stamp(long era, long writes) implements Comparable<Stamp> {

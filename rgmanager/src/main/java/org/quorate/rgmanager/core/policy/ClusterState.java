@@ -129,7 +129,7 @@ public interface ClusterState {
         return Optional.empty();
     }
 
-    /** The absent nodes that may know more than all members, which have just started; usually none. */
+    /** The nodes that may have newer stored attributes than all managers; usually none. */
     default List<Integer> missedAtColdStart() {
         return List.of();
     }

@@ -36,10 +36,21 @@ public record Promotion(ClusterState cluster, ServiceName service) {
         return cluster.configuration().nodes().keySet().stream()
                 .filter(node -> cluster.attribute(node, AttributeNames.usurper(service)).isPresent()).findFirst()
                 .map(node -> "the instance on " + cluster.nameOf(node) + " is promoted, and not stopped yet")
-                .or(() -> resources().isEmpty() || cluster.missedAtColdStart().isEmpty() ? Optional.empty()
-                        : Optional.of(cluster.missedAtColdStart().stream().map(cluster::nameOf)
-                                .collect(Collectors.joining(" or ")) + " may have newer data; start it, or run"
-                                + " clusvcadm -e " + service + " -m NODE --force"));
+                .or(() -> resources().isEmpty() ? Optional.empty() : missingData());
+    }
+
+    private Optional<String> missingData() {
+        var missed = cluster.missedAtColdStart();
+        if (missed.isEmpty()) {
+            return Optional.empty();
+        }
+        var absent = missed.stream().filter(node -> !cluster.isOnline(node)).toList();
+        String force = "run clusvcadm -e " + service + " -m NODE --force";
+        String names = (absent.isEmpty() ? missed : absent).stream().map(cluster::nameOf)
+                .collect(Collectors.joining(" or "));
+        return Optional.of(absent.isEmpty()
+                ? names + " may have newer data, but has lost its stored attributes; choose a node and " + force
+                : names + " may have newer data; wait until its rgmanager has joined, or " + force);
     }
 
     /** Why a unit has failed on a node, if it has. */
@@ -55,7 +66,7 @@ public record Promotion(ClusterState cluster, ServiceName service) {
     }
 
     /** Why a node is no candidate by its scores: one is negative, or missing. */
-    public Optional<String> againstByScore(int node) {
+    private Optional<String> againstByScore(int node) {
         return ruledOut(node).or(() -> resources().stream().filter(resource -> scoreOf(resource, node).isEmpty())
                 .findFirst().map(resource -> "the agent of " + resource + " has given it no score"));
     }

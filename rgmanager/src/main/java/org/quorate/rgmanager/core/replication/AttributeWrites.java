@@ -13,31 +13,28 @@ import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.AttributeTable;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.Stamp;
+import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.state.CoreContext;
-import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 
-/** The writes of this node to the table of attributes, and the copy on its disk. */
+/** The writes of this node to the table of attributes. */
 public final class AttributeWrites {
     private static final int MOST_VALUES = 4096;
     private static final int LONGEST = 1024;
 
     private final CoreContext context;
     private final AttributeTable table;
-    /** The writes that the group has not delivered, by id; all are sent again after each agreement. */
+    private final AttributeStorage storage;
+    /** The writes that the group has not applied, by id; all are sent again after each agreement. */
     private final SortedMap<Long, Write> undelivered = new TreeMap<>();
     /** The answers that wait until enough managers have the table as it is now on their disks. */
     private final List<Unstored> unstored = new ArrayList<>();
-    /** The age of what each manager has said, in this epoch, is on its disk. */
-    private final SortedMap<Integer, Stamp> onDisk = new TreeMap<>();
     /** The values that this manager's own attributes are to have; they are written again if the table loses them. */
     private final SortedMap<String, String> own = new TreeMap<>();
     /** The latest write of each key that was applied here alone; they are sent after the next agreement. */
     private final List<NodeAttribute> madeAlone = new ArrayList<>();
     /** The id of the latest write; only grows. */
     private long ids;
-    /** The age of the latest copy given to the disk. */
-    private Stamp given = Stamp.NONE;
 
     private record Write(NodeAttribute attribute, Consumer<Boolean> then) {}
 
@@ -46,6 +43,11 @@ public final class AttributeWrites {
     public AttributeWrites(CoreContext context) {
         this.context = context;
         table = context.attributes();
+        storage = new AttributeStorage(context);
+    }
+
+    public AttributeStorage storage() {
+        return storage;
     }
 
     /** An agent's write; {@code then} hears whether it is delivered, and stored if it lasts forever. */
@@ -69,7 +71,7 @@ public final class AttributeWrites {
                 madeAlone.add(attribute);
             }
             then.accept(!attribute.forever() && apply(attribute));
-        } else if (context.agreed() && table.has(attribute)
+        } else if (context.agreed() && table.has(attribute) && (!attribute.forever() || table.succession().isEmpty())
                 && undelivered.values().stream().noneMatch(write -> write.attribute().hasKeyOf(attribute))) {
             answer(attribute, true, then);
         } else {
@@ -97,11 +99,19 @@ public final class AttributeWrites {
         write(NodeAttribute.of(context.self(), name, false, Optional.ofNullable(own.get(name))), _ -> { });
     }
 
-    /** All managers have reported. */
-    public void agreed(ReportExchange exchange) {
+    /**
+     * All managers have reported.
+     *
+     * @return whether they bring other stored values than the agents were shown during a wait for nodes
+     */
+    boolean agreed(ReportExchange exchange) {
+        var shown = table.missed().isEmpty() ? Optional.<StoredAttributes>empty() : Optional.of(table.toStore());
         table.agree(context.members().epoch(), exchange.attributes(), context.configuration().nodes().keySet(),
                 context.members()::startOf);
-        onDisk.clear();
+        storage.agreed();
+        if (!table.isComplete()) {
+            failUnstored();
+        }
         var late = List.copyOf(madeAlone);
         madeAlone.clear();
         late.forEach(attribute -> write(attribute, _ -> { }));
@@ -110,6 +120,7 @@ public final class AttributeWrites {
         table.all().stream().filter(value -> value.node() == context.self()).map(NodeAttribute::name)
                 .filter(AttributeNames::isOwn).forEach(names::add);
         names.forEach(this::publish);
+        return shown.filter(old -> !old.values().equals(table.toStore().values())).isPresent();
     }
 
     private void writeAgain() {
@@ -120,6 +131,13 @@ public final class AttributeWrites {
 
     /** The group delivers a write, perhaps one of this node. */
     public void delivered(int from, GroupMessage.SetAttribute message) {
+        if (message.attribute().forever()) {
+            storage.isNeeded();
+            if (table.succession().isPresent()) {
+                // Its sender repeats it in the epoch that names the keepers.
+                return;
+            }
+        }
         boolean applied = apply(message.attribute());
         var write = from == context.self() ? undelivered.remove(message.id()) : null;
         if (write != null) {
@@ -134,61 +152,31 @@ public final class AttributeWrites {
 
     private void answer(NodeAttribute attribute, boolean applied, Consumer<Boolean> then) {
         if (applied && attribute.forever() && table.isComplete()) {
+            storage.isNeeded();
             unstored.add(new Unstored(table.stamp(), then));
         } else {
             then.accept(applied && !attribute.forever());
         }
     }
 
-    /** This node's disk has a copy. */
-    public void written(Stamp stamp) {
-        if (context.agreed() && table.isUnderstood()) {
-            context.tell(new GroupMessage.AttributesStored(stamp));
-        }
-    }
-
-    /** A manager's disk has a copy. */
-    public void stored(int node, Stamp stamp) {
-        onDisk.put(node, stamp);
-    }
-
-    /** On a majority of all nodes, or on all managers: either way on one of those that a cold start waits for. */
-    private boolean isSafe(Stamp stamp) {
-        return onDisk.values().stream().filter(there -> there.compareTo(stamp) >= 0).count()
-                >= Math.min(context.members().managers().size(), context.configuration().nodes().size() / 2 + 1);
-    }
-
-    /** Stores what has changed, and gives the answers that waited for that. A cluster that uses none stores nothing. */
+    /** Stores what has changed, and gives the answers that waited for that. */
     public void look() {
         if (!undelivered.isEmpty() && isAlone()) {
             writeAgain();
         }
-        if (!context.agreed() || !table.isComplete() || mayHaveARival()) {
-            return;
-        }
-        if (!given.equals(table.stamp()) && isInUse()) {
-            given = table.stamp();
-            context.put(new ServicesEffect.StoreAttributes(table.toStore()));
-        }
-        while (!unstored.isEmpty() && isSafe(unstored.getFirst().stamp())) {
+        storage.look();
+        while (!unstored.isEmpty() && storage.isConfirmed(unstored.getFirst().stamp())) {
             unstored.removeFirst().then().accept(true);
         }
-    }
-
-    /** Both of two nodes are quorate until one has fenced the other. What the loser stores meanwhile would be lost. */
-    private boolean mayHaveARival() {
-        return (context.members().anyVictim() || context.members().isTakingOver())
-                && 2 * context.members().managers().size() <= context.configuration().nodes().size();
-    }
-
-    private boolean isInUse() {
-        return !context.configuration().replicated().all().isEmpty() || !given.equals(Stamp.NONE)
-                || !unstored.isEmpty() || table.all().stream().anyMatch(NodeAttribute::forever);
     }
 
     /** Quorum is lost: no write will be stored. */
     public void forget() {
         table.forget();
+        failUnstored();
+    }
+
+    private void failUnstored() {
         unstored.forEach(answer -> answer.then().accept(false));
         unstored.clear();
     }

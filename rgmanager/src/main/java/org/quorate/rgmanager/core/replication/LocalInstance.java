@@ -132,6 +132,13 @@ final class LocalInstance {
         attributes.keep(AttributeNames.fault(unit), why);
     }
 
+    /** An agent may have set its score by stored values that have just been replaced, so it starts anew. */
+    void restartAsOutdated() {
+        if (instances.mayRun(context.self()) && !context.configuration().replicated().promoted(service).isEmpty()) {
+            setFault(instance, Optional.of("it was started before the newest stored values were known"));
+        }
+    }
+
     /** Something of the service has changed. */
     void look() {
         stopPrimaryFirst();

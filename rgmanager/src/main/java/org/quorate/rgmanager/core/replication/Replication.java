@@ -16,6 +16,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.ReportExchange;
 import org.quorate.rgmanager.core.attribute.AgentView;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
@@ -58,6 +59,13 @@ public final class Replication {
 
     public AttributeWrites attributes() {
         return attributes;
+    }
+
+    /** All managers have reported. */
+    public void agreed(ReportExchange exchange) {
+        if (attributes.agreed(exchange)) {
+            locals.values().forEach(LocalInstance::restartAsOutdated);
+        }
     }
 
     /** Does what the changes of this event call for. */

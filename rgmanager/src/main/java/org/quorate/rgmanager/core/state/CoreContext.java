@@ -46,7 +46,7 @@ public final class CoreContext implements MasterView {
     private final ReplicatedRecords records;
     private final DecisionHistory history = new DecisionHistory();
     private final RetrySchedule retries = new RetrySchedule();
-    private final AttributeTable attributes = new AttributeTable();
+    private final AttributeTable attributes;
     /** {@link #usedCapacity} of the nodes that it was asked for; cleared when a service with needs changes. */
     private final SortedMap<Integer, SortedMap<String, Long>> usedCapacities = new TreeMap<>();
     private final LocalUnits units = new LocalUnits(this);
@@ -73,6 +73,7 @@ public final class CoreContext implements MasterView {
         this.began = began;
         this.beganWallSeconds = beganWallSeconds;
         members = new ManagerMembers(self);
+        attributes = new AttributeTable(self);
         records = new ReplicatedRecords(members::startOf, this::recordChanged);
         now = began;
         configuration.services().forEach(changes::touch);

@@ -74,10 +74,10 @@ public final class RunningAgents {
         }
     }
 
-    /** The check that a promotion has waited for may have ruled this node out. */
+    /** Runs the agent. A promote fails at once if the node ceased to be a candidate while the call waited. */
     private void run(ServiceName service, RunAgent agent) {
         Optional.of(agent).filter(call -> call.operation().equals("promote"))
-                .flatMap(_ -> new Promotion(context, service).againstByScore(context.self())).ifPresentOrElse(
+                .flatMap(_ -> new Promotion(context, service).against(context.self())).ifPresentOrElse(
                         why -> context.wake(Duration.ZERO, new ServicesEvent.AgentEnded(service, agent.node(), 1, why,
                                 ServicesEvent.AgentEnded.Cause.EXITED)),
                         () -> context.put(new ServicesEffect.RunTheAgent(service, agent)));

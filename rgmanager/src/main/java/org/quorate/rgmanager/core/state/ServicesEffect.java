@@ -16,6 +16,7 @@ import org.quorate.rgmanager.core.trigger.EventTrigger;
 import org.quorate.rgmanager.core.trigger.Recipient;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.Keepers;
 
 /** An action for the shell to carry out: each once, in the order given. */
 public sealed interface ServicesEffect {
@@ -197,6 +198,14 @@ public sealed interface ServicesEffect {
         @Override
         public String line() {
             return "";
+        }
+    }
+
+    /** cmand is to name these keepers of the stored attributes in a voting record, unless the epoch is over. */
+    record RecordKeepers(long epoch, Keepers keepers) implements ServicesEffect {
+        @Override
+        public String line() {
+            return "nodes " + keepers.nodes() + " are to keep the stored attributes from era " + keepers.era() + " on";
         }
     }
 

@@ -4,16 +4,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
-import org.quorate.rgmanager.core.attribute.Stamp;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.wire.internal.Keepers;
 
 /** An input to rgmanager's core. */
 public sealed interface ServicesEvent {
@@ -166,8 +167,21 @@ public sealed interface ServicesEvent {
     /** The stored node attributes, as this node's disk has them. It comes before {@link Began}. */
     record AttributesRead(StoredAttributes copy) implements ServicesEvent {}
 
-    /** The disk has the stored node attributes of this age. */
-    record AttributesWritten(Stamp stamp) implements ServicesEvent {}
+    /** The disk has the stored node attributes of this copy. */
+    record AttributesWritten(StoredAttributes copy) implements ServicesEvent {}
+
+    /** The new keepers of the stored attributes may have waited long enough for a slow disk. */
+    record KeepersDue() implements ServicesEvent {}
+
+    /** The voting record of the epoch that is installed next names these keepers of the stored attributes. */
+    record KeepersRecorded(long epoch, Keepers keepers) implements ServicesEvent {
+        /** The event for a delivery of cmand, if that is about keepers. */
+        public static Optional<KeepersRecorded> of(CmanEvent.Delivered delivered) {
+            return Optional.of(delivered).filter(one -> one.group().equals(Keepers.GROUP))
+                    .flatMap(one -> Keepers.read(one.payload()))
+                    .map(keepers -> new KeepersRecorded(delivered.epoch(), keepers));
+        }
+    }
 
     /** An agent on this node wants an attribute written, if any, and then to see the cluster. */
     record AgentAsked(long client, Optional<NodeAttribute> write) implements ServicesEvent {}

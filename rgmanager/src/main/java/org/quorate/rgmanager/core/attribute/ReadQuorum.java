@@ -1,0 +1,80 @@
+package org.quorate.rgmanager.core.attribute;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+import org.quorate.wire.internal.Keepers;
+
+/**
+ * The rule that says whether the managers of an epoch have every confirmed stored value among them. The model in
+ * {@code model/stored} checks it.
+ *
+ * @param newest  the copy that they go on with
+ * @param missed  the nodes that may have a newer one; empty if there is none
+ * @param sources the managers that a later reader of the old era would ask; empty if that is not known
+ */
+record ReadQuorum(StoredAttributes newest, List<Integer> missed, List<Integer> sources) {
+    /**
+     * Judges the reports of an epoch.
+     *
+     * @param keepers    those of the epoch's voting record
+     * @param configured the node ids of cluster.conf
+     */
+    static ReadQuorum of(Keepers keepers, SortedMap<Integer, AttributeReport> reports, Collection<Integer> configured) {
+        var all = List.copyOf(reports.keySet());
+        // No era can have begun without a keeper that has been a manager all the time.
+        var running = where(all, node -> reports.get(node).keeps()
+                || reports.get(node).complete() && keepers.nodes().contains(node));
+        if (!running.isEmpty()) {
+            return new ReadQuorum(newest(reports, running), List.of(), running);
+        }
+        var newest = newest(reports, all);
+        long era = newest.stamp().era();
+        var withCopy = where(all, node -> !reports.get(node).stored().isBlank());
+        // The record names the keepers that confirmed last, and how many of them meet every write.
+        if (keepers.areKnown() && era <= keepers.era()) {
+            var present = where(keepers.nodes(), withCopy::contains);
+            return present.size() >= keepers.needed() ? new ReadQuorum(newest(reports, present), List.of(), present)
+                    : new ReadQuorum(newest, without(keepers.nodes(), present), List.of());
+        }
+        // The first keepers are a majority of all nodes, so any majority would know of them.
+        if (era == 0 && keepers.era() == 0) {
+            return new ReadQuorum(newest, isMajority(all, configured) ? List.of() : without(configured, all), all);
+        }
+        // Any one of the last keepers may have gone on alone, but it has stored with whom before it did so.
+        var last = reports.values().stream().map(AttributeReport::stored).filter(copy -> copy.stamp().era() == era)
+                .flatMap(copy -> copy.view().stream()).distinct().sorted().toList();
+        return new ReadQuorum(newest, last.isEmpty() ? without(configured, all) : without(last, withCopy), List.of());
+    }
+
+    /** The weaker rule of release 0.3.0. All members must reach one verdict, so it applies while one is that old. */
+    static ReadQuorum ofFormerRelease(SortedMap<Integer, AttributeReport> reports, Collection<Integer> configured) {
+        var all = List.copyOf(reports.keySet());
+        var complete = where(all, node -> reports.get(node).complete());
+        var newest = newest(reports, complete.isEmpty() ? all : complete);
+        var last = newest.isBlank() ? configured : where(newest.view(), configured::contains);
+        var missed = without(last, all);
+        int back = last.size() - missed.size();
+        boolean trusted = !complete.isEmpty() || back > missed.size() || back > 0 && isMajority(all, configured);
+        return new ReadQuorum(newest, trusted ? List.of() : missed, all);
+    }
+
+    private static StoredAttributes newest(SortedMap<Integer, AttributeReport> reports, List<Integer> nodes) {
+        return nodes.stream().map(node -> reports.get(node).stored()).max(Comparator.comparing(StoredAttributes::stamp))
+                .orElseThrow();
+    }
+
+    private static boolean isMajority(List<Integer> nodes, Collection<Integer> configured) {
+        return 2 * nodes.size() > configured.size();
+    }
+
+    private static List<Integer> where(Collection<Integer> nodes, Predicate<Integer> condition) {
+        return nodes.stream().filter(condition).toList();
+    }
+
+    private static List<Integer> without(Collection<Integer> nodes, List<Integer> others) {
+        return where(nodes, node -> !others.contains(node));
+    }
+}
