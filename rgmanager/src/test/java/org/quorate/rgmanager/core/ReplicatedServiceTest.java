@@ -373,6 +373,44 @@ class ReplicatedServiceTest {
     }
 
     @Test
+    void instancesThatWereShownOlderValuesStartAnewBeforeAnyIsPromoted() {
+        start();
+        List.of(3, 2).forEach(node -> world.crashManager(world.node(node)));
+        cluster.pass(5);
+        databases.write(world.node(1), NodeAttribute.of(0, "sync", true, Optional.of("none")), _ -> { });
+        cluster.pass(5);
+        world.node(1).tell(new ServicesEvent.EndAsked());
+        cluster.pass(10);
+        List.of(3, 2).forEach(node -> world.startManager(world.node(node)));
+        cluster.pass(60);
+        assertPrimary(0, 2, 3);
+        databases.calls.clear();
+
+        world.startManager(world.node(1));
+        cluster.pass(60);
+
+        assertThat(databases.promoted()).as(cluster::story).hasSize(1);
+        assertThat(databases.calls.stream().takeWhile(call -> !call.matches("n. promote")))
+                .contains("n2 stop", "n3 stop");
+    }
+
+    @Test
+    void hungDiskOfOneManagerHoldsUpNoWrite() {
+        start();
+        world.node(3).diskDelay = Duration.ofHours(1);
+        world.crashManager(world.node(2));
+        world.startManager(world.node(2));
+        cluster.pass(3);
+        var answers = new ArrayList<Boolean>();
+
+        databases.write(world.node(1), NodeAttribute.of(0, "sync", true, Optional.of("n2")),
+                answer -> answers.add(answer.written()));
+        cluster.pass(1);
+
+        assertThat(answers).containsExactly(true);
+    }
+
+    @Test
     void oneOfTwoNodesStoresNothingUntilItHasFencedTheOther() {
         cluster = new ServiceWorld(4, 2, false, DB.formatted(""));
         world = cluster.world;

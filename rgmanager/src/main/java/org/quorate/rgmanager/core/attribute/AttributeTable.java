@@ -28,7 +28,7 @@ public final class AttributeTable {
     private Stamp stored = Stamp.NONE;
     /** See {@link StoredAttributes#view}; shrinks only when a new era begins. */
     private List<Integer> view = List.of();
-    /** What this node itself knows while the table is incomplete; another node's copy would be no evidence. */
+    /** The last copy from or for this node's disk. An incomplete table may show another's, which is no evidence. */
     private StoredAttributes own = StoredAttributes.NONE;
     /** The age of the other values; its era is the epoch of the last agreement. */
     private Stamp passing = Stamp.NONE;
@@ -83,7 +83,6 @@ public final class AttributeTable {
      */
     public void agree(long epoch, SortedMap<Integer, AttributeReport> reports, Collection<Integer> configured,
             IntToLongFunction startOf) {
-        own = complete ? toStore() : own;
         understood = reports.values().stream().allMatch(AttributeReport::understood);
         formerRules = reports.values().stream().anyMatch(report -> report.keepers().isEmpty());
         var recorded = formerRules ? Keepers.NONE : reports.firstEntry().getValue().keepers().getFirst();
@@ -181,7 +180,6 @@ public final class AttributeTable {
 
     /** Quorum is lost: the others may go on without this node. */
     public void forget() {
-        own = complete ? toStore() : own;
         values.keySet().removeIf(value -> !value.forever());
         passing = Stamp.NONE;
         complete = false;
@@ -210,6 +208,13 @@ public final class AttributeTable {
 
     public StoredAttributes toStore() {
         return new StoredAttributes(stored, view, values.values().stream().filter(NodeAttribute::forever).toList());
+    }
+
+    /** The copy for this node's disk; only of a complete table. */
+    public StoredAttributes toOwnDisk() {
+        assert complete : "an incomplete table is stored";
+        own = toStore();
+        return own;
     }
 
     /** The age of {@link #toStore}. */

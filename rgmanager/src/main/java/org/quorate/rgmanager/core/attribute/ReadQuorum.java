@@ -39,14 +39,16 @@ record ReadQuorum(StoredAttributes newest, List<Integer> missed, List<Integer> s
             return present.size() >= keepers.needed() ? new ReadQuorum(newest(reports, present), List.of(), present)
                     : new ReadQuorum(newest, without(keepers.nodes(), present), List.of());
         }
-        // The first keepers are a majority of all nodes, so any majority would know of them.
-        if (era == 0 && keepers.era() == 0) {
+        // The first keepers are a majority of all nodes, so any majority has a copy if there have been some.
+        if (era == 0 && keepers.era() == 0
+                && (withCopy.isEmpty() || reports.values().stream().anyMatch(AttributeReport::complete))) {
             return new ReadQuorum(newest, isMajority(all, configured) ? List.of() : without(configured, all), all);
         }
         // Any one of the last keepers may have gone on alone, but it has stored with whom before it did so.
         var last = reports.values().stream().map(AttributeReport::stored).filter(copy -> copy.stamp().era() == era)
                 .flatMap(copy -> copy.view().stream()).distinct().sorted().toList();
-        return new ReadQuorum(newest, last.isEmpty() ? without(configured, all) : without(last, withCopy), List.of());
+        var missed = without(last.isEmpty() ? configured : last, era == 0 ? all : withCopy);
+        return new ReadQuorum(newest, missed, List.of());
     }
 
     /** The weaker rule of release 0.3.0. All members must reach one verdict, so it applies while one is that old. */

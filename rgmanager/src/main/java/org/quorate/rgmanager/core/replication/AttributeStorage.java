@@ -99,7 +99,7 @@ public final class AttributeStorage {
         }
         if (!given.equals(Optional.of(table.stamp()))) {
             given = Optional.of(table.stamp());
-            context.put(new ServicesEffect.StoreAttributes(table.toStore()));
+            context.put(new ServicesEffect.StoreAttributes(table.toOwnDisk()));
         }
         table.succession().filter(next -> !asked && next.managers().getFirst() == context.self()).ifPresent(this::ask);
     }

@@ -32,6 +32,7 @@ class AttributeTableTest {
           4     | 7?      | 1=7:12 2=7:124 | 4   | 1      | a keeper may have handed over to a newcomer
           3     | 0?      | 1=7:12 2=7:12  |     | 1      | files of release 0.3.0, whose whole view is back
           3     | 0?      | 1=- 2=-     |        | 1      | a new cluster
+          3     | 0?      | 2=0:12 3=-  | 1      | 2      | its first keepers may have gone on
           2     | 0?      | 1=-         | 2      | 1      | needs a majority
           3     | 7?      | 1=- 2=-     | 3      | 1      | only the absent node has its file
         """)

@@ -1,0 +1,35 @@
+package org.quorate.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The Promela model of rgmanager's stored values holds, and every short cut loses a confirmed value. */
+@Tag("system")
+class StoredValuesModelTest {
+    @ParameterizedTest(name = "{0} nodes, {1} steps, short cut {2}")
+    @CsvSource({"3, 5, 0", "3, 5, FORMER_RELEASE", "3, 5, WRITE_BEFORE_RECORD", "3, 5, RECORD_BEFORE_STORED",
+        "3, 5, MAJORITY_OF_VIEW", "3, 5, NEWCOMER_KEEPS"})
+    void searchGivesExpectedResult(int nodes, int steps, String shortCut, @TempDir Path folder) throws Exception {
+        assumeTrue(new ProcessBuilder("sh", "-c", "command -v spin && command -v gcc").start().waitFor() == 0,
+                "needs spin and gcc");
+        Files.copy(Path.of("..", "model", "stored", "stored.pml"), folder.resolve("stored.pml"));
+
+        var search = new ProcessBuilder("spin", "-DNODES=" + nodes, "-DSTEPS=" + steps, "-DSHORT_CUT=" + shortCut,
+                "-search", "-n", "stored.pml").directory(folder.toFile()).redirectErrorStream(true).start();
+        var output = new String(search.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        if (shortCut.equals("0")) {
+            assertThat(output).contains("errors: 0").doesNotContain("not completed", "too small");
+        } else {
+            assertThat(output).contains("assertion violated (table.value>=confirmed)");
+        }
+    }
+}
