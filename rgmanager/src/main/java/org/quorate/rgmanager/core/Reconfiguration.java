@@ -288,8 +288,12 @@ final class Reconfiguration {
 
     private void up() {
         phase = Phase.UP;
-        delta.orElseThrow().carryOver();
         var old = context.configuration();
+        // The records have decided what to stop. If one was wrong, only the old definition can stop the rest.
+        old.services().stream().filter(this::isChanged).filter(delta.orElseThrow()::leavesBehind)
+                .flatMap(service -> workers.find(service).stream()).filter(worker -> worker.lock().isHeld())
+                .forEach(Worker::keepConfiguration);
+        delta.orElseThrow().carryOver();
         next.services().stream().filter(service -> !isChanged(service))
                 .forEach(service -> next.root(service).orElseThrow().continueFrom(old.root(service).orElseThrow()));
         stuck.clear();

@@ -71,9 +71,10 @@ final class RecordUpdates {
     }
 
     /** A member writes, perhaps this one; all members hear it at the same place among all messages. */
-    void written(int from, GroupMessage.Write write) {
-        var service = write.record().name();
+    void written(int from, GroupMessage.Write delivered) {
+        var service = delivered.record().name();
         var before = context.record(service);
+        var write = delivered.asMeant(before);
         boolean accepted = context.agreed() && context.records().write(write);
         if (accepted) {
             context.history().add(service, write.decided());
@@ -81,7 +82,7 @@ final class RecordUpdates {
             if (!context.configuration().replicated().isInstance(service)) {
                 context.put(new ServicesEffect.Publish(Replication.summary(context, service)));
             }
-            // A start that failed is written as started, to be stopped as if it ran.
+            // The migration of a VM and a freeze are written without an event.
             if (write.event() || !write.record().is(STARTED)) {
                 notices.changed(before, write.record());
             }

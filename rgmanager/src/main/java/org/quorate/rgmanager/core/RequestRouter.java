@@ -317,8 +317,8 @@ final class RequestRouter {
     /** A job is over: whoever awaits its answer gets it. */
     void jobEnded(ServiceName service, Job job, Answer answer) {
         switch (job.origin()) {
-            case Job.Origin.Self(), Job.Origin.Dependency(), Job.Origin.Change(), Job.Origin.Instance() ->
-                    sayUnlessWell(service, job, answer);
+            case Job.Origin.Self(), Job.Origin.Stray(), Job.Origin.Dependency(), Job.Origin.Change(),
+                    Job.Origin.Instance() -> sayUnlessWell(service, job, answer);
             case Job.Origin.Client(long client) -> {
                 int holder = context.record(service).holder();
                 var act = new RgRequest.Act(job.request(), service, job.target(), job.domain());

@@ -152,9 +152,8 @@ final class StartupRecovery {
             return;
         }
         if (result != ServiceResult.SUCCESS && workers.of(service).lock().isHeld()) {
-            context.say(Weight.HARM, "leftover resources of service " + service + " could not be stopped; treating it"
-                    + " as running on this node");
-            sync.stillRuns(service);
+            context.say(Weight.HARM, "leftover resources of service " + service + " could not be stopped; this node"
+                    + " keeps its lock, and tries again once it has joined");
         }
         if (toClean.isEmpty() && lifecycle.is(Phase.CLEANING)) {
             cleaned();

@@ -9,6 +9,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.attribute.AttributeReport;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.Stamp;
@@ -62,17 +63,44 @@ public sealed interface GroupMessage {
      *                  started by the new one, or again
      * @param decided   what was decided with it, for display
      * @param intent    the purpose of the write
+     * @param failedStart whether it says that the start has failed; the service stays starting until its stop begins
      */
     record Write(ServiceRecord record, long version, boolean event, boolean forChange, List<Decision> decided,
-            Intent intent) implements GroupMessage {
+            Intent intent, boolean failedStart) implements GroupMessage {
         public Write {
             decided = decided == null ? List.of() : List.copyOf(decided);
             intent = intent == null ? Intent.UNKNOWN : intent;
         }
 
+        /** A write that tells of no failed start. */
+        public Write(ServiceRecord record, long version, boolean event, boolean forChange, List<Decision> decided,
+                Intent intent) {
+            this(record, version, event, forChange, decided, intent, false);
+        }
+
         /** A write that no administrator asked for. */
         public Write(ServiceRecord record, long version, boolean event, boolean forChange, List<Decision> decided) {
             this(record, version, event, forChange, decided, Intent.RUN);
+        }
+
+        /** The form in which it travels. Release 0.3.0 counts a failed start only if that says started. */
+        public Write asSent() {
+            return failedStart ? failure(ServiceState.STARTED) : this;
+        }
+
+        /**
+         * The meaning of a delivered write. Release 0.3.0 marks a failed start only by the lack of an event.
+         *
+         * @param before the record that it replaces
+         */
+        public Write asMeant(ServiceRecord before) {
+            boolean unmarked = !event && before.is(ServiceState.STARTING) && record.is(ServiceState.STARTED)
+                    && before.owner() == record.owner();
+            return failedStart || unmarked ? failure(ServiceState.STARTING) : this;
+        }
+
+        private Write failure(ServiceState state) {
+            return new Write(record.in(state, record.transition()), version, event, forChange, decided, intent, true);
         }
     }
 

@@ -46,8 +46,7 @@ public record RecoveryNote(Intent intent, boolean startDue, SortedMap<Integer, I
     /** The note after a write that replaces {@code before}. */
     RecoveryNote after(ServiceRecord before, GroupMessage.Write write) {
         var record = write.record();
-        // A start that failed is written as started, but without an event.
-        if (before.is(STARTING) && record.is(STARTED) && !write.event()) {
+        if (write.failedStart()) {
             var failed = new TreeMap<>(failedStarts);
             failed.merge(record.owner(), 1, Integer::sum);
             return new RecoveryNote(Intent.RUN, true, failed, fencedAt);

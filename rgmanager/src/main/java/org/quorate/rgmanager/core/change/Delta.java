@@ -45,6 +45,8 @@ public final class Delta {
     private final ResourceTree next;
     /** Tree nodes that both configurations share; fixed once the trees are marked. */
     private final List<Pair> common = new ArrayList<>();
+    /** The old node of each pair in {@link #common}. */
+    private final Set<TreeNode> staying = new LinkedHashSet<>();
 
     private Delta(ResourceTree next) {
         this.next = next;
@@ -117,6 +119,7 @@ public final class Delta {
         }
         found.add(after);
         common.add(new Pair(before, after));
+        staying.add(before);
         if (comparison == Comparison.RECONFIGURED) {
             after.mark(Mark.NEEDSTART);
             after.mark(Mark.RECONFIG);
@@ -142,6 +145,15 @@ public final class Delta {
             return Up.CONDITIONAL_START;
         }
         return root.migratable() && !resource.rule().initOnAdd() ? Up.LEAVE : Up.INITIALIZE;
+    }
+
+    /**
+     * Whether a resource of an old root may run, and the new configuration has no place for it. One that the service
+     * has given up for good does not count: its own lock stays.
+     */
+    public boolean leavesBehind(TreeNode root) {
+        return root.subtree().anyMatch(use -> use.footprint().mayRun() && use.state() != ResourceState.DISABLED
+                && !staying.contains(use));
     }
 
     /**

@@ -39,6 +39,11 @@ public final class ServiceDelta {
         return up == Delta.Up.CONDITIONAL_START && !old.has(service) ? Delta.Up.INITIALIZE : up;
     }
 
+    /** Whether something of a service may run here that should have been stopped by the old configuration. */
+    public boolean leavesBehind(ServiceName service) {
+        return down(service) != Delta.Down.LEAVE && delta.leavesBehind(old.root(service).orElseThrow());
+    }
+
     /** Tells the new trees what runs, once the old ones have been stopped where they are marked. */
     public void carryOver() {
         delta.carryOver();

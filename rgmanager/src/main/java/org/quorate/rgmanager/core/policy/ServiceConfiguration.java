@@ -229,7 +229,7 @@ public final class ServiceConfiguration {
         return partsOfNodes.getOrDefault(node, Collections.emptySortedSet());
     }
 
-    /** What of a service was started on this node and not stopped since. */
+    /** What of a service may run on this node. */
     public SortedSet<Part> partsInUse(ServiceName service) {
         var used = new TreeSet<Part>();
         root(service).ifPresent(root -> addPartsInUse(root, used));
@@ -237,7 +237,7 @@ public final class ServiceConfiguration {
     }
 
     private void addPartsInUse(TreeNode node, SortedSet<Part> used) {
-        if (node.inUse()) {
+        if (node.footprint().mayRun()) {
             used.addAll(partsOfNodes.get(node.path()));
         }
         node.children().forEach(child -> addPartsInUse(child, used));

@@ -49,7 +49,7 @@ record Instances(CoreContext context, ServiceName service) {
         return !head().is(DISABLED) && (head().transition() != 0 || context.policy(service).autostart());
     }
 
-    /** The node on which the primary is started and looked after; 0 for none. A failed start is also written so. */
+    /** The node on which the primary is started and looked after; 0 for none. */
     int primary() {
         return isAtRest(head()) ? head().owner() : 0;
     }
@@ -65,8 +65,7 @@ record Instances(CoreContext context, ServiceName service) {
     }
 
     private boolean isAtRest(ServiceRecord record) {
-        return record.is(STARTED) && context.online().contains(record.owner())
-                && !context.records().note(record.name()).startDue();
+        return record.is(STARTED) && context.online().contains(record.owner());
     }
 
     /** Whether anything of a node's instance may be running. */

@@ -55,7 +55,7 @@ final class Migrating {
         String agent = "its agent answered ";
         return new RequestStep.Migrate(target, code -> switch (code) {
             // It may have come here a moment ago only, and gone before its lock followed it.
-            case 0 -> new RequestStep.NotArrived(() -> arrived(target));
+            case 0 -> new RequestStep.Vacated(() -> new RequestStep.NotArrived(() -> arrived(target)));
             case NOT_CONFIGURED -> Answer.because(ServiceResult.INVALID, agent + code + ": not configured for that");
             case NOT_RUNNING -> Answer.because(ServiceResult.FAILURE, agent + code + ": it did not run");
             case STAYED -> new Answer(ServiceResult.ORIGINAL_OWNER, context.self(), agent + code);

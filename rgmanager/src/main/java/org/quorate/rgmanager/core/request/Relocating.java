@@ -4,6 +4,7 @@ import static org.quorate.api.rgmanager.ServiceRequest.START_RECOVER;
 import static org.quorate.api.rgmanager.ServiceRequest.START_REMOTE;
 import static org.quorate.api.rgmanager.ServiceRequest.STOP;
 import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.STARTING;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 import static org.quorate.api.rgmanager.ServiceState.UNINITIALIZED;
 
@@ -95,9 +96,8 @@ final class Relocating {
             return next(context.others(), how, context.refused(refusals, preferred, no), nowhere, then);
         }
         if (preferred == context.self()) {
-            return new Starting(context).startHere(how, answer -> answer.isDone() ? then.apply(context.runsHere())
-                    : next(context.others(), START_RECOVER, context.refused(refusals, preferred, answer), nowhere,
-                            then));
+            return here(how, then, answer -> next(context.others(), START_RECOVER,
+                    context.refused(refusals, preferred, answer), nowhere, then));
         }
         if (preferred == 0) {
             return next(context.others(), how, refusals, nowhere, then);
@@ -108,6 +108,18 @@ final class Relocating {
         var others = ServiceContext.without(context.others(), preferred);
         return prefer(preferred, how, ASKED_AGAIN, then, answer -> next(others, START_RECOVER,
                 context.refused(refusals, preferred, answer), nowhere, then));
+    }
+
+    private RequestStep here(ServiceRequest how, Function<Answer, RequestStep> then,
+            Function<Answer, RequestStep> refused) {
+        var starting = new Starting(context);
+        return starting.startHere(how, answer -> {
+            if (answer.isDone()) {
+                return then.apply(context.runsHere());
+            }
+            boolean begun = context.record().is(STARTING) && context.record().owner() == context.self();
+            return begun ? starting.undo(answer.why(), () -> refused.apply(answer), then) : refused.apply(answer);
+        });
     }
 
     /** A disable may wait here, or have succeeded on another member between two attempts. */

@@ -78,6 +78,11 @@ public final class RequestPlans {
         };
     }
 
+    /** Begins the stop of resources that may run on this node against the service's record. */
+    public RequestStep clear(ServiceName service) {
+        return new Clearing(new ServiceContext(service, cluster)).clear();
+    }
+
     private RequestStep start(ServiceRequest request, ServiceContext context, int target, boolean domain) {
         var starting = new Starting(context);
         return switch (request) {

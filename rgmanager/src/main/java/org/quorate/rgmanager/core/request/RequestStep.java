@@ -104,6 +104,12 @@ public sealed interface RequestStep {
      */
     record Alone(Supplier<RequestStep> then, Function<Answer, RequestStep> otherwise) implements RequestStep {}
 
+    /**
+     * Nothing of the service is here, although no stop has shown that: the agent says that the VM has gone, or an
+     * administrator vouches for it.
+     */
+    record Vacated(Supplier<RequestStep> then) implements RequestStep {}
+
     /** The VM is not here, and whoever could have sent it does so no more: it is not expected any more. */
     record NotArrived(Supplier<RequestStep> then) implements RequestStep {}
 

@@ -27,6 +27,7 @@ final class RequestSteps {
                     new RequestStep.Alone(() -> whenAnswered(alone.get(), then),
                     answer -> whenAnswered(otherwise.apply(answer), then));
             case RequestStep.NotArrived(var next) -> new RequestStep.NotArrived(() -> whenAnswered(next.get(), then));
+            case RequestStep.Vacated(var next) -> new RequestStep.Vacated(() -> whenAnswered(next.get(), then));
             case RequestStep.Pause(var length, var next) ->
                     new RequestStep.Pause(length, () -> whenAnswered(next.get(), then));
             case RequestStep.Await(var condition, var limit, var next) ->

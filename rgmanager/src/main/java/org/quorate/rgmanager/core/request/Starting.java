@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
@@ -75,14 +76,15 @@ final class Starting {
                     ? new RequestStep.Because(answer.why(), () -> context.stopEnded(STOPPED, () -> answer)) : answer;
             case RUNNING, FROZEN -> answer;
             case EXCLUSIVE -> elsewhere(answer.why());
-            default -> new RequestStep.Because(answer.why(), () -> undo(answer.why()));
+            default -> undo(answer.why(), () -> elsewhere(answer.why()), aborted -> aborted);
         });
     }
 
-    private RequestStep undo(String why) {
-        return new Stopping(context).stop(STOP_RECOVER, stopped -> stopped.isDone() ? elsewhere(why)
-                : context.markFailed(() ->
-                        Answer.because(ServiceResult.ABORTED, RefusalReasons.then(why, stopped.why()))));
+    /** Stops what a failed start has left here. If that fails too, the service is failed and the request is over. */
+    RequestStep undo(String why, Supplier<RequestStep> then, Function<Answer, RequestStep> otherwise) {
+        return new RequestStep.Because(why, () -> new Stopping(context).stop(STOP_RECOVER,
+                stopped -> stopped.isDone() ? then.get() : context.markFailed(() -> otherwise.apply(
+                        Answer.because(ServiceResult.ABORTED, RefusalReasons.then(why, stopped.why()))))));
     }
 
     private RequestStep elsewhere(String why) {
@@ -157,9 +159,9 @@ final class Starting {
     private RequestStep ended(RequestStep.Outcome started, Function<Answer, RequestStep> then) {
         boolean success = !started.failure();
         var failed = Answer.because(ServiceResult.FAILURE, context.reasons().didNotStart(started.why()));
-        // Also after a failure: what was started of it has to be stopped as if it ran.
+        // After a failure it stays starting, so that nothing relies on it. Every caller stops it next.
         var write = new RequestStep.Write(r -> r.owner() == context.self() && r.is(STARTING)
-                ? Optional.of(context.in(r, STARTED)) : Optional.empty(), success,
+                ? Optional.of(context.in(r, success ? STARTED : STARTING)) : Optional.empty(), success,
                 () -> then.apply(success ? Answer.done() : failed), () -> then.apply(failed));
         return success ? write : new RequestStep.Because(failed.why(), () -> write);
     }

@@ -13,6 +13,7 @@ import static org.quorate.api.rgmanager.ServiceState.STOPPING;
 
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
@@ -138,10 +139,11 @@ final class Stopping {
             return new RequestStep.Because(stays.why(), () -> context.stopEnded(FAILED, () -> then.apply(stays)));
         }
         if (again) {
-            return new RequestStep.Because(failed.why(), () -> context.stopEnded(DISABLED, () -> new RequestStep.Alert(
+            Supplier<RequestStep> disabled = () -> context.stopEnded(DISABLED, () -> new RequestStep.Alert(
                     "Marking " + context.name() + " as 'disabled', but some resources may still be allocated!",
                     context.name() + " is disabled though its agents could not stop it",
-                    () -> then.apply(Answer.because(ServiceResult.WARNING, failed.why())))));
+                    () -> then.apply(Answer.because(ServiceResult.WARNING, failed.why()))));
+            return new RequestStep.Because(failed.why(), vouched ? () -> new RequestStep.Vacated(disabled) : disabled);
         }
         return new RequestStep.Because(failed.why(), () -> context.stopEnded(FAILED, () -> then.apply(failed)));
     }

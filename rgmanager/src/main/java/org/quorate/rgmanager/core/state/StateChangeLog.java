@@ -25,7 +25,7 @@ public final class StateChangeLog {
      */
     public List<Say> of(ServiceRecord before, GroupMessage.Write write, boolean own) {
         var lines = new ArrayList<>(write.record().is(ServiceState.FAILED) ? failed(before, write.record())
-                : of(before, write.record(), write.event()).stream().toList());
+                : of(before, write.record(), write.failedStart()).stream().toList());
         if (write.decided().isEmpty()) {
             return lines;
         }
@@ -56,12 +56,12 @@ public final class StateChangeLog {
         return new Say(Weight.HARM, line, line);
     }
 
-    private Optional<Say> of(ServiceRecord before, ServiceRecord after, boolean event) {
+    private Optional<Say> of(ServiceRecord before, ServiceRecord after, boolean failedStart) {
         boolean mine = after.owner() == context.self() || after.owner() == 0 && after.lastOwner() == context.self();
         String service = "Service " + after.name();
         return switch (after.state()) {
-            case STARTING -> mine ? say(starting(before, after)) : Optional.empty();
-            case STARTED -> started(before, after, event, mine);
+            case STARTING -> !mine ? Optional.empty() : failedStart ? notStarted(after) : say(starting(before, after));
+            case STARTED -> started(before, after, mine);
             case STOPPED -> before.is(ServiceState.STOPPED) ? frozen(before, after) : say(service + " is stopped");
             case DISABLED -> before.is(ServiceState.DISABLED) ? frozen(before, after)
                     : say(service + " is disabled");
@@ -78,6 +78,11 @@ public final class StateChangeLog {
         return Optional.of(new Say(Weight.EVENT, line, line));
     }
 
+    private static Optional<Say> notStarted(ServiceRecord record) {
+        String line = "#68: Failed to start " + record.name() + "; return value: 1";
+        return Optional.of(new Say(Weight.WARNING, line, line));
+    }
+
     private String starting(ServiceRecord before, ServiceRecord after) {
         return switch (before.state()) {
             case RECOVERING, RECOVERABLE -> "Recovering failed service " + after.name();
@@ -89,13 +94,8 @@ public final class StateChangeLog {
         };
     }
 
-    private Optional<Say> started(ServiceRecord before, ServiceRecord after, boolean event, boolean mine) {
+    private Optional<Say> started(ServiceRecord before, ServiceRecord after, boolean mine) {
         if (before.owner() != after.owner() || before.is(ServiceState.STARTING)) {
-            if (before.is(ServiceState.STARTING) && !event) {
-                // It is written as started all the same, so that it is stopped as if it ran.
-                String line = "#68: Failed to start " + after.name() + "; return value: 1";
-                return mine ? Optional.of(new Say(Weight.WARNING, line, line)) : Optional.empty();
-            }
             return say("Service " + after.name()
                     + (mine ? " started" : " is now running on member " + after.owner()));
         }

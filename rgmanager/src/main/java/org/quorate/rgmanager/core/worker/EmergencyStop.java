@@ -13,6 +13,7 @@ final class EmergencyStop {
     private final CoreContext context;
     private final StepRunner runner;
     private final RunPermission permission;
+    private final OperatedTree tree;
     private final Consumer<Boolean> ended;
 
     /**
@@ -21,11 +22,12 @@ final class EmergencyStop {
      * @param ended told whether everything could be stopped
      */
     EmergencyStop(ServiceName service, CoreContext context, StepRunner runner, RunPermission permission,
-            Consumer<Boolean> ended) {
+            OperatedTree tree, Consumer<Boolean> ended) {
         this.service = service;
         this.context = context;
         this.runner = runner;
         this.permission = permission;
+        this.tree = tree;
         this.ended = ended;
     }
 
@@ -69,7 +71,7 @@ final class EmergencyStop {
     }
 
     private void stopEverything() {
-        var configuration = runner.configuration();
+        var configuration = tree.configuration();
         if (configuration.isEmpty()) {
             over(Outcome.NOTHING);
             return;
@@ -90,7 +92,7 @@ final class EmergencyStop {
     void over(Outcome stopped) {
         runner.waitFor(new WaitCondition.Nothing());
         if (!stopped.failure()) {
-            runner.stopped();
+            tree.stopped();
             // A VM may still be on its way here: that it was expected stays known.
             permission.lock().drop("everything is stopped");
         }

@@ -69,6 +69,9 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
         /** This manager, since the stop of the primary's instance waits for it. */
         record Instance() implements Origin {}
 
+        /** This manager, since resources may run here against the service's record. */
+        record Stray() implements Origin {}
+
         /** A client on this node. */
         record Client(long number) implements Origin {}
 
@@ -79,6 +82,11 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
     /** A job that this manager gives itself. */
     public static Job own(ServiceRequest request, int target, String why) {
         return new Job(request, target, false, new Origin.Self(), why);
+    }
+
+    /** The stop of resources that may run here against the service's record. */
+    static Job forStrays() {
+        return new Job(ServiceRequest.STOP, 0, false, new Origin.Stray(), "its record does not give it to this node");
     }
 
     /** A service is to stop since what it depends on does not run. */
@@ -92,6 +100,7 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
     }
 
     boolean isOwn() {
-        return origin instanceof Origin.Self || isForDependency() || mayBeginDuringChange();
+        return origin instanceof Origin.Self || origin instanceof Origin.Stray || isForDependency()
+                || mayBeginDuringChange();
     }
 }

@@ -73,6 +73,11 @@ final class JobQueue {
         return obsolete;
     }
 
+    /** Takes a job ahead of all that wait, also if the queue is closed. */
+    void addFirst(Job job) {
+        waiting.addFirst(job);
+    }
+
     /**
      * The next job, which is the current one then.
      *

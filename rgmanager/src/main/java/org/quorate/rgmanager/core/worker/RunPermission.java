@@ -5,6 +5,7 @@ import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.Presence;
@@ -22,10 +23,10 @@ final class RunPermission {
     private final ServiceLock lock;
     private final MigrationLock arrival;
 
-    RunPermission(ServiceName service, CoreContext context) {
+    RunPermission(ServiceName service, CoreContext context, BooleanSupplier resourcesMayRun) {
         this.service = service;
         this.context = context;
-        lock = new ServiceLock(service, context);
+        lock = new ServiceLock(service, context, resourcesMayRun);
         arrival = new MigrationLock(service, context);
     }
 

@@ -1,13 +1,19 @@
 package org.quorate.rgmanager.core.worker;
 
+import java.util.function.BooleanSupplier;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 
-/** The lock of one service, as far as this member has to do with it: who holds it may run the service. */
+/**
+ * The lock of one service, as far as this member has to do with it: who holds it may run the service. It is released
+ * only when no resource of the service may run here, whatever the service's record says.
+ */
 public final class ServiceLock {
     private final ServiceName service;
     private final CoreContext context;
+    /** Whether any resource of the service has a footprint that may run. */
+    private final BooleanSupplier resourcesMayRun;
     /** Whether request {@link #number} to dlmd is open; never together with {@link #held}. */
     private boolean asked;
     /** Whether this node holds the lock, by a grant or as an orphan of the previous manager. */
@@ -15,7 +21,8 @@ public final class ServiceLock {
     /** The number of the latest request; only grows, and answers to earlier ones are ignored. */
     private long number;
 
-    ServiceLock(ServiceName service, CoreContext context) {
+    ServiceLock(ServiceName service, CoreContext context, BooleanSupplier resourcesMayRun) {
+        this.resourcesMayRun = resourcesMayRun;
         this.service = service;
         this.context = context;
     }
@@ -66,8 +73,19 @@ public final class ServiceLock {
         return mine;
     }
 
-    /** Gives it up, granted or not. */
+    /** Whether it is held, and something under it may run. */
+    public boolean isInUse() {
+        return held && resourcesMayRun.getAsBoolean();
+    }
+
+    /** Whether something under it may run although the record does not give the service to this node. */
+    boolean isStray() {
+        return context.agreed() && context.record(service).holder() != context.self() && isInUse();
+    }
+
+    /** Gives it up, granted or not. Nothing under it may run. */
     void drop(String why) {
+        assert !isInUse() : "the lock of " + service + " is released while its resources may run: " + why;
         if (asked || held) {
             asked = false;
             held = false;
@@ -83,14 +101,18 @@ public final class ServiceLock {
         }
     }
 
-    /**
-     * Gives it up if nothing runs here. What failed to stop here may still run in parts: then it is kept until
-     * somebody says that they are gone, by disabling the service.
-     */
+    /** Gives it up unless something under it may run. */
+    void dropUnlessInUse(String why) {
+        if (!isInUse()) {
+            drop(why);
+        }
+    }
+
+    /** Gives it up if the record gives the service to another node or to none, and nothing of it may run here. */
     void dropIfNotMine() {
         var record = context.record(service);
         if ((held || asked) && context.agreed() && record.holder() != context.self()) {
-            drop("it is " + record.state().text() + (record.owner() == 0 ? ""
+            dropUnlessInUse("it is " + record.state().text() + (record.owner() == 0 ? ""
                     : " on " + context.nameOf(record.owner())));
         }
     }

@@ -1,5 +1,8 @@
 package org.quorate.rgmanager.core.worker;
 
+import static org.quorate.api.rgmanager.ServiceState.STARTING;
+
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -10,7 +13,6 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.policy.Presence;
-import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestPlans;
 import org.quorate.rgmanager.core.request.RequestStep;
@@ -22,7 +24,6 @@ import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
-import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
@@ -35,12 +36,9 @@ final class StepRunner {
     private final CoreContext context;
     private final PeerCalls peerCalls;
     private final RunPermission permission;
+    private final OperatedTree tree;
     private final Decisions decisions;
     private final Consumer<Answer> answered;
-    /** The configuration that the service is operated by; kept after its removal so that it can be stopped. */
-    private Optional<ServiceConfiguration> lastKnown = Optional.empty();
-    /** Whether {@link #lastKnown} is pinned, whatever comes into use, until the service has been stopped. */
-    private boolean kept;
     /** The one thing awaited, with the step that follows it; Nothing while the worker is free. */
     private WaitCondition waiting = new WaitCondition.Nothing();
     /** The request of the current or last job. */
@@ -70,14 +68,14 @@ final class StepRunner {
      * @param answered told when a request is over, and may begin the next one at once
      */
     StepRunner(ServiceName service, CoreContext context, PeerCalls peerCalls, RunPermission permission,
-            Consumer<Answer> answered) {
+            OperatedTree tree, Consumer<Answer> answered) {
         this.service = service;
         this.context = context;
         this.peerCalls = peerCalls;
         this.permission = permission;
         this.answered = answered;
+        this.tree = tree;
         decisions = new Decisions(context);
-        configuration();
     }
 
     /** What has to happen before it goes on. */
@@ -98,53 +96,6 @@ final class StepRunner {
         return context.record(service);
     }
 
-    /** What the service is operated by: the last configuration that knew it, since it has to be stopped after all. */
-    Optional<ServiceConfiguration> configuration() {
-        if (!kept && context.configuration().has(service)) {
-            lastKnown = Optional.of(context.configuration());
-        }
-        return lastKnown;
-    }
-
-    /**
-     * What runs is not changed by the configuration that takes effect next: it is operated by the present one until it
-     * has been stopped.
-     */
-    void keepConfiguration() {
-        configuration().flatMap(c -> c.root(service)).ifPresent(TreeNode::unmark);
-        keep(true);
-    }
-
-    /** What runs was started by this configuration, before this manager. */
-    void keepConfiguration(ServiceConfiguration by) {
-        lastKnown = Optional.of(by);
-        by.root(service).ifPresent(by.resources().tree()::adopt);
-        keep(true);
-    }
-
-    private void keep(boolean is) {
-        if (is || kept) {
-            context.changes().touch(service);
-        }
-        kept = is;
-    }
-
-    /** What it is operated by, if that is another configuration than the one in use. */
-    Optional<ServiceConfiguration> keptConfiguration() {
-        return kept ? lastKnown : Optional.empty();
-    }
-
-    /** Nothing runs: what is started next is started by the configuration in use. */
-    void stopped() {
-        keep(false);
-        context.configuration().root(service).ifPresent(context.configuration().resources().tree()::release);
-    }
-
-    /** Nothing of the service can be here: what it was operated by last, with all other services, is of no use. */
-    void forgetConfiguration() {
-        lastKnown = Optional.empty();
-    }
-
     /** Begins a job. */
     void begin(Job job) {
         request = job.request();
@@ -156,7 +107,9 @@ final class StepRunner {
         putOff = false;
         relocating = false;
         expecting = Optional.empty();
-        go(new RequestPlans(context).begin(request, service, job.target(), job.domain()));
+        var plans = new RequestPlans(context);
+        go(job.origin() instanceof Job.Origin.Stray ? plans.clear(service)
+                : plans.begin(request, service, job.target(), job.domain()));
     }
 
     /** Takes step after step until one has to wait for something. */
@@ -196,12 +149,15 @@ final class StepRunner {
             }
             case RequestStep.Write write -> write(write);
             case RequestStep.Operate(var operation, var then) -> operate(operation, result -> {
-                // A removed service keeps its definition as long as its lock, or a later manager could not release it.
-                if (operation == Operation.STOP && !result.failure() && context.configuration().has(service)) {
-                    stopped();
+                if (operation == Operation.STOP && !result.failure()) {
+                    tree.vacated();
                 }
                 return then.apply(result);
             });
+            case RequestStep.Vacated(var then) -> {
+                tree.vacated();
+                yield Optional.of(then.get());
+            }
             case RequestStep.Migrate(int target, var then) -> migrate(new RequestStep.Migrate(target, then));
             case RequestStep.Alone alone -> alone(alone);
             case RequestStep.NotArrived(var then) -> {
@@ -246,19 +202,29 @@ final class StepRunner {
         }
         long version = context.records().version(service) + 1;
         waitFor(new WaitCondition.Written(write, changed.get(), version));
+        boolean failedStart = record().is(STARTING) && changed.get().is(STARTING)
+                && record().owner() == changed.get().owner();
         context.tell(new GroupMessage.Write(changed.get(), version, write.event(), forChange,
-                decisions.of(record(), changed.get(), request, cause), intent));
+                failedStart ? List.of() : decisions.of(record(), changed.get(), request, cause), intent, failedStart)
+                .asSent());
         return Optional.empty();
     }
 
     private Optional<RequestStep> operate(Operation operation, Function<Outcome, RequestStep> then) {
         if (operation == Operation.START) {
             assert permission.lock().isHeld() : service + " is started without its lock";
-            // What could not be stopped was seen to by the administrator.
-            stopped();
+            if (tree.mayRun()) {
+                // A record has wrongly said that it was stopped. What runs may follow an older configuration.
+                return Optional.of(new RequestStep.Operate(Operation.STOP, stopped -> stopped.failure()
+                        ? then.apply(stopped) : new RequestStep.Operate(operation, then)));
+            }
+            tree.stopped();
         }
-        var configuration = configuration();
-        if (configuration.isEmpty()) {
+        var configuration = tree.configuration();
+        // A check can start resources too, by a repair. Only a wrong record leads here without a lock.
+        boolean mayStart = operation == Operation.STATUS || operation == Operation.CONDITIONAL_START
+                || operation == Operation.CONVALESCE;
+        if (configuration.isEmpty() || mayStart && !permission.mayRunHere()) {
             return Optional.of(then.apply(Outcome.NOTHING));
         }
         var run = TreeRun.of(service, operation, configuration.get(), context);

@@ -36,6 +36,7 @@ public final class Worker {
     private final CoreContext context;
     private final Endings endings;
     private final JobQueue queue = new JobQueue();
+    private final OperatedTree tree;
     private final RunPermission permission;
     private final ServiceLock lock;
     private final StepRunner runner;
@@ -63,13 +64,14 @@ public final class Worker {
         this.service = service;
         this.context = context;
         this.endings = endings;
-        permission = new RunPermission(service, context);
+        tree = new OperatedTree(service, context);
+        permission = new RunPermission(service, context, tree::mayRun);
         sending = new MigrationTargets(service, context, peerCalls);
         lock = permission.lock();
         earlyChecks = new EarlyChecks(service, context);
         postponed = new PostponedStart(service, context);
-        runner = new StepRunner(service, context, peerCalls, permission, this::answered);
-        emergency = new EmergencyStop(service, context, runner, permission,
+        runner = new StepRunner(service, context, peerCalls, permission, tree, this::answered);
+        emergency = new EmergencyStop(service, context, runner, permission, tree,
                 success -> endings.stoppedInEmergency(service, success));
     }
 
@@ -92,17 +94,17 @@ public final class Worker {
 
     /** What runs of the service is operated as now until it has been stopped, whatever configuration takes effect. */
     public void keepConfiguration() {
-        runner.keepConfiguration();
+        tree.keep();
     }
 
     /** What runs of the service was started by this configuration, and is operated by it until it has been stopped. */
     public void keepConfiguration(ServiceConfiguration by) {
-        runner.keepConfiguration(by);
+        tree.keep(by);
     }
 
     /** What is known of the service by whatever configuration it is operated by; none if none knew it. */
     public Optional<ServiceConfiguration> configuration() {
-        return runner.configuration();
+        return tree.configuration();
     }
 
     /** Something new in it is started here as soon as its locks are held: another node may still have it. */
@@ -113,7 +115,7 @@ public final class Worker {
 
     /** The configuration that what runs of the service is operated by, if that is another one than the one in use. */
     public Optional<ServiceConfiguration> keptConfiguration() {
-        return runner.keptConfiguration();
+        return tree.kept();
     }
 
     /** What it does, what waits, and whether the service's lock is held. */
@@ -247,6 +249,9 @@ public final class Worker {
 
     private void next() {
         runner.waitFor(new WaitCondition.Nothing());
+        if (hasStrays()) {
+            queue.addFirst(Job.forStrays());
+        }
         var job = queue.next(context.reconfiguring(service));
         if (job.isEmpty()) {
             rest();
@@ -263,12 +268,21 @@ public final class Worker {
         runner.begin(begun);
     }
 
+    /** Whether resources that run against the record are to be stopped now. Nobody stops what is frozen. */
+    private boolean hasStrays() {
+        return lock.isStray() && !record().frozen() && !context.reconfiguring(service);
+    }
+
     private void answered(Answer answer) {
         var job = queue.finish(answer.result());
         if (runner.isPutOff() && answer.result() != ServiceResult.SUCCESS) {
             postponed.add(record());
         }
         runner.expecting().ifPresent(sending::ended);
+        if (job.request() == CONDITIONAL_START && answer.result() == ServiceResult.FAILURE) {
+            // Its record says started, which must not last until the next regular check.
+            queue.addFirst(Job.own(STATUS, 0, "a changed resource has failed to start"));
+        }
         endings.ended(service, job, answer);
         // What follows from the end of a job may have begun something else already.
         if (runner.waiting() instanceof WaitCondition.BetweenJobs) {
@@ -277,7 +291,14 @@ public final class Worker {
     }
 
     private void rest() {
+        if (hasStrays()) {
+            next();
+            return;
+        }
         if (permission.hasArrived()) {
+            if (!tree.mayRun()) {
+                tree.adopt();
+            }
             arrival().drop("it has arrived and its lock is held here");
             // Nobody may know any more whom else it was sent to before.
             sending.mayHaveBegun();
@@ -287,9 +308,9 @@ public final class Worker {
         }
         lock.dropIfNotMine();
         if (context.agreed() && !lock.isHeld() && record().owner() != context.self()) {
-            runner.stopped();
+            tree.stopped();
             if (!mayRunHere()) {
-                runner.forgetConfiguration();
+                tree.forget();
             }
         }
         boolean mine = context.agreed() && record().owner() == context.self() && record().is(STARTED, MIGRATING);
@@ -313,7 +334,7 @@ public final class Worker {
 
     /** Of what runs here and was not started by this manager, or has grown since, not all need be locked yet. */
     private void takeParts() {
-        boolean complete = runner.configuration().filter(by -> context.parts().take(service, by)).isPresent();
+        boolean complete = tree.configuration().filter(by -> context.parts().take(service, by)).isPresent();
         if (complete && growing && !context.reconfiguring(service) && !record().frozen()) {
             growing = false;
             accept(Job.own(CONDITIONAL_START, 0, "its new resources have stopped elsewhere"));
@@ -350,7 +371,7 @@ public final class Worker {
 
     /** Checks the resources that can be promoted, whatever their intervals. */
     public void checkRoles() {
-        var replicas = runner.configuration().flatMap(by -> by.root(service)).stream().flatMap(TreeNode::subtree)
+        var replicas = tree.root().stream().flatMap(TreeNode::subtree)
                 .filter(use -> use.role() == Role.REPLICA).toList();
         replicas.forEach(use -> use.checks().processExited());
         if (!replicas.isEmpty() && record().is(STARTED) && record().owner() == context.self()) {
@@ -367,7 +388,7 @@ public final class Worker {
     /** The main process of a resource has exited: it is checked as soon as nothing else goes on. */
     public void processExited(String node) {
         if (lock.isHeld()) {
-            runner.configuration().flatMap(by -> by.root(service)).ifPresent(root -> earlyChecks.exited(root, node));
+            tree.root().ifPresent(root -> earlyChecks.exited(root, node));
         }
         if (runner.isFree()) {
             rest();
@@ -377,7 +398,7 @@ public final class Worker {
     public void granted(long asking) {
         if (lock.granted(asking)) {
             if (runner.isFree()) {
-                context.configuration().root(service).ifPresent(context.configuration().resources().tree()::adopt);
+                tree.adopt();
             }
             lookAtLock();
         }
@@ -433,7 +454,7 @@ public final class Worker {
             permission.lookLater();
             return;
         }
-        lock.drop("timed out waiting for it");
+        lock.dropUnlessInUse("timed out waiting for it");
         runner.go(own.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, start.why()
                 + "; try again when clustat shows that it is over")));
     }

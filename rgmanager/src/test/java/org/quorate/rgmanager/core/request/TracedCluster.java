@@ -103,6 +103,7 @@ final class TracedCluster {
                 case RequestStep.Own own -> step = own.then().get();
                 case RequestStep.Alone alone -> step = alone.then().get();
                 case RequestStep.NotArrived arrived -> step = arrived.then().get();
+                case RequestStep.Vacated vacated -> step = vacated.then().get();
                 case RequestStep.Write write -> {
                     var changed = write.change().apply(records.get(service));
                     changed.ifPresent(r -> write(node, r, write.event()));
@@ -132,8 +133,12 @@ final class TracedCluster {
     }
 
     void write(int node, ServiceRecord record, boolean event) {
-        records.put(record.name(), record);
-        trace.accept("  [" + node + "] STATE " + record.name() + " " + record.state().text() + " owner="
+        var before = records.put(record.name(), record);
+        // The original writes a failed start as started.
+        boolean failedStart = before != null && before.is(ServiceState.STARTING) && record.is(ServiceState.STARTING)
+                && before.owner() == record.owner();
+        var state = failedStart ? ServiceState.STARTED : record.state();
+        trace.accept("  [" + node + "] STATE " + record.name() + " " + state.text() + " owner="
                 + record.owner() + " last=" + record.lastOwner() + " restarts=" + record.restarts() + " flags="
                 + flags(record));
         if (event) {
