@@ -37,7 +37,7 @@ final class ReplicatedScenario {
     }
 
     /** Odd versions change the content of the primary, and even ones the instances. */
-    private static String conf(long seed, int version) {
+    static String conf(long seed, int version) {
         String rm = SERVICES.formatted(seed / 8 % 2 == 0 ? "restart" : "relocate", version / 2, (version + 1) / 2);
         String conf = Simulation.text(Scenario.fixture(seed)).replaceFirst("(?s)<rm .*</rm>", rm)
                 .replace("config_version=\"1\"", "config_version=\"" + version + "\"");

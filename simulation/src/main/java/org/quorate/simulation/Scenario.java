@@ -17,10 +17,13 @@ import org.quorate.simulation.fault.FaultContext;
 import org.quorate.simulation.fault.Faults;
 import org.quorate.simulation.fault.MovingNodes;
 import org.quorate.simulation.invariant.AgreedEpochs;
+import org.quorate.simulation.invariant.ConfirmedValuesLast;
 import org.quorate.simulation.invariant.CutOffByMore;
+import org.quorate.simulation.invariant.FailedStartNeverRuns;
 import org.quorate.simulation.invariant.FencedBeforeRecovered;
 import org.quorate.simulation.invariant.FencedByRight;
 import org.quorate.simulation.invariant.Invariant;
+import org.quorate.simulation.invariant.LockOutlastsResources;
 import org.quorate.simulation.invariant.MemberOrVictim;
 import org.quorate.simulation.invariant.NoTwoHolders;
 import org.quorate.simulation.invariant.NoTwoOwners;
@@ -232,6 +235,8 @@ public final class Scenario {
                 .with(site -> one.sharing(site::isShared)).with(site -> quorum.watch(site.world()))
                 .always(cuts, one, new NoTwoOwners(), new NoTwoHolders(),
                         new FencedBeforeRecovered(ServiceLocks::resourceOf), new FencedByRight(), new AgreedEpochs(),
-                        quorum, claim, new OneDiskMaster(), new NobodyResumed());
+                        quorum, claim, new OneDiskMaster(), new NobodyResumed(),
+                        new LockOutlastsResources(ServiceLocks::resourceOf), new FailedStartNeverRuns(),
+                        new ConfirmedValuesLast());
     }
 }

@@ -99,6 +99,16 @@ final class ScenarioOptions {
         select(given, ReplicatedScenario::of);
     }
 
+    @Option(names = "--stored", description = "Stored values, with stopped rgmanagers and power cuts of all nodes.")
+    void stored(boolean given) {
+        select(given, StoredValuesScenario::of);
+    }
+
+    @Option(names = "--wrong-records", description = "Service records are written at random.")
+    void wrongRecords(boolean given) {
+        select(given, WrongRecordsScenario::of);
+    }
+
     private void select(boolean given, LongFunction<Simulation> scenario) {
         if (given) {
             selected = scenario;

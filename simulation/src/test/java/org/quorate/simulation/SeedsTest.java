@@ -27,6 +27,8 @@ class SeedsTest {
             new Seeds("watchdogs", 40, WatchdogScenario::of),
             new Seeds("arbiter and two links", 20, RedundancyScenario::amongOthers),
             new Seeds("replicated services", 60, ReplicatedScenario::of),
+            new Seeds("stored values", 60, StoredValuesScenario::of),
+            new Seeds("wrong records", 60, WrongRecordsScenario::of),
             new Seeds("redundancy alone", 8, RedundancyScenario::alone));
 
     @ParameterizedTest(name = "{0}")

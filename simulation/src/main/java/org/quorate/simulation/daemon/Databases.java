@@ -9,6 +9,8 @@ import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.simulation.world.RunningResources;
+import org.quorate.simulation.world.World;
+import org.quorate.simulation.world.WorldEvent;
 
 /**
  * The replicated databases, resources of type {@code db}. A promotion starts the resource {@code role:NAME} for the
@@ -16,14 +18,20 @@ import org.quorate.simulation.world.RunningResources;
  */
 public final class Databases {
     private static final String RULED_OUT = "-INFINITY";
+    /** The stored value in which the primary counts its commits. */
+    private static final String COMMITS = "commits";
 
+    private final World world;
     private final RunningResources resources;
     /** The nodes that the agents take for stale. */
     private final SortedSet<NodeId> stale = new TreeSet<>();
     /** The nodes whose last score was refusing or deleted, and was confirmed to the agent as written. */
     private final SortedSet<NodeId> ruledOut = new TreeSet<>();
+    /** The count of the last commit that any primary has begun. */
+    private long commits;
 
-    Databases(RunningResources resources) {
+    Databases(World world, RunningResources resources) {
+        this.world = world;
         this.resources = resources;
     }
 
@@ -47,7 +55,7 @@ public final class Databases {
 
     /** The exit code of a call that has come to its end, given the one of a plain resource. */
     int end(NodeId node, String service, RunAgent call, int code) {
-        String whole = service.replaceFirst("@\\d+.*", "");
+        String whole = whole(service);
         String instance = ServiceSettings.instanceName(whole, node.number());
         String server = "db:" + call.name();
         if (code != 0) {
@@ -71,8 +79,39 @@ public final class Databases {
         return 0;
     }
 
-    /** Has the agent set its node's score as a check or a stop does, and then goes on. */
-    void score(Rgmanager manager, RunAgent call, Runnable then) {
+    /** Has the agent read and write the attributes as this call does, and then goes on. */
+    void useAttributes(Rgmanager manager, String service, RunAgent call, Runnable then) {
+        var node = manager.process().machine().id();
+        if (call.operation().equals("promote")) {
+            manager.read(attributes -> {
+                long count = attributes.stream().filter(one -> one.name().equals(COMMITS))
+                        .mapToLong(one -> Long.parseLong(one.value())).findFirst().orElse(0);
+                world.happened(new WorldEvent.CountRead(node, count));
+                commit(manager, then);
+            });
+            return;
+        }
+        if (call.operation().equals("status") && resources.isRunning(node, whole(service), role(call))) {
+            commit(manager, () -> { });
+        }
+        score(manager, call, then);
+    }
+
+    private void commit(Rgmanager manager, Runnable then) {
+        long count = ++commits;
+        manager.write(NodeAttribute.of(0, COMMITS, true, Optional.of(Long.toString(count))), written -> {
+            if (written) {
+                world.happened(new WorldEvent.CountConfirmed(manager.process().machine().id(), count));
+            }
+            then.run();
+        });
+    }
+
+    private static String whole(String unit) {
+        return unit.replaceFirst("@\\d+.*", "");
+    }
+
+    private void score(Rgmanager manager, RunAgent call, Runnable then) {
         var node = manager.process().machine().id();
         boolean stops = call.operation().equals("stop");
         if (!stops && !call.operation().equals("status")) {

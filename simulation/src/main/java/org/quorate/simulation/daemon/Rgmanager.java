@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.rgmanager.RgReply;
@@ -19,6 +20,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.Services;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ManagerMembers;
+import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.part.Part;
@@ -26,6 +28,8 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.simulation.world.SimulatedProcess;
+import org.quorate.simulation.world.WorldEvent;
+import org.quorate.time.Moment;
 
 /** rgmanager: the services core with agents that really start and stop simulated resources. */
 public final class Rgmanager {
@@ -43,8 +47,12 @@ public final class Rgmanager {
     private final SortedMap<Long, Consumer<RgReply>> asked = new TreeMap<>();
     /** Paths of the resources whose last agent call was a stop that failed. */
     private final SortedSet<String> failedStops = new TreeSet<>();
-    private final SortedMap<Long, Consumer<Boolean>> writes = new TreeMap<>();
+    private final SortedMap<Long, Consumer<ServicesEffect.AnswerAgent>> agentCalls = new TreeMap<>();
     private long lastAsked;
+    /** The number of the last epoch that it was told of. */
+    private long lastEpoch;
+    /** When the last write of attributes ends. */
+    private Moment stored = Moment.START;
     private boolean quorate = true;
 
     Rgmanager(SimulatedNode node, SimulatedProcess process) {
@@ -144,10 +152,26 @@ public final class Rgmanager {
 
     /** An agent writes a node attribute. */
     void write(NodeAttribute attribute, Consumer<Boolean> written) {
+        call(Optional.of(attribute), answer -> written.accept(answer.written()));
+    }
+
+    /** An agent reads all node attributes. */
+    void read(Consumer<List<NodeAttribute>> attributes) {
+        call(Optional.empty(), answer -> attributes.accept(answer.view().attributes()));
+    }
+
+    private void call(Optional<NodeAttribute> write, Consumer<ServicesEffect.AnswerAgent> answer) {
         process.at(node.now(), () -> {
-            writes.put(++lastAsked, written);
-            on(new ServicesEvent.AgentAsked(lastAsked, Optional.of(attribute)));
+            agentCalls.put(++lastAsked, answer);
+            on(new ServicesEvent.AgentAsked(lastAsked, write));
         });
+    }
+
+    /** Sends all managers a write that no core has decided, as a fault in one would. */
+    public void writeWrongly(ServiceName service, UnaryOperator<ServiceRecord> change) {
+        var written = core.snapshot().records().stream().filter(one -> one.record().name().equals(service)).findFirst();
+        written.ifPresent(one -> cman.tell(new CmanRequest.Send(ManagerMembers.GROUP, lastEpoch, 0, node.site().pack(
+                new GroupMessage.Write(change.apply(one.record()), one.version() + 1, true, false, List.of())))));
     }
 
     /** SIGTERM. */
@@ -157,9 +181,10 @@ public final class Rgmanager {
 
     private void heard(CmanEvent event) {
         switch (event) {
-            case CmanEvent.EpochInstalled(var epoch) -> {
-                quorate = epoch.quorate();
-                on(new ServicesEvent.EpochInstalled(epoch));
+            case CmanEvent.EpochInstalled(var installed) -> {
+                quorate = installed.quorate();
+                lastEpoch = installed.number();
+                on(new ServicesEvent.EpochInstalled(installed));
             }
             case CmanEvent.Delivered(var to, var epoch, var from, var payload) when to.equals(ManagerMembers.GROUP) ->
                     on(new ServicesEvent.Told(epoch, from.number(), (GroupMessage) node.site().unpack(payload)));
@@ -229,6 +254,8 @@ public final class Rgmanager {
             case ServicesEffect.EndTheAgent(var service) -> node.site().agents().cancel(process, service);
             case ServicesEffect.Remember remember -> {
                 node.machine().runDirectory().put(REMEMBERED, remember);
+                node.site().world().happened(new WorldEvent.OwnRecordsChanged(node.machine().id(),
+                        remember.running().stream().map(VersionedRecord::record).toList()));
                 node.fenced().ifPresent(one -> one.servicesRunning(remember.running().size()));
                 cman.tell(new CmanRequest.ReportServices(remember.running().size()));
             }
@@ -238,12 +265,9 @@ public final class Rgmanager {
                     answer.accept(reply);
                 }
             }
-            case ServicesEffect.StoreAttributes(var copy) -> process.at(node.now().plus(Duration.ofMillis(20)), () -> {
-                node.machine().disk().put(ATTRIBUTES, copy);
-                on(new ServicesEvent.AttributesWritten(copy));
-            });
+            case ServicesEffect.StoreAttributes(var copy) -> store(copy);
             case ServicesEffect.RecordKeepers(long epoch, var keepers) -> cman.tell(keepers.request(epoch));
-            case ServicesEffect.AnswerAgent(long client, boolean written, _) -> writes.remove(client).accept(written);
+            case ServicesEffect.AnswerAgent answer -> agentCalls.remove(answer.client()).accept(answer);
             case ServicesEffect.RunScript(long number, _, _, _) ->
                     process.at(node.now(), () -> on(new ServicesEvent.ScriptEnded(number, 1)));
             case ServicesEffect.Say say when say.line().contains(DECLARED_GONE) -> endBy(say.line());
@@ -259,6 +283,15 @@ public final class Rgmanager {
                 process.end();
             }
         }
+    }
+
+    /** Writes follow each other, and one is lost with its process until it has ended. */
+    private void store(StoredAttributes copy) {
+        stored = (stored.isBefore(node.now()) ? node.now() : stored).plus(node.attributeDelay());
+        process.at(stored, () -> {
+            node.machine().disk().put(ATTRIBUTES, copy);
+            on(new ServicesEvent.AttributesWritten(copy));
+        });
     }
 
     /** Who disables what could not be stopped has seen to it that nothing of it runs. */

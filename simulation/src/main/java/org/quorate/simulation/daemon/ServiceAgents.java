@@ -62,7 +62,7 @@ public final class ServiceAgents {
         this.world = world;
         this.resources = resources;
         chance = world.chance().branch();
-        databases = new Databases(resources);
+        databases = new Databases(world, resources);
     }
 
     public Databases databases() {
@@ -154,9 +154,9 @@ public final class ServiceAgents {
         Consumer<Boolean> finish = failing -> exits.accept(end(use, call, failing));
         if (call.type().equals("db")) {
             databases.begin(use.node(), service, call);
-            agent.at(world.time().now().plus(takes), () -> databases.score(manager, call, () -> agent.at(
-                    world.time().now(), () -> exits.accept(databases.end(use.node(), service, call,
-                            end(use, call, fails))))));
+            agent.at(world.time().now().plus(takes), () -> databases.useAttributes(manager, service, call,
+                    () -> agent.at(world.time().now(),
+                            () -> exits.accept(databases.end(use.node(), service, call, end(use, call, fails))))));
         } else {
             holds.stream().filter(held -> held.covers(use.resource(), use.operation())).findFirst().ifPresentOrElse(
                     held -> held.add(agent, finish),

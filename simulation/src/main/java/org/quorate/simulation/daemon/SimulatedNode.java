@@ -13,6 +13,8 @@ import org.quorate.time.Moment;
 
 /** A machine with the suite installed: which daemons run, in which order they start, and which are started again. */
 public final class SimulatedNode {
+    /** The time in which a healthy disk stores rgmanager's attributes. */
+    public static final Duration USUAL_WRITE = Duration.ofMillis(20);
     private static final Duration FENCED_RESTART = Duration.ofSeconds(1);
     private static final Duration RGMANAGER_RESTART = Duration.ofMillis(100);
     private static final Duration QUICKEST_START = Duration.ofMillis(50);
@@ -36,6 +38,9 @@ public final class SimulatedNode {
     private int rules = NodeReport.RULES;
     private boolean stopping;
     private boolean usesLocks = true;
+    /** Whether an administrator has stopped rgmanager alone in this boot. */
+    private boolean managerStopped;
+    private Duration attributeDelay = USUAL_WRITE;
     private Duration ahead = Duration.ZERO;
 
     SimulatedNode(Site site, Machine machine) {
@@ -184,6 +189,7 @@ public final class SimulatedNode {
     /** Starts cmand and the daemons that need it. */
     public void boot() {
         stopping = false;
+        managerStopped = false;
         startDaemons(machine.start("init"), now().plus(site.chance().between(QUICKEST_BOOT, SLOWEST_BOOT)));
     }
 
@@ -246,7 +252,7 @@ public final class SimulatedNode {
     }
 
     private void startRgmanager() {
-        if (!stopping && !running("rgmanager") && cmand().isPresent() && dlmd().isPresent()) {
+        if (!stopping && !managerStopped && !running("rgmanager") && cmand().isPresent() && dlmd().isPresent()) {
             var process = begin("rgmanager", RGMANAGER_RESTART, this::startRgmanager);
             rgmanager = Optional.of(new Rgmanager(this, process));
         }
@@ -262,6 +268,29 @@ public final class SimulatedNode {
         var process = machine.start(daemon);
         process.whenEnded(() -> machine.process("init").ifPresent(init -> init.at(now().plus(pause), again)));
         return process;
+    }
+
+    /** Ends rgmanager, in order or by killing it, and lets nothing restart it in this boot. */
+    public void stopManager(boolean inOrder) {
+        managerStopped = true;
+        rgmanager().ifPresent(inOrder ? Rgmanager::endInOrder : manager -> manager.process().end());
+    }
+
+    /** Undoes {@link #stopManager}. */
+    public void startManager() {
+        if (managerStopped) {
+            managerStopped = false;
+            startRgmanager();
+        }
+    }
+
+    /** From now on, rgmanager needs this long to store its attributes. */
+    public void storesAttributesIn(Duration each) {
+        attributeDelay = each;
+    }
+
+    Duration attributeDelay() {
+        return attributeDelay;
     }
 
     /** Somebody says here that another node is off, unless fenced does not listen just now. */

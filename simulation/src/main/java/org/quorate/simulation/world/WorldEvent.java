@@ -1,9 +1,11 @@
 package org.quorate.simulation.world;
 
+import java.util.List;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.cman.core.voting.VotingRecord;
@@ -56,6 +58,15 @@ public sealed interface WorldEvent {
 
     /** An agent failed, or took too long. */
     record AgentFailed(NodeId node, String service, String resource, String operation) implements Explaining {}
+
+    /** These records give services to a node now, as its own rgmanager sees them. */
+    record OwnRecordsChanged(NodeId node, List<ServiceRecord> records) implements Explaining {}
+
+    /** The cluster has confirmed to a primary's agent that its count of commits is stored. */
+    record CountConfirmed(NodeId node, long count) implements Explaining {}
+
+    /** An agent has read that count as its node is promoted. */
+    record CountRead(NodeId node, long count) implements Explaining {}
 
     /** The administrator gave an order for a service. */
     record Ordered(ServiceRequest order, String service) implements Explaining {}

@@ -45,6 +45,51 @@ class PostgresRecipeTest {
         }
     }
 
+    @Test
+    void staleReplicasWaitForThePrimaryThatCommittedAlone(@TempDir Path folder) throws IOException {
+        Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
+        try (var nodes = new Nodes(folder, "postgres-stale")) {
+            setUp(nodes);
+            try (var commits = new Commits(nodes)) {
+                commits.pauseDuring(() -> nodes.sh(3, "/etc/init.d/rgmanager stop"));
+                commits.pauseDuring(nodes.blade(2)::powerOff);
+                nodes.blade(1).powerOff();
+                nodes.blade(2).powerOn();
+                nodes.sh(3, "/etc/init.d/rgmanager start");
+
+                nodes.await("two replicas that wait", () -> Nodes.shows(nodes.clustat(), 2, "replica")
+                        && Nodes.shows(nodes.clustat(), 3, "replica"));
+
+                assertThat(nodes.sh(2, "clustat --why db")).contains("node1 may have newer data");
+                nodes.blade(1).powerOn();
+                assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(1);
+                commits.assertNoneLost();
+            }
+        }
+    }
+
+    @Test
+    void losesNoCommitWhenReplicasOrAllNodesGoTogether(@TempDir Path folder) throws IOException {
+        Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
+        try (var nodes = new Nodes(folder, "postgres-together")) {
+            setUp(nodes);
+            try (var commits = new Commits(nodes)) {
+                commits.pauseDuring(() -> List.of(2, 3).parallelStream()
+                        .forEach(node -> nodes.sh(node, "/etc/init.d/rgmanager stop")));
+                List.of(2, 3).forEach(node -> nodes.sh(node, "/etc/init.d/rgmanager start"));
+                cutPower(nodes, commits);
+
+                int primary = nodes.awaitReplicas(SYNCHRONOUS);
+                commits.pauseDuring(() -> {
+                    Nodes.ALL.parallelStream().forEach(node -> nodes.blade(node).powerOff());
+                    Nodes.ALL.stream().filter(node -> node != primary).forEach(node -> nodes.blade(node).powerOn());
+                });
+
+                commits.assertNoneLost();
+            }
+        }
+    }
+
     private static void setUp(Nodes nodes) throws IOException {
         nodes.awaitBoot();
         for (var command : Page.of(PAGE).section("Setting it up")) {

@@ -28,7 +28,7 @@ import org.quorate.systemtest.kit.Sites;
 final class Trio implements AutoCloseable {
     static final Path CONFIGURATIONS = Build.HOME.resolve("system-tests/src/test/site/trio");
     private static final String WORKERS =
-            "web db app log mail cold alone again away off parts extra fresh a b placed lead";
+            "web db app log mail cold alone again away off parts extra fresh a b placed lead leader follower";
     private static final Duration SETTLING = Duration.ofSeconds(90);
     private static final Duration LOOK = Duration.ofMillis(100);
     private static final Pattern VERSION = Pattern.compile("config_version=\"(\\d+)\"");
