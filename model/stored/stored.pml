@@ -28,6 +28,7 @@ byte complete, keeping;     /* the managers with that table, and those of them t
 bool writable;              /* the present epoch's record names its keepers */
 Keepers newest;             /* of the record that formed last */
 Keepers abandoned;          /* of the record that a takeover has left behind; its majority may start again */
+byte recorded[NODES];       /* the highest era in each node's voting records */
 byte informed;              /* the nodes that know of that takeover */
 byte confirmed, written;    /* the highest value that was confirmed, and that was written */
 byte steps;
@@ -66,6 +67,7 @@ inline take_newest_of(set) {
 inline read() {
     stored = 0; top = 0; last = 0;
     EACH(n) {
+        WHEN(IN(met, n) && recorded[n] > seen.era, seen.era = recorded[n]; seen.nodes = 0; seen.needed = 0);
         if :: IN(complete, n) -> assign(reported[n], table) :: else -> assign(reported[n], disk[n]) fi;
         WHEN(IN(met, n) && reported[n].view, stored = stored | (1 << n));
         WHEN(IN(met, n) && reported[n].era > top, top = reported[n].era)
@@ -109,10 +111,11 @@ inline succeed() {
             seen.needed = (COUNT(stored) > MAJORITY -> COUNT(stored) - MAJORITY + 1 : 1))
     }
     if
-    :: enough -> name(newest, seen)
+    :: enough -> d_step { name(newest, seen); EACH(n) { WHEN(IN(met, n), recorded[n] = seen.era) }; skip }
     :: enough && WRONG(WRITE_BEFORE_RECORD) -> skip
     :: else
     fi;
+    skip;
     if
     :: enough -> writable = true; keeping = seen.nodes; table.era = seen.era; table.writes = 0; table.view = seen.nodes
     :: skip
@@ -121,8 +124,7 @@ inline succeed() {
 
 /*
  * Any managers meet, of which any have restarted. A majority of the records sees the newest one. A takeover sees no
- * keepers, and their era only through a cmand that has been running. A manager keeps its table through a takeover only
- * in the race of the last two, whose loser has no majority to start again with.
+ * keepers. A manager keeps its table through one only in the race of the last two, whose loser has no majority.
  */
 inline epoch() {
     select(met : 1 .. ALL);
@@ -131,7 +133,7 @@ inline epoch() {
     keeping = keeping & complete; writable = false; takeover = false;
     if
     :: name(seen, newest)
-    :: takeover = true; seen.era = (complete -> seen.era : 0); seen.nodes = 0; seen.needed = 0
+    :: takeover = true; seen.era = 0; seen.nodes = 0; seen.needed = 0
     :: abandoned.nodes && !(informed & met) && !complete -> name(seen, abandoned)
     fi;
     takeover = takeover && !complete;
@@ -165,8 +167,8 @@ init {
         :: writable -> write()
         fi;
         met = 0; sources = 0; stored = 0; top = 0; last = 0; enough = 0; takeover = 0;
-        WHEN(!writable, seen.nodes = 0; seen.needed = 0);
-        WHEN(!complete, seen.era = 0; table.era = 0; table.writes = 0; table.view = 0; table.value = 0)
+        WHEN(!writable, seen.era = 0; seen.nodes = 0; seen.needed = 0);
+        WHEN(!complete, table.era = 0; table.writes = 0; table.view = 0; table.value = 0)
     }
     :: else -> break
     od
