@@ -1,8 +1,8 @@
 package org.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.TreeSet;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -42,13 +42,22 @@ class LastNodeStandingTest {
         });
     }
 
-    /** A known limit: the members cannot tell this from nodes that are really off. */
+    /** The members cannot tell this from nodes that are off. The script's invariants watch for a second owner. */
     @Test
-    void aMinorityFencesRunningNodesWhoseDevicesAllSayOff() {
-        assertThatThrownBy(() -> Script.play(CONF, script -> {
+    void devicesThatWronglySayOffCauseFencingButNoSecondOwner() {
+        Script.play(CONF, script -> {
+            var attempted = new TreeSet<Integer>();
             loseTheMajority(script, node -> script.site().fences().deny(new NodeId(node), 1));
+            script.site().world().whenFencing((by, victim) -> {
+                if (by.number() == 1) {
+                    attempted.add(victim.number());
+                }
+            });
+
             script.runFor(90);
-        })).hasMessageFindingMatch("node 1, together with 1 votes, cuts off node [23], which is together with 2");
+
+            assertThat(attempted).containsAnyOf(2, 3);
+        });
     }
 
     /** Leaves the votes to the nodes 2 to 4. Then 2 and 3 get this fault and are cut off, and 1 and 5 return. */

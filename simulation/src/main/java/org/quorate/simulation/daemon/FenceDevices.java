@@ -204,7 +204,15 @@ public final class FenceDevices {
         // Some devices say how it was when they were asked, and it may be otherwise by then.
         boolean early = chance.permille(300);
         var before = power(victim);
-        end(agent, by, login(victim), () -> answer.accept(early ? before : power(victim)));
+        boolean wasOn = world.machine(victim).isOn();
+        end(agent, by, login(victim), () -> {
+            var said = early ? before : power(victim);
+            if (said == Power.OFF) {
+                world.happened(new WorldEvent.CalledOff(victim, by.machine().id(),
+                        early ? wasOn : world.machine(victim).isOn()));
+            }
+            answer.accept(said);
+        });
     }
 
     private Power power(NodeId node) {

@@ -19,6 +19,8 @@ import org.quorate.time.Moment;
 /**
  * No node begins to fence one whose partition has more votes than its own, unless an administrator orders it. Both are
  * counted by the votes that the fencing side has stored, as the other may believe in older ones or have asked for more.
+ *
+ * <p>Its precondition is that fence devices tell the truth to members that wait for a takeover; see {@link #isMisled}.
  */
 public final class CutOffByMore implements Invariant {
     private static final Duration LAUNCH = Duration.ofMillis(1);
@@ -27,6 +29,8 @@ public final class CutOffByMore implements Invariant {
     private final SortedMap<NodeId, Epoch> present = new TreeMap<>();
     /** The epochs that nodes have left, for as long as others may not know it. */
     private final List<Left> left = new ArrayList<>();
+    /** The answers "off" that each node has had since it last was in an epoch without a waiting takeover. */
+    private final List<WorldEvent.CalledOff> answers = new ArrayList<>();
     private final boolean twoNode;
     private final Duration untilKnown;
     private World world;
@@ -56,7 +60,7 @@ public final class CutOffByMore implements Invariant {
             ToIntFunction<Member> votes = twoNode ? _ -> 1 : stored.apply(decidedIn);
             int its = votesWith(present.getOrDefault(victim, Epoch.NONE), votes, false);
             int ours = votesWith(decidedIn, votes, true) + OneQuorum.diskVotes(decidedIn);
-            if (ours < its && !isJoining(victim, by) && !isOrdered(decidedIn)) {
+            if (ours < its && !isJoining(victim, by) && !isOrdered(decidedIn) && !isMisled(decidedIn)) {
                 broken = Optional.of("node " + by + ", together with " + ours + " votes, cuts off node " + victim
                         + ", which is together with " + its);
             }
@@ -68,8 +72,11 @@ public final class CutOffByMore implements Invariant {
         if (happening instanceof WorldEvent.EpochInstalled(var node, var epoch)) {
             leave(node);
             present.put(node, epoch);
+            answers.removeIf(answer -> answer.toldTo().equals(node) && !isWaiting(epoch));
         } else if (happening instanceof WorldEvent.CmandEnded(var node)) {
             leave(node);
+        } else if (happening instanceof WorldEvent.CalledOff answer && !answers.contains(answer)) {
+            answers.add(answer);
         }
         var found = broken;
         broken = Optional.empty();
@@ -79,6 +86,24 @@ public final class CutOffByMore implements Invariant {
     /** An override exists to let a minority fence the rest; the administrator has taken that decision. */
     private static boolean isOrdered(Epoch epoch) {
         return epoch.takeover().kind() == Takeover.Kind.ORDERED;
+    }
+
+    /**
+     * Whether the devices have called every absent node off, and at least one wrongly. Members that lack the stored
+     * votes take over once all other nodes are off, which lets a cluster start without its last node. They cannot tell
+     * these answers from true ones, so no rule could keep that start and spare the running nodes. The harm is a
+     * needless fencing: an answer never counts as proof of one, so the invariants about two owners have no such
+     * exception.
+     */
+    private boolean isMisled(Epoch epoch) {
+        var told = answers.stream().filter(answer -> epoch.has(answer.toldTo()) && !epoch.has(answer.node())).toList();
+        return isWaiting(epoch) && told.stream().anyMatch(WorldEvent.CalledOff::wrongly) && epoch.victims().stream()
+                .allMatch(victim -> epoch.takeover().off().contains(victim.id())
+                        || told.stream().anyMatch(answer -> answer.node().equals(victim.id())));
+    }
+
+    private static boolean isWaiting(Epoch epoch) {
+        return epoch.takeover().kind() == Takeover.Kind.WAITING;
     }
 
     /**

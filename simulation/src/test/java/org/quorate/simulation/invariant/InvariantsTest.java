@@ -214,6 +214,26 @@ class InvariantsTest {
     }
 
     @Test
+    void onlyWrongAnswersToWaitingMembersExcuseASmallerPartition() {
+        var four = new NodeId(4);
+        var one = installed(1, epoch(6, 2, 1, 2));
+        var two = installed(2, epoch(6, 2, 1, 2));
+        var alone = losing(victim(1), epoch(8, 1, 4));
+        var waiting = installed(4, takingOver(Takeover.Kind.WAITING, alone));
+        var wrong = new WorldEvent.CalledOff(ONE, four, true);
+
+        assertThat(cutOff(4, 1, one, two, waiting, wrong)).isEmpty();
+        assertThat(cutOff(4, 1, one, two, waiting)).as("no device was asked").isPresent();
+        assertThat(cutOff(4, 1, one, two, waiting, new WorldEvent.CalledOff(ONE, four, false)))
+                .as("the answer was true").isPresent();
+        assertThat(cutOff(4, 1, one, two, waiting, new WorldEvent.CalledOff(new NodeId(2), four, true)))
+                .as("a victim was not called off").isPresent();
+        assertThat(cutOff(4, 1, one, two, wrong, installed(4, alone), waiting)).as("it is older").isPresent();
+        assertThat(cutOff(4, 1, one, two, installed(4, takingOver(Takeover.Kind.STARTUP, alone)), wrong))
+                .as("the members did not wait for it").isPresent();
+    }
+
+    @Test
     void aLostMemberCountsForTwoTokenTimeouts() {
         var before = epoch(5, 2, 3, 4);
         WorldEvent[] course = {installed(3, before), installed(4, before), new WorldEvent.CmandEnded(new NodeId(3)),
