@@ -83,6 +83,17 @@ function Override({ plan }: { plan: OverridePlan }) {
           : t('Fencing may switch them on again afterwards.')}{' '}
         {t('When all of them are fenced, every service with autostart starts, even if it was disabled.')}
       </p>
+      {plan.risk !== 'none' && (
+        <Note tone="warn">
+          {plan.risk === 'run-twice'
+            ? t('If they start without a link to {0}, as after a power cut, they would run the services twice.', node)
+            : t(
+                'If they start without a link to {0}, as after a power cut, they would switch it off and go on with older data.',
+                node,
+              )}{' '}
+          {t('To rule that out in future, set wait_for_all in cluster.conf.')}
+        </Note>
+      )}
       <p class="muted">
         {t('In a shell on {0}:', node)} <code>cman_tool expected -e {plan.votes}</code>
       </p>

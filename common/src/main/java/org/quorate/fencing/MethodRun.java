@@ -73,7 +73,7 @@ public final class MethodRun {
     public record Outcome(boolean success, boolean leftOff, String why) {
         /** Explains {@link #leftOff} to the administrator, after the node's name. */
         public static final String LEFT_OFF = "was off already and is not switched on, because it may only be"
-                + " suspended; make sure that it boots afresh, and switch it on";
+                + " suspended; switch it on once it is sure to boot afresh and to reach all members";
 
         private static Outcome failed(String why) {
             return new Outcome(false, false, why);

@@ -6,18 +6,27 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.api.cman.Link;
+import org.quorate.api.cman.NodeName;
 import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.wire.internal.Exclusion;
 
 /** The problems and causes in the replies of one member's daemons, beyond the states of nodes and services. */
 record Findings(DaemonAnswers answers, long nowMs) {
     Stream<HealthProblem> all() {
-        return Stream.of(daemons(), links(), quorumDisk(),
+        return Stream.of(exclusion(), daemons(), links(), quorumDisk(),
                 answers.added().stream().map(service -> ServiceProblems.aboutToStart(service.text())),
                 answers.explanations().stream().flatMap(service -> pastFailure(service).stream()))
                 .flatMap(some -> some);
+    }
+
+    private Stream<HealthProblem> exclusion() {
+        var members = answers.cman().present().names().stream().map(NodeName::name).toList();
+        return Exclusion.in(answers.cman(), Exclusion.Stage.IN_FORCE).stream().map(exclusion ->
+                ProblemKind.of(exclusion.harm()).ofCluster(String.join(", ", exclusion.nodes()),
+                        String.join(", ", members)));
     }
 
     /** cmand knows of every member which daemons have joined their groups. */

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -33,10 +34,17 @@ public record Health(List<HealthProblem> problems) {
         }
         if (!survey.best().quorum().quorate()) {
             // All else that a partition without quorum believes may be out of date.
-            return membership.withoutQuorum();
+            return Stream.concat(exclusions(Stream.of(survey.best())), membership.withoutQuorum());
         }
+        // If the excluded nodes run already, the best view may be theirs, which knows of no override.
         return Stream.of(membership.withQuorum(), new ServiceProblems(survey).all(),
-                survey.partition().flatMap(view -> view.evidence().findings().stream())).flatMap(some -> some);
+                survey.partition().flatMap(view -> view.evidence().findings().stream()),
+                exclusions(new TreeMap<>(survey.answers()).values().stream().filter(view -> view.quorum().quorate())))
+                .flatMap(some -> some);
+    }
+
+    private static Stream<HealthProblem> exclusions(Stream<ClusterStatus> views) {
+        return views.flatMap(view -> view.evidence().findings().stream()).filter(ProblemKind::isExclusion);
     }
 
     /** The severity of the worst problem; {@link Severity#NOTICE} if all is well. */

@@ -5,11 +5,13 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.wire.internal.Exclusion;
 
 /** The kinds of problems, each with its title and remedy. Among problems of one severity, this is their order. */
 public enum ProblemKind {
     STOPPED(Severity.CRITICAL, "The cluster is stopped",
-            "Start it under Nodes, or start cman and rgmanager on each node."),
+            "Make sure that all nodes can reach each other. Then start it under Nodes, or start cman and rgmanager"
+                    + " on each node."),
     STARTING(Severity.BUSY, "The cluster is starting", "The nodes are joining."),
     NO_MEMBER(Severity.UNKNOWN, "No member answers",
             "Nothing is known of {0}, where services may be running. Run clustat there."),
@@ -18,9 +20,14 @@ public enum ProblemKind {
                     + " check the network of {0}."),
     UNCHECKED(Severity.UNKNOWN, "It is not known whether {0} could take over",
             "Look for a hung mount there, and check its ccsd and its network. During an upgrade, finish that."),
+    OVERRIDE_RUNS_TWICE(Severity.CRITICAL, "An override has left out {0}, which would run the services twice",
+            ProblemKind.KEEP_OFF),
+    OVERRIDE_TAKES_OVER(Severity.CRITICAL,
+            "An override has left out {0}, which would switch off {1} and go on with older data",
+            ProblemKind.KEEP_OFF),
     NO_QUORUM(Severity.CRITICAL, "The cluster has no quorum",
-            "No service runs without it. Start more nodes, or repair the network between them. If nodes are"
-                    + " gone for good, see cman_tool expected."),
+            "No service runs without it. Repair the network between the nodes. Start more of them, unless another"
+                    + " has gone on alone by an override. If nodes are gone for good, see cman_tool expected."),
     NODE_LOST(Severity.CRITICAL, "{0} is silent and not fenced yet",
             "Its services start elsewhere once it is known to be off. Do not start them by hand: they could run"
                     + " twice. If fencing keeps failing, cut its power and confirm that it is off."),
@@ -41,7 +48,9 @@ public enum ProblemKind {
     LOCKED(Severity.WARNING, "Starts are locked", "No service fails over until you unlock them."),
     SERVICES_UNKNOWN(Severity.WARNING, "The state of the services is unknown",
             "rgmanager is stopped or still starting."),
-    NODE_ABSENT(Severity.WARNING, "{0} is not in the cluster", "If it is off, switch it on. Then let it join."),
+    NODE_ABSENT(Severity.WARNING, "{0} is not in the cluster",
+            "Make sure that it can reach all members, then let it join. If it is off or suspended, boot it afresh;"
+                    + " never resume it."),
     MAINTENANCE(Severity.WARNING, "{0} is in maintenance", "It takes no services until you end that."),
     NO_RGMANAGER(Severity.WARNING, "{0} cannot run services", "rgmanager is stopped or still starting."),
     UNREACHED(Severity.WARNING, "The console does not reach {0}",
@@ -92,6 +101,9 @@ public enum ProblemKind {
     SINGLE_LINK(Severity.NOTICE, "The nodes have one link between them",
             "Unless it is bonded, give each node an altname on a second network.");
 
+    private static final String KEEP_OFF = "Keep each of those nodes off, also when the power returns, until it can"
+            + " reach {1}. Then boot it afresh, or remove it from cluster.conf. With wait_for_all in cluster.conf,"
+            + " later overrides do not have this risk.";
     private static final Pattern PLACE = Pattern.compile("\\{(\\d)}");
 
     private final Severity severity;
@@ -117,6 +129,18 @@ public enum ProblemKind {
     /** The place of a kind in this list; one of a newer release comes last. */
     static int rank(String text) {
         return Stream.of(values()).takeWhile(kind -> !kind.text().equals(text)).toList().size();
+    }
+
+    static ProblemKind of(Exclusion.Harm harm) {
+        return switch (harm) {
+            case RUN_TWICE -> OVERRIDE_RUNS_TWICE;
+            case TAKE_OVER -> OVERRIDE_TAKES_OVER;
+        };
+    }
+
+    /** Whether a problem is about nodes that an override has left out. */
+    static boolean isExclusion(HealthProblem problem) {
+        return Stream.of(Exclusion.Harm.values()).anyMatch(harm -> of(harm).text().equals(problem.kind()));
     }
 
     HealthProblem ofCluster(String... names) {

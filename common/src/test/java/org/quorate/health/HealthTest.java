@@ -111,6 +111,29 @@ class HealthTest {
         assertThat(new Scene(facts + ", no root").judged().toString()).doesNotContain("hunter2");
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # facts, besides that n2 and n3 are offline | worst               | its title ends
+          n1 expects 1, n1 risks IN_FORCE RUN_TWICE | override-runs-twice | n2, n3, which would run the services twice
+          n1 expects 1, n1 risks IN_FORCE TAKE_OVER | override-takes-over | switch off n1 and go on with older data
+          n1 risks IN_FORCE TAKE_OVER, alone        | override-takes-over | switch off n1 and go on with older data
+          n1 risks PLANNED RUN_TWICE                | no-quorum           | no quorum
+        """)
+    void anOverrideStaysCriticalWithOrWithoutQuorum(String facts, String kind, String title) {
+        var health = new Scene("n2 offline, n3 offline, " + facts).judged();
+
+        assertThat(health.verdict()).isEqualTo("critical");
+        assertThat(health.problems().getFirst().kind()).isEqualTo(kind);
+        assertThat(health.problems().getFirst().title()).endsWith(title);
+        assertThat(health.problems()).map(HealthProblem::remedy).noneMatch(remedy -> remedy.contains("switch it on"));
+    }
+
+    @Test
+    void theConsoleReportsAnOverrideThatItsBestViewDoesNotKnow() {
+        assertThat(new Scene("n3 apart, n3 expects 1, n3 risks IN_FORCE RUN_TWICE").judged().problems().getFirst())
+                .extracting(HealthProblem::kind, HealthProblem::seenBy).containsExactly("override-runs-twice", "n3");
+    }
+
     @Test
     void keepsTheAgeOfAProblemWhileItLasts() {
         var first = new Scene("locked").judged().datedAfter(List.of(), 100);

@@ -31,13 +31,14 @@ final class WatchdogScenario {
         var text = Simulation.text(fixture);
         var voted = seed / 4 % 2 == 0 ? QuorumDiskScenario.withDefaultDisk(text) : QuorumDiskScenario.withArbiter(text);
         var plain = disk ? voted : text;
-        var base = devices ? plain : withoutDevices(plain);
+        boolean commands = chance.permille(333);
+        var more = commands ? Commands.all() : chance.oneOf(List.of(List.<Fault>of(), Degradations.all()));
+        // Without devices, only wait_for_all keeps the nodes that an override has left out from starting again.
+        var base = devices ? plain : withoutDevices(commands ? waitingForAll(plain) : plain);
         var simulation = cluster(seed, withWatchdog(base, chance.between(2, 5)))
                 .with(site -> drift(site, chance)).faults(Faults.all()).faults(WatchdogFaults.all())
                 .faults(disk ? DiskFaults.all() : List.of())
-                // Without devices, an override needs the promise that nodes stay off, which these faults break.
-                .faults(chance.oneOf(List.of(List.<Fault>of(), Degradations.all(),
-                        devices ? Commands.all() : List.<Fault>of())))
+                .faults(more)
                 .faults(devices ? Faults.noFencing() : Faults.crashes());
         return devices && chance.permille(500) ? simulation.faults(updates(base, chance)) : simulation;
     }
@@ -58,6 +59,10 @@ final class WatchdogScenario {
 
     static String withoutDevices(String conf) {
         return conf.replaceAll("(?s)<fence>.*?</fence>", "");
+    }
+
+    static String waitingForAll(String conf) {
+        return conf.replaceFirst("<cman", "<cman wait_for_all='1'");
     }
 
     private static void drift(Site site, Chance chance) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Takeover;
 import org.quorate.wire.Refused;
+import org.quorate.wire.internal.Exclusion;
 
 /** Changes that are asked for and what refuses them; wrong lines. */
 @Timeout(20)
@@ -111,6 +112,31 @@ class CmanToolTest {
         assertThat(terminal.out()).isEmpty();
         assertThat(terminal.errWhenAsked).isEqualTo(terminal.err()).isEqualTo("If this command makes the cluster "
                 + "quorate, these nodes will be switched off: node2, node3. " + then + "\n");
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        expected -e 1 | RUN_TWICE | node2, node3 would run the services twice.
+        expected -e 1 | TAKE_OVER | node2, node3 would switch this node off and go on with older data.
+        votes -v 3    | RUN_TWICE | node2, node3 would run the services twice.
+        """)
+    void anOverrideFirstSaysWhatItRisks(String line, Exclusion.Harm harm, String risk) throws Exception {
+        terminal.epoch = CmanTerminal.alone(new Takeover(Takeover.Kind.NONE, true, List.of()));
+        terminal.next = CmanTerminal.epoch(true, 1);
+        terminal.overrideFences = List.of("node2", "node3");
+        terminal.flags = new Exclusion(Exclusion.Stage.PLANNED, harm, terminal.overrideFences).flags();
+        terminal.cmand();
+        assertThat(terminal.run(line.split(" "))).isZero();
+        assertThat(terminal.errWhenAsked).contains(risk, "wait_for_all");
+    }
+
+    @Test
+    void statusWarnsOfAnOverrideAndKeepsItOutOfTheFlags() throws Exception {
+        terminal.flags = new Exclusion(Exclusion.Stage.IN_FORCE, Exclusion.Harm.RUN_TWICE, List.of("a:b", "c")).flags();
+        terminal.cmand();
+        assertThat(terminal.run("status")).isZero();
+        assertThat(terminal.out()).contains("\nFlags: \n", "\nWarning: an override has left nodes out. ")
+                .endsWith(" a:b, c would run the services twice.\n");
     }
 
     @Test

@@ -6,13 +6,13 @@ import org.quorate.conga.node.NodeAgents;
 import org.quorate.conga.node.QuorumOverride;
 
 /**
- * An override of lost quorum, with the rule for when the console allows it. The override is always safe, because it
- * fences. The rule keeps a minority from switching off a working cluster.
+ * An override of lost quorum, with the rule for when the console allows it. The override fences, so it is
+ * safe while the absent nodes stay off. The rule keeps a minority from switching off a working cluster.
  *
  * @param blockedBy  the nodes that have power and may be running the services
  * @param unverified the nodes that may be running the services, and whose power only a person can tell
  */
-record OverridePlan(String node, long epoch, int votes, List<Absent> switchedOff, boolean stayOff,
+record OverridePlan(String node, long epoch, int votes, List<Absent> switchedOff, boolean stayOff, String risk,
         List<String> blockedBy, List<String> unverified) {
     /** An absent node. It is {@code reached} if its ricci answers, else {@code on}, {@code off} or {@code unknown}. */
     record Absent(String node, String state) {
@@ -30,7 +30,7 @@ record OverridePlan(String node, long epoch, int votes, List<Absent> switchedOff
     /** With {@code minority}, the nodes that the console cannot reach have enough votes for quorum. */
     static OverridePlan of(String node, QuorumOverride effect, List<Absent> absent, boolean minority) {
         var doubtful = minority ? absent : List.<Absent>of();
-        return new OverridePlan(node, effect.epoch(), effect.votes(), absent, effect.stayOff(),
+        return new OverridePlan(node, effect.epoch(), effect.votes(), absent, effect.stayOff(), effect.risk(),
                 inState(doubtful, "on"), inState(doubtful, "unknown"));
     }
 

@@ -8,6 +8,7 @@ import org.quorate.api.cman.CmanRequest;
 import org.quorate.conga.http.ApiException;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.Exclusion;
 
 /**
  * The effect of {@code cman_tool expected} on a node without quorum, as its cmand states it.
@@ -16,8 +17,15 @@ import org.quorate.wire.RefusedException;
  * @param votes       the votes to expect
  * @param switchedOff the nodes that are fenced
  * @param stayOff     whether they stay off afterwards
+ * @param risk        what they do if they start without a link: {@code run-twice}, {@code take-over} or {@code none}
  */
-public record QuorumOverride(long epoch, int votes, List<String> switchedOff, boolean stayOff) {
+public record QuorumOverride(long epoch, int votes, List<String> switchedOff, boolean stayOff, String risk) {
+    private static final String NO_RISK = "none";
+
+    public QuorumOverride {
+        // A ricci of release 0.3.0 does not tell.
+        risk = risk == null ? NO_RISK : risk;
+    }
     /** An order to override the lack of quorum in one epoch. */
     public record Order(long epoch, String by) {}
 
@@ -57,8 +65,12 @@ public record QuorumOverride(long epoch, int votes, List<String> switchedOff, bo
             throw ApiException.conflict("a member runs 0.2.0, which would not fence all absent nodes;"
                     + " switch them off, then run cman_tool expected");
         }
+        var risk = Exclusion.in(status, Exclusion.Stage.PLANNED).map(planned -> switch (planned.harm()) {
+            case RUN_TWICE -> "run-twice";
+            case TAKE_OVER -> "take-over";
+        });
         // Members that have lost their voting records may have no votes.
         return new QuorumOverride(epoch.number(), Math.max(1, epoch.votes()), status.overrideFences(),
-                epoch.takeover().stayOff());
+                epoch.takeover().stayOff(), risk.orElse(NO_RISK));
     }
 }

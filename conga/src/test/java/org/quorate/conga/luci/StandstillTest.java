@@ -33,7 +33,7 @@ class StandstillTest {
             String result, String because) {
         var answers = Stream.concat(Stream.of(new NodeAgents.Power("n1", "on", "")),
                 Stream.of(devices.split(" ")).map(state -> new NodeAgents.Power("n2", state, ""))).toList();
-        var plan = OverridePlan.of("n1", new QuorumOverride(7, 1, List.of("n2"), true),
+        var plan = OverridePlan.of("n1", new QuorumOverride(7, 1, List.of("n2"), true, "none"),
                 List.of(OverridePlan.Absent.of("n2", answers)), minority);
         assertThat(outcome(() -> plan.require(new OverridePlan.Confirmation("n1", epoch, List.of(seenOff)))))
                 .as(because).isEqualTo(result);

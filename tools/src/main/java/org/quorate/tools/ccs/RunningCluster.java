@@ -35,9 +35,9 @@ final class RunningCluster {
         }
         try (var cman = CmanClient.connect(paths, "ccs_tool")) {
             var epoch = cman.status().present();
-            return "\n" + epoch.votes() + " votes are present, " + epoch.quorum() + " are needed: start the absent "
-                    + "nodes, or, if you are sure that they are off, run 'cman_tool expected -e "
-                    + Math.max(1, epoch.votes()) + "' and repeat this command.";
+            return "\n" + epoch.votes() + " votes are present, " + epoch.quorum() + " are needed: restore the links "
+                    + "to the absent nodes and let them rejoin, or, if you are sure that they are off, run "
+                    + "'cman_tool expected -e " + Math.max(1, epoch.votes()) + "' and repeat this command.";
         } catch (IOException | RefusedException away) {
             return "\ncman is not running on this node. Start it, or stop ccsd on all nodes, copy the file to each "
                     + "and start ccsd again.";

@@ -8,6 +8,7 @@ import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.tools.cli.Errno;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.Exclusion;
 
 /** {@code cman_tool kill}, {@code expected} and {@code votes}. */
 public final class Changes {
@@ -77,6 +78,8 @@ public final class Changes {
                 + String.join(", ", status.overrideFences()) + ". " + (status.present().takeover().stayOff()
                         ? "They stay off, and must not be switched on until they can reach this node."
                         : "Fencing may switch them on again afterwards."));
+        Exclusion.in(status, Exclusion.Stage.PLANNED)
+                .ifPresent(risk -> err.println(risk.warning() + " " + Exclusion.PREVENTION));
         err.flush();
     }
 

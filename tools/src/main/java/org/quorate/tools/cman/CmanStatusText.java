@@ -3,6 +3,7 @@ package org.quorate.tools.cman;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.quorate.api.cman.CmanReply;
+import org.quorate.wire.internal.Exclusion;
 
 /** The output of {@code cman_tool status}, exact to the trailing space: scripts read it. */
 public final class CmanStatusText {
@@ -31,7 +32,8 @@ public final class CmanStatusText {
         line(text, "Node votes: " + status.nodeVotes());
         line(text, "Quorum: " + epoch.quorum() + " " + (epoch.quorate() ? " " : "Activity blocked"));
         line(text, "Active subsystems: " + status.subsystems());
-        line(text, "Flags:" + status.flags().stream().map(flag -> " " + flag).collect(Collectors.joining()) + " ");
+        line(text, "Flags:" + status.flags().stream().filter(flag -> !Exclusion.isPart(flag))
+                .map(flag -> " " + flag).collect(Collectors.joining()) + " ");
         line(text, "Ports Bound: " + status.ports().stream().map(port -> port + " ").collect(Collectors.joining())
                 + " ");
         line(text, "Node name: " + status.nodeName());
@@ -51,6 +53,8 @@ public final class CmanStatusText {
         if (!status.warning().isEmpty()) {
             line(text, "Warning: " + status.warning());
         }
+        Exclusion.in(status, Exclusion.Stage.IN_FORCE).ifPresent(risk ->
+                line(text, "Warning: an override has left nodes out. " + risk.warning()));
         return text.toString();
     }
 

@@ -12,11 +12,14 @@ import java.util.TreeMap;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
+import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.Exclusion;
 
 /** {@code cman_tool join}: starts the daemon with what was asked for and waits until it answers. */
 public final class Join {
     private static final int START_LIMIT_SECONDS = 100;
     private static final int LONGEST_CLUSTER_NAME = 15;
+    private static final int FIRST_EPOCH_SECONDS = 10;
     private static final int LARGEST_PORT = 65535;
     private static final int LARGEST_NODE_ID = 4096;
 
@@ -54,8 +57,23 @@ public final class Join {
         var deadline = Deadline.in(options.limit());
         start(options);
         awaitAnswer();
+        if (options.expected().isPresent() && !options.twoNode()) {
+            warnOfExclusion(deadline);
+        }
         if (options.waits() || options.awaitsQuorum()) {
             daemon.awaitMembership(options.awaitsQuorum(), deadline);
+        }
+    }
+
+    /** A low {@code -e} lets a minority take over. Only the first epoch tells whether this node is one. */
+    private void warnOfExclusion(Deadline limit) {
+        var soon = Deadline.in(OptionalInt.of(FIRST_EPOCH_SECONDS));
+        try (var client = daemon.connect()) {
+            daemon.awaitMembership(false, limit.end().isBefore(soon.end()) ? limit : soon);
+            Exclusion.in(client.status(), Exclusion.Stage.IN_FORCE)
+                    .ifPresent(risk -> err.println(risk.warning() + " " + Exclusion.PREVENTION));
+        } catch (Failure | IOException | RefusedException unknown) {
+            err.println("cman_tool: this node is no member yet; run 'quorate check' later to see what -e risks");
         }
     }
 

@@ -60,13 +60,13 @@ public final class Decision {
     }
 
     private RecordAgreement decide() {
-        if (partition.hasMajority() && (partition.isWarm() || TakeoverPolicy.startsClean(partition))) {
+        if (partition.hasMajority() && (partition.isWarm() || ColdStartRule.skipsRule3(partition))) {
             long number = history.highestNumber() + 1;
             var victims = victims(number);
             return form(number, NextVotes.after(history.last().orElseThrow(), partition, victims), victims);
         }
         var kind = TakeoverPolicy.of(partition);
-        return kind == Takeover.Kind.NONE ? waitForVotes() : takeOver(kind);
+        return kind != Takeover.Kind.NONE && ColdStartRule.permits(kind, partition) ? takeOver(kind) : waitForVotes();
     }
 
     /** Rule 6: the holders of all records that are neither members, nor fenced, nor known to have left. */
@@ -129,8 +129,7 @@ public final class Decision {
         if (!partition.isMajorityOf(next.table())) {
             return waitForVotes();
         }
-        if (kind == Takeover.Kind.STARTUP && history.formed().isEmpty() && partition.settings().cleanStart()
-                && TakeoverPolicy.startsClean(partition)) {
+        if (kind == Takeover.Kind.STARTUP && ColdStartRule.skipsFirstTakeover(partition)) {
             return form(clockNumber(), next, victims(clockNumber()));
         }
         if (Takeovers.areOff(takeover.victims(), partition)) {
@@ -149,7 +148,7 @@ public final class Decision {
     private RecordAgreement withoutRecord(Tally tally, List<VoteChange> changes, List<Absentee> victims,
             TakeoverState takeover) {
         return new RecordAgreement(admission, survivors, tally, changes, history, Optional.empty(), Optional.empty(),
-                victims, takeover, TakeoverPolicy.overrideLeavesOff(partition));
+                victims, takeover, OverrideRisk.leavesOff(partition));
     }
 
     /** The end of an upgrade: the votes in force, and the victims as holders. Nobody is fenced for it. */
@@ -162,7 +161,10 @@ public final class Decision {
         return partition.isMajorityOf(next.table()) ? form(number, next, victims) : former;
     }
 
-    /** A number that sorts above the records of abandoned chains. Safety does not depend on the clocks. */
+    /**
+     * A number that sorts above the records of abandoned chains. Safety depends on the clocks only where rule 3 is
+     * skipped, and members that have all lost their records take the cluster for a new one.
+     */
     private long clockNumber() {
         var times = LongStream.concat(partition.members().stream().mapToLong(NodeReport::joinedAtMillis),
                 partition.fencings().mapToLong(Fencing::atMillis));

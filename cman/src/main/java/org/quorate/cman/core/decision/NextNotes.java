@@ -2,6 +2,7 @@ package org.quorate.cman.core.decision;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.NodeReport;
@@ -41,9 +42,14 @@ final class NextNotes {
                 .max(Comparator.comparingLong(Keepers::era)).orElse(inherited);
     }
 
+    /** The nodes that these members leave out by a takeover, and those left out before that are still absent. */
     private static List<NodeName> excluded(Partition partition) {
-        var configured = partition.settings().nodes().stream().map(ConfiguredNode::name).toList();
-        return partition.history().all().flatMap(record -> record.notes().excluded().stream())
-                .filter(name -> configured.contains(name) && !partition.names().contains(name)).toList();
+        return Stream.concat(OverrideRisk.leftOut(partition).stream(), stillExcluded(partition).stream()).toList();
+    }
+
+    /** The nodes of cluster.conf that the members' records note as excluded, and that have not returned. */
+    static List<NodeName> stillExcluded(Partition partition) {
+        var noted = partition.history().all().flatMap(record -> record.notes().excluded().stream()).toList();
+        return partition.absent().stream().map(ConfiguredNode::name).filter(noted::contains).toList();
     }
 }

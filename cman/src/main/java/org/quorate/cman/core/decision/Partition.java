@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Takeover;
+import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.Fencing;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.TakeoverState;
@@ -20,6 +21,7 @@ import org.quorate.cman.core.voting.Start;
 import org.quorate.cman.core.voting.VoteTable;
 import org.quorate.cman.core.voting.Voter;
 import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.cman.core.voting.VotingRecord;
 
 /** The members of an exchange, and what they know together. */
 final class Partition {
@@ -78,6 +80,31 @@ final class Partition {
 
     boolean isWarm() {
         return history.isWarm(voters);
+    }
+
+    /** Whether two nodes have all votes of every record, and the members have at least half of them. */
+    boolean hasHalfOfTwoVoters() {
+        return history.all().map(VotingRecord::votes)
+                .allMatch(votes -> votes.hasTwoVotersAtMost() && 2 * votes.of(names, false) >= votes.total());
+    }
+
+    /** Whether a member runs release 0.3.0. All must then decide as it does, since each decides by itself. */
+    boolean hasOlderMember() {
+        return members.stream().anyMatch(node -> node.rules() == NodeReport.FIRST_WITH_RECORDS);
+    }
+
+    /** The nodes of cluster.conf that are no members. */
+    List<ConfiguredNode> absent() {
+        return settings().nodes().stream().filter(node -> !names.contains(node.name())).toList();
+    }
+
+    boolean isComplete() {
+        return absent().isEmpty();
+    }
+
+    /** Whether the members have more than half of the votes of cluster.conf, however few they are told to expect. */
+    boolean isMajorityOfFile() {
+        return 2 * configuredQuorum().present() > settings().sum();
     }
 
     /** Whether the members would have a majority of a record with these votes. */
@@ -151,9 +178,9 @@ final class Partition {
         return ordering().flatMap(node -> node.voting().orders().stream()).toList();
     }
 
-    /** Whether one of these orders was given without quorum. */
-    boolean isOverridden() {
-        return ordering().anyMatch(node -> !node.quorate());
+    /** Whether one of these orders was given without quorum, or an ordered takeover is under way. */
+    boolean isOrdered() {
+        return ordering().anyMatch(node -> !node.quorate()) || takeover().kind() == Takeover.Kind.ORDERED;
     }
 
     private Stream<NodeReport> ordering() {

@@ -2,6 +2,7 @@ package org.quorate.cman.core.decision;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Takeover;
 import org.quorate.cman.core.message.Fencing;
@@ -16,6 +17,7 @@ import org.quorate.cman.core.quorum.Tally;
 import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.wire.internal.Exclusion;
 import org.quorate.wire.internal.Keepers;
 
 /**
@@ -65,6 +67,22 @@ public record RecordAgreement(Admission admission, Survivors survivors, Tally ta
         // Without quorum, the commands want to know what an override would do.
         return new Takeover(takeover.kind(), stayOff && (takeover.kind() == Takeover.Kind.ORDERED
                 || takeover.kind() == Takeover.Kind.NONE && !quorate()), off);
+    }
+
+    /** The nodes that an override has left out, and those that one would leave out now. */
+    public List<Exclusion> exclusions() {
+        var partition = new Partition(nodes());
+        // An override counts from its start: a node that is reported off may boot before the record has formed.
+        var inForce = Stream.concat(NextNotes.stillExcluded(partition).stream(),
+                quorate() ? OverrideRisk.leftOut(partition).stream() : Stream.empty()).distinct().toList();
+        var planned = quorate() ? List.<NodeName>of() : OverrideRisk.leftOut(partition);
+        return Stream.of(exclusion(Exclusion.Stage.IN_FORCE, inForce, partition),
+                exclusion(Exclusion.Stage.PLANNED, planned, partition)).flatMap(Optional::stream).toList();
+    }
+
+    private static Optional<Exclusion> exclusion(Exclusion.Stage stage, List<NodeName> nodes, Partition partition) {
+        return nodes.isEmpty() ? Optional.empty() : Optional.of(new Exclusion(stage, OverrideRisk.harm(partition),
+                nodes.stream().map(NodeName::name).toList()));
     }
 
     /** The nodes that an override would switch off. */

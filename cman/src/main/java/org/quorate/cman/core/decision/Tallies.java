@@ -23,7 +23,7 @@ final class Tallies {
     static Tally inquorate(Partition partition, Takeover.Kind kind) {
         var history = partition.history();
         var voters = partition.voters();
-        var waits = TakeoverPolicy.waitsForAll(partition) ? QuorumWait.ALL_NODES
+        var waits = ColdStartRule.waitsForAll(partition) ? QuorumWait.ALL_NODES
                 : kind == Takeover.Kind.WAITING ? QuorumWait.ABSENT_NODES : QuorumWait.NONE;
         var quorum = partition.configuredQuorum();
         boolean standsBy = partition.device() == 0;

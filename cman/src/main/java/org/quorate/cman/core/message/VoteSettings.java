@@ -13,9 +13,10 @@ import org.quorate.wire.Positional;
  * @param cleanStart       whether a majority may start without switching off all absent nodes
  * @param lastNodeStanding whether nodes that left or are fenced lose their votes
  * @param reliesOnWatchdog whether some node has only its watchdog, so that no takeover could switch it off
+ * @param waitForAll       whether that cluster.conf has wait_for_all, which a node reads only when it starts
  */
 public record VoteSettings(List<ConfiguredNode> nodes, int disk, int own, int expected, boolean cleanStart,
-        boolean lastNodeStanding, boolean reliesOnWatchdog) implements Positional {
+        boolean lastNodeStanding, boolean reliesOnWatchdog, boolean waitForAll) implements Positional {
 
     public VoteSettings {
         nodes = List.copyOf(nodes);

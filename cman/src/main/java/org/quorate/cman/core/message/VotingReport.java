@@ -31,8 +31,8 @@ public record VotingReport(VotingHistory history, boolean diskStores, VotingHist
 
     /** What a node of release 0.2.0 reports. */
     public static final VotingReport NONE = new VotingReport(VotingHistory.BLANK, false, VotingHistory.BLANK,
-            new VoteSettings(List.of(), 0, 0, 0, false, false, false), List.of(), List.of(), TakeoverState.NONE,
-            List.of(), 0, 0, 0, SelfFencing.NONE);
+            new VoteSettings(List.of(), 0, 0, 0, false, false, false, false), List.of(), List.of(),
+            TakeoverState.NONE, List.of(), 0, 0, 0, SelfFencing.NONE);
 
     public VotingReport {
         fencings = List.copyOf(fencings);

@@ -109,6 +109,6 @@ public record Settings(
     /** The part that the other members need to know. */
     public VoteSettings forVoting() {
         return new VoteSettings(nodes, disk.votes(), votes, expectedVotes, cleanStart, lastNodeStanding,
-                reliesOnWatchdog);
+                reliesOnWatchdog, waitForAll);
     }
 }

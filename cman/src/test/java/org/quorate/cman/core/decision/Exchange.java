@@ -39,7 +39,8 @@ final class Exchange {
      *
      * @param file    the votes of cluster.conf as in {@link Notation}, then attributes of {@code <cman>}
      * @param members each a name and marks: * has restarted, + holds state, $ runs a service, ! has no quorum and
-     *                orders to expect one vote, ^ took over alone, &lt; runs release 0.1.0, ~ runs 0.3.0
+     *                orders to expect one vote, ^ took over alone, &lt; runs release 0.1.0, ~ runs 0.3.0, % has met
+     *                a node that had been quorate
      * @param records in {@link Notation}: those of all, or of each with semicolons between them
      */
     Exchange(String file, String members, String records) {
@@ -102,9 +103,9 @@ final class Exchange {
                 member.contains("$") ? 1 : 0, SelfFencing.NONE, keepers);
         long last = 1 + Math.max(1, takeover.victims().stream().mapToLong(Holder::since).max().orElse(0));
         return new NodeReport(new Peer(member), Notation.id(node), Notation.name(node), member.contains("*") ? 2 : 1,
-                "test", 1, 1, settings.own(), settings.expected(), file.contains("two_node"), -1, 0, List.of(), running,
-                member.contains("+"), running && !overrides, last, 0, 0, last, takeover.members(), List.of(), 1,
-                new TreeMap<>(), List.of(), 1000, known, rules(member), false,
+                "test", 1, 1, settings.own(), settings.expected(), file.contains("two_node"), -1, 0, List.of(),
+                running || member.contains("%"), member.contains("+"), running && !overrides, last, 0, 0, last,
+                takeover.members(), List.of(), 1, new TreeMap<>(), List.of(), 1000, known, rules(member), false,
                 file.contains("wait_for_all"), settings.own(), List.of(), List.of(), CommandedVotes.NONE, voting);
     }
 
@@ -118,7 +119,7 @@ final class Exchange {
                 .mapToObj(i -> new ConfiguredNode(Notation.id('a' + i), Notation.name('a' + i), votes[i])).toList();
         int expected = value("expected_votes=").orElse(IntStream.of(votes).sum());
         return new VoteSettings(nodes, votes[nodes.size()], votes[node - 'a'], expected, file.contains("clean_start"),
-                file.contains("last_node_standing"), file.contains("watchdog"));
+                file.contains("last_node_standing"), file.contains("watchdog"), file.contains("wait_for_all"));
     }
 
     private Optional<Integer> value(String prefix) {

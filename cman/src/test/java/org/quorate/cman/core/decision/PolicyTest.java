@@ -46,6 +46,7 @@ class PolicyTest {
           1200              | a!      | 1:1200:ab    | true     | so would one with most votes
           11110             | a! b    | 1:11110:abcd | false    | half of the votes can only join
           110               | a!      | 1:110:ab     | false    | so can one of two
+          111               | a!      | 1:111:ab     | true     | unless the quorum disk may return to it
           11110 clean_start | a! b    | 1:11110:abcd | true     | nodes that start clean fence nobody
         """)
     void anOverrideLeavesOffWhatCouldStartWithoutTheMembers(String file, String members, String records,

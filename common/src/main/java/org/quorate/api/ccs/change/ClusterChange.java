@@ -41,8 +41,8 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next) 
             }
         });
         absentPeers().forEach(name -> dangers.add(name + " is absent and could take over by its old two_node file, "
-                + "which this update outdates; start it first, or force the update if it will never start with that "
-                + "file again"));
+                + "which this update outdates; let it rejoin first, or force the update if it will never start with "
+                + "that file again"));
         var quorum = quorum();
         if (removesNeededDisk()) {
             dangers.add("the members need the quorum disk's votes, and would stop their services without it; "
