@@ -33,6 +33,24 @@ inline require(condition) {
     fi
 }
 
+#ifdef RANDOM_RUN
+/* Any subset of `from` that is acceptable. The loop below would leave a random run with hardly any small ones. */
+inline choose(subset, from, acceptable) {
+    subset = (from);
+    if
+    :: acceptable
+    :: EACH_PARTICIPANT(n) { if :: subset = subset & ~BIT(n) :: skip fi }
+    fi;
+    require(acceptable)
+}
+
+/* These two steer a random run, which would else be spent on restarts and never end a takeover. */
+#define seldom() if :: skip :: goto next :: goto next fi
+#define often(condition, action) if :: (condition) -> action :: skip fi
+#else
+#define seldom() skip
+#define often(condition, action) skip
+
 /* Any subset of `from` that is acceptable. Of twins, the lower ones are taken first. */
 inline choose(subset, from, acceptable) {
     subset = (from);
@@ -43,6 +61,7 @@ inline choose(subset, from, acceptable) {
     od;
     alike = alike & ~(subset ^ (subset >> 1))
 }
+#endif
 
 /* Asserts a property of the partition that has met. Only a broken one shows in a printed run. */
 inline check(property) {

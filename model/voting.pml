@@ -3,7 +3,8 @@
  *
  * One process takes any step of the cluster that is possible. Any set of nodes may meet at any time, so there is no
  * network. A node never notices by itself that it is cut off. WRONG(...) is false unless a short cut is switched on:
- * skip those terms on first reading. ./check prints each <%d> as a set of names.
+ * skip those terms on first reading. ./check prints each <%d> as a set of names. The lines that begin with @ are for
+ * the test that replays a run through the Java code; skip them too.
  */
 #include "switches.pml"
 
@@ -54,6 +55,7 @@ bool quorate, quorate_alone, warm, takeover;
 #define all_are_holders(set) ((serving & ~(set)) == 0)
 #define knows_newest_record ((merged & heirs) != 0)
 #define one_owner_among(set) (COUNT(owners & (set)) <= 1)
+#define MAY_FORGET_RECORDS WITH(OVERRIDES + CONF_STARTS + FIRST_STARTS)
 
 /* Rule 1. The union of the reported records, without those numbered below the newest formed one. */
 inline merge() {
@@ -95,10 +97,13 @@ inline count_votes(set, result) {
     }
 }
 
-/* Rule 3. A member is in the newest formed record with its present incarnation. clean_start skips this. */
+/*
+ * Rule 3. A member is in the newest formed record with its present incarnation.
+ * Rule 8. clean_start skips this; with wait_for_all, only if all nodes are present.
+ */
 inline find_warm() {
     EACH_RECORD(r) { WHEN(IN(merged & marked, r) && (record[r].members & met), warm = true) }
-    warm = warm || WITH(CLEAN_START)
+    warm = warm || WITH(CLEAN_START) && (!WITH(WAIT_FOR_ALL) || MEMBERS == ALL_NODES)
 }
 
 /* Rule 6. Reported news filters out the entries that it names. Several entries of one node become a fresh one. */
@@ -116,21 +121,28 @@ inline carry_holders() {
     }
 }
 
-/* Rule 7. A node with state exits if it is reported fenced, or is not in the newest formed record that is warm. */
+/*
+ * Rule 7. A node with state exits if it is not in the newest warm record that a member knows as formed. It also exits
+ * if it is reported fenced, unless that is true of all present members of that record.
+ */
 inline find_exiting() {
-    top = 0; those = 0;
+    these = 0;
+    EACH_NODE(n) { WHEN(IN(met, n), these = these | node[n].formed | (BIT(node[n].epoch) & node[n].history)) }
+    top = 0; those = MEMBERS;
     EACH_RECORD(r) {
-        WHEN(IN(marked, r) && (record[r].members & met) && record[r].number > top,
-            top = record[r].number; those = record[r].members)
+        WHEN(IN(these, r) && (record[r].members & met) && record[r].number > top,
+            top = record[r].number; those = record[r].members & met)
     }
-    WHEN(!WRONG(MERGE_ANY_STATE), exiting = owners & met & (~those | named))
+    WHEN(those & ~named, those = those & ~named);
+    WHEN(!WRONG(MERGE_ANY_STATE), exiting = owners & met & ~those)
 }
 
 /* Who installs a record without victims may take the lock, unless a member holds it. A fenced owner stays cut off. */
 inline install() {
     d_step {
         EACH_NODE(n) { WHEN(IN(installed, n), node[n].epoch = slot) }
-        serving = serving | (installed & ~owners)
+        serving = serving | (installed & ~owners);
+        printf("@ install %d\n", installed)
     }
     WHEN(WITH(LOCKS) && holders == MEMBERS && (owners & met) == 0,
         choose(chosen, installed, COUNT(chosen) <= 1); owners = owners | chosen);
@@ -172,7 +184,9 @@ inline form() {
         compact();
         EACH_PARTICIPANT(n) { WHEN(IN(stored, n), node[n].history = merged; node[n].formed = marked & merged) }
         WHEN(takeover || (takers & stored), takers = 0; still_on = 0);
-        printf("<%d> propose record %d with holders <%d>, votes for <%d>, two for <%d>\n    stored by <%d>\n",
+        printf("@ form %d %d %d %d %d %d", takeover, highest, voters, doubled, storing, stored);
+        EACH_NODE(v) { printf(" %d", record[slot].since[v]) }
+        printf("\n<%d> propose record %d with holders <%d>, votes for <%d>, two for <%d>\n    stored by <%d>\n",
             met, highest, holders, voters, doubled, stored)
     }
     install()
@@ -185,7 +199,7 @@ inline form_again() {
     require(record[slot].members == MEMBERS);
     choose(installed, MEMBERS, installed != 0);
     count_step_unless(false);
-    printf("<%d> keep record %d\n", met, record[slot].number);
+    printf("@ keep\n<%d> keep record %d\n", met, record[slot].number);
     install()
 }
 
@@ -203,7 +217,8 @@ inline restart(set) {
         }
         serving = serving & ~(set); owners = owners & ~(set); still_on = still_on & ~(set);
         WHEN(takers & (set), takers = 0; still_on = 0);
-        WHEN(set, printf("restart of <%d>; the formed mark is lost by <%d>\n", set, lost_marks))
+        WHEN(set, printf("@ restart %d %d\n", set, lost_marks);
+            printf("restart of <%d>; the formed mark is lost by <%d>\n", set, lost_marks))
     }
 }
 
@@ -230,7 +245,7 @@ inline find_confirmed(among) {
  */
 inline begin_takeover() {
     count_step_unless(false);
-    printf("<%d> begin a takeover\n", met);
+    printf("@ begin\n<%d> begin a takeover\n", met);
     takers = MEMBERS;
     victim = ALL_NODES & ~met;
     WHEN(WRONG(OFF_ONE_BY_ONE), still_on = victim; choose(victim, still_on, SINGLE(victim)));
@@ -239,21 +254,26 @@ inline begin_takeover() {
 }
 
 #define MAY_GO_ON (warm && (quorate || WRONG(OVERRIDE_FENCES_KNOWN_FAILURES)))
-#define MAY_TAKE_OVER (quorate || WITH(OVERRIDES) \
+#define KNOWS_NO_RECORD (merged == 0 || WRONG(FIRST_START_WITH_PENDING_RECORD) && (merged & marked) == 0)
+#define IS_FIRST_START (WITH(FIRST_STARTS) && (MEMBERS == ALL_NODES || MAJORITY_OF_CONF && KNOWS_NO_RECORD))
+#define NEEDS_NO_ORDER (quorate || IS_FIRST_START \
     || MAJORITY_OF_CONF && (WITH(CONF_STARTS) || WRONG(RESTART_COUNTS_BY_CLUSTER_CONF) && !warm))
+#define MAY_TAKE_OVER (NEEDS_NO_ORDER || WITH(OVERRIDES))
 
 /* Any nodes meet, with or without the witness. If one must exit, it restarts or the others meet without it. */
 inline exchange() {
     choose(met, EVERYBODY, MEMBERS != 0);
+    often(takers, met = takers | (met & DISK));
     d_step {
         merge(); count_votes(met, quorate); count_votes(MEMBERS, quorate_alone); find_warm(); carry_holders();
-        find_exiting()
+        find_exiting();
+        printf("@ meet %d %d %d %d %d %d\n", met, owners, exiting, MAY_GO_ON, holders, NEEDS_NO_ORDER)
     }
     require(exiting == 0);
-    WHEN(MAY_TAKE_OVER && !WITH(OVERRIDES + CONF_STARTS), check(knows_newest_record));
+    WHEN(MAY_TAKE_OVER && !MAY_FORGET_RECORDS, check(knows_newest_record));
     if
     :: MAY_GO_ON -> skip
-    :: MAY_TAKE_OVER && takers == MEMBERS && still_on == 0 -> takeover = true; holders = MEMBERS
+    :: MAY_TAKE_OVER && takers == MEMBERS && still_on == 0 -> takeover = true; holders = MEMBERS; printf("@ end\n")
     :: !MAY_GO_ON && MAY_TAKE_OVER -> begin_takeover(); goto next
     :: else -> goto next
     fi;
@@ -286,7 +306,7 @@ inline fence() {
         EACH_RECORD(r) {
             WHEN(IN(these, r) && record[r].since[v], node[n].news[v] = node[n].news[v] | BIT(record[r].since[v]))
         }
-        skip
+        printf("@ news %d %d %d\n", chosen, victim, node[n].news[v])
     }
 }
 
@@ -309,7 +329,7 @@ inline start() {
     record[1].number = 1; record[1].voters = EVERYBODY; record[1].members = ALL_NODES;
     EACH_NODE(n) { record[1].since[n] = 1; node[n].history = BIT(1); node[n].formed = BIT(1); node[n].epoch = 1 }
     node[NODES].history = WITH(WITNESS) * BIT(1);
-    serving = ALL_NODES; heirs = !WITH(OVERRIDES + CONF_STARTS) * BIT(1)
+    serving = ALL_NODES; heirs = !MAY_FORGET_RECORDS * BIT(1)
 }
 
 init {
@@ -319,20 +339,25 @@ init {
         d_step { tidy(); forget() }
     }
     do
+#ifdef RANDOM_RUN
+    :: steps == STEPS -> break
+#endif
     :: atomic {
         if
         :: exchange()
         :: WRONG(RELEASE_WHEN_AGENT_RETURNS) -> release_early()
         :: steps < STEPS ->
+            seldom();
             if
             :: choose(chosen, ALL_NODES, SINGLE(chosen)); restart(chosen)
             :: WITH(LOST_FILES) ->
                 choose(chosen, EVERYBODY, SINGLE(chosen)); restart(chosen & ALL_NODES);
                 node[ONLY(chosen)].history = 0; node[ONLY(chosen)].formed = 0;
-                printf("<%d> has lost its file\n", chosen)
+                printf("@ blank %d\n<%d> has lost its file\n", chosen, chosen)
             :: node[NODES].history ->
                 choose(chosen, ALL_NODES, SINGLE(chosen));
                 node[NODES].history = node[NODES].history | node[ONLY(chosen)].history;
+                printf("@ late %d\n", chosen);
                 printf("a late write adds the records of <%d> to the witness, as pending\n", chosen)
             :: WITH(LOCKS + WATCHDOG) -> fence()
             fi;
