@@ -78,6 +78,17 @@ class VotingTest {
         assertThat(cluster.fenced()).containsOnly("b", "c");
     }
 
+    @Test
+    void joiningWithTooFewExpectedVotesSaysWhatItRisks() throws Exception {
+        cluster.install("<totem token='3000'/>");
+        DiskCluster.service(network.a(), "ccsd", "start").well();
+
+        var join = network.a().run("cman_tool", "join", "-e", "1");
+
+        assertThat(join.status()).as("%s", join).isZero();
+        assertThat(join.err()).contains("10.77.0.2, 10.77.0.3 would run the services twice", "wait_for_all");
+    }
+
     /** One node sees another leave and is then cut off. That other one returns. */
     private void leaveBehind(Host outdated, Host staying, Host returning) throws Exception {
         cluster.place(staying);
