@@ -99,7 +99,8 @@ class EarlierFilesTest {
                 .filteredOn(host -> Files.exists(agents(host).resolve("lvm.sh.runs"))).hasSize(1));
 
         assertThat(sh("find var/log/cluster ../b/var/log/cluster -perm /o=rwx")).isEmpty();
-        String list = "LC_ALL=C setpriv --reuid=65534 --regid=65534 %s find var/log/cluster -type f -readable 2>&1 || :";
+        String list = "LC_ALL=C setpriv --reuid=65534 --regid=65534 %s find var/log/cluster -type f"
+                + " -readable 2>&1 || :";
         assertThat(sh(list.formatted("--clear-groups"))).contains("Permission denied").doesNotContain(".log");
         assertThat(sh(list.formatted("--groups=" + GROUP))).isEqualTo(sh("find var/log/cluster -type f"))
                 .contains("cmand.log", "agent-clusterfs-data.log", "fenced.log.1.gz");
