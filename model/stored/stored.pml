@@ -95,6 +95,7 @@ inline read() {
     fi;
     WHEN(top == table.era, table.view = table.view | last);
     table.view = table.view | met | seen.nodes;
+    WHEN(table.era < seen.era && !WRONG(FORMER_RELEASE), table.era = seen.era; table.writes = 0);
     WHEN(table.era > top, top = table.era);
     WHEN(seen.era > top, top = seen.era)
 }

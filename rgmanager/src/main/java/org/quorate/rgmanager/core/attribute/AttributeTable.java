@@ -113,6 +113,9 @@ public final class AttributeTable {
                         .flatMap(copy -> copy.view().stream())).flatMap(nodes -> nodes).distinct().sorted().toList();
         if (complete && formerRules) {
             beginByFormerRules();
+        } else if (complete) {
+            // Readers without the record heed only the views of the newest era, and must not miss this one.
+            stored = Collections.max(List.of(stored, new Stamp(recorded.era(), 0)));
         }
     }
 

@@ -108,6 +108,21 @@ class AttributeTableTest {
     }
 
     @Test
+    void handoverIsFoundBesideACopyOfTheRecordedEra() {
+        var behind = started(copy(2, "6:12"));
+        var recorded = Optional.of(keepers("7:12/1"));
+        behind.agree(1, new TreeMap<>(Map.of(2, behind.report(recorded), 3, started(copy(3, "-")).report(recorded))),
+                List.of(1, 2, 3), _ -> 1);
+        var unknown = Optional.of(keepers("8?"));
+        var table = started(copy(1, "7:12"));
+
+        table.agree(2, new TreeMap<>(Map.of(1, table.report(unknown), 2, started(behind.toOwnDisk()).report(unknown))),
+                List.of(1, 2, 3), _ -> 1);
+
+        assertThat(table.missed()).containsExactly(3);
+    }
+
+    @Test
     void waitingNodeReportsItsOwnCopyAndNotTheOneThatItShows() {
         var keepers = Optional.of(keepers("7:12/1"));
         var blank = started(StoredAttributes.NONE);
