@@ -126,8 +126,9 @@ public final class Services {
             case ServicesEvent.LockLate(var service, long number) -> workers.of(service).lockLate(number);
             case ServicesEvent.StartDue(var service) -> workers.of(service).startDue();
             case ServicesEvent.RetryDue(var service) -> retries.due(service);
-            case ServicesEvent.RecoveryDue(), ServicesEvent.AgentsDue(), ServicesEvent.KeepersDue() ->
-                    { /* handled below, as after every event */ }
+            case ServicesEvent.RecoveryDue(), ServicesEvent.AgentsDue(), ServicesEvent.KeepersDue() -> {
+                // These are handled below, as after every event.
+            }
             case ServicesEvent.FailbackDue(var node) -> deferred.failbackDue(node);
             case ServicesEvent.WatchDue() -> watch();
             case ServicesEvent.CheckInTheWay(var service) -> workers.of(service).checkInTheWay();

@@ -83,8 +83,9 @@ final class ServiceHistory {
             case WorldEvent.StartsLocked locked -> locked.locked();
             case WorldEvent.ConfigurationChanged _, WorldEvent.RecordProposed _,
                     WorldEvent.SaidGoodbye _, WorldEvent.Resumed _, WorldEvent.WaitedOut _,
-                    WorldEvent.DiskVotesLeased _, WorldEvent.Evicted _, WorldEvent.CmandStarted _, WorldEvent.CalledOff _,
-                    WorldEvent.OwnRecordsChanged _, WorldEvent.CountConfirmed _, WorldEvent.CountRead _ -> false;
+                    WorldEvent.DiskVotesLeased _, WorldEvent.Evicted _, WorldEvent.CmandStarted _,
+                    WorldEvent.CalledOff _, WorldEvent.OwnRecordsChanged _, WorldEvent.CountConfirmed _,
+                    WorldEvent.CountRead _ -> false;
         });
     }
 
@@ -109,8 +110,9 @@ final class ServiceHistory {
             case WorldEvent.OrderEnded ended -> ended.service().equals(service);
             case WorldEvent.StartsLocked _, WorldEvent.ConfigurationChanged _ -> true;
             case WorldEvent.RecordProposed _, WorldEvent.SaidGoodbye _, WorldEvent.Resumed _, WorldEvent.WaitedOut _,
-                    WorldEvent.DiskVotesLeased _, WorldEvent.Evicted _, WorldEvent.CmandStarted _, WorldEvent.CalledOff _,
-                    WorldEvent.OwnRecordsChanged _, WorldEvent.CountConfirmed _, WorldEvent.CountRead _ -> false;
+                    WorldEvent.DiskVotesLeased _, WorldEvent.Evicted _, WorldEvent.CmandStarted _,
+                    WorldEvent.CalledOff _, WorldEvent.OwnRecordsChanged _, WorldEvent.CountConfirmed _,
+                    WorldEvent.CountRead _ -> false;
         };
     }
 
