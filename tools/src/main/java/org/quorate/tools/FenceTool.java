@@ -171,7 +171,10 @@ public final class FenceTool {
     private int leave(CommandLine line) {
         try (var fenced = FenceClient.at(paths.socket("fenced"), "fence_tool")) {
             fenced.leave();
-            if (!patience.until(waitSeconds(line), () -> waitSeconds(line) == 0 || domain(fenced).isEmpty(),
+            int seconds = waitSeconds(line);
+            Polling.Question hasLeft = () -> seconds == 0 || domain(fenced).isEmpty();
+            // Every leave takes an exchange among the nodes, so its first second is worth no message.
+            if (!patience.until(1, hasLeft, () -> { }) && !patience.until(seconds - 1, hasLeft,
                     () -> fail("waiting for fenced to leave the fence group."))) {
                 return fail("leave not complete");
             }

@@ -205,6 +205,7 @@ class FenceToolTest {
     void leavingWaitsUntilItIsSo() throws IOException {
         try (var fenced = new FakeFenced(paths, new FenceReply.Done(), domain("none"), OUTSIDE)) {
             assertThat(run("leave", "-w", "-t", "30")).isZero();
+            assertThat(err.text()).isEmpty();
             assertThat(fenced.asked()).hasSize(3);
         }
     }
