@@ -11,31 +11,31 @@ interface FailedStartCases extends Cases {
     String PLAIN = """
             <service name="leader" autostart="0">
               <script name="leader" file="/etc/init.d/worker-leader"/></service>
-            """;
-    String REPLICATED = """
-            <service name="leader" instances="all"><ocf name="leader" provider="trio" type="Roles"/><primary/></service>
-            """;
-    String FAILURE = "#68: Failed to start service:leader;";
-    String FOLLOWER = """
             <service name="follower" with="leader">
               <script name="follower" file="/etc/init.d/worker-follower"/></service>
             """;
+    String REPLICATED = """
+            <service name="head" instances="all"><ocf name="head" provider="trio" type="Roles"/><primary/></service>
+            <service name="follower" with="head">
+              <script name="follower" file="/etc/init.d/worker-follower"/></service>
+            """;
+    String FAILURE = "#68: Failed to start service:head;";
 
     @Test
     @Order(16)
     default void followerWaitsWhileEveryPromotionFails() {
         trio().settle();
-        trio().share("leader.promote", "");
+        trio().share("head.promote", "");
         long starts = followerStarts();
         long failures = logged(FAILURE);
-        trio().update("</rm>", REPLICATED + FOLLOWER + "</rm>");
+        trio().update("</rm>", REPLICATED + "</rm>");
 
         trio().await("two failed promotions", () -> logged(FAILURE) >= failures + 2);
 
         assertThat(followerStarts()).isEqualTo(starts);
-        trio().unshare("leader.promote");
+        trio().unshare("head.promote");
         trio().await("the follower runs", () -> trio().state("service:follower").startsWith("started"));
-        trio().update(REPLICATED + FOLLOWER, "");
+        trio().update(REPLICATED, "");
         trio().await("it is gone", () -> trio().where("work:follower").isEmpty());
     }
 
@@ -45,7 +45,7 @@ interface FailedStartCases extends Cases {
         trio().settle();
         trio().share("leader.start", "");
         long starts = followerStarts();
-        int version = trio().update("</rm>", PLAIN + FOLLOWER + "</rm>");
+        int version = trio().update("</rm>", PLAIN + "</rm>");
         Stream.of(1, 2, 3).forEach(node -> trio().awaitApplied(node, version));
 
         assertThat(trio().clusvcadm(1, "-e", "leader").status()).isNotZero();
@@ -56,7 +56,7 @@ interface FailedStartCases extends Cases {
         trio().await("both run", () -> trio().state("service:follower").startsWith("started"));
         int owner = trio().where("work:leader").getFirst();
         loseTheRecordOf(owner);
-        trio().update(PLAIN + FOLLOWER, "");
+        trio().update(PLAIN, "");
     }
 
     private long followerStarts() {

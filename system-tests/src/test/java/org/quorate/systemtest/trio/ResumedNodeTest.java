@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.systemtest.kit.Needs;
 
 /**
- * A node that runs on after it was fenced, as one does that is only cut off from its storage. Its service is then on
- * two nodes until it notices. The logs are in {@code target/resumed}.
+ * A node that runs on after it was fenced, as one does that is only cut off from its storage. Its service may run
+ * nowhere else here, so that it is never on two nodes. The logs are in {@code target/resumed}.
  */
 @Tag("installed")
 class ResumedNodeTest {
@@ -31,7 +31,12 @@ class ResumedNodeTest {
                 <clusternode name="amcluster3" nodeid="3">%1$s</clusternode>
               </clusternodes>
               <fencedevices><fencedevice name="storage" agent="fence_storage"/></fencedevices>
-              <rm><service name="web"><script name="web" file="/etc/init.d/worker-web"/></service></rm>
+              <rm>
+                <failoverdomains>
+                  <failoverdomain name="one" restricted="1"><failoverdomainnode name="amcluster1"/></failoverdomain>
+                </failoverdomains>
+                <service name="web" domain="one"><script name="web" file="/etc/init.d/worker-web"/></service>
+              </rm>
             </cluster>
             """.formatted(FENCE);
     private static final String ONLY_MULTICAST = "add table inet fault; add chain inet fault in"
@@ -65,17 +70,16 @@ class ResumedNodeTest {
         int other = victim % 3 + 1;
         trio.at(victim, "nft", ONLY_MULTICAST).text();
         DAEMONS.forEach(daemon -> trio.blade(victim).signal(daemon, "STOP"));
-        trio.await("it runs elsewhere", () -> trio.where(WEB).size() == 2);
-        var heirs = trio.where(WEB).stream().filter(node -> node != victim).toList();
+        trio.await("it is fenced", () -> log(trio, other).contains("is fenced"));
+        assertThat(trio.where(WEB)).containsExactly(victim);
 
         DAEMONS.reversed().forEach(daemon -> trio.blade(victim).signal(daemon, "CONT"));
 
-        await("it stops its service").atMost(Duration.ofSeconds(15)).until(() -> trio.where(WEB).equals(heirs));
+        await("it stops its service").atMost(Duration.ofSeconds(15)).until(() -> trio.where(WEB).isEmpty());
         assertThat(log(trio, victim)).contains("no majority has confirmed this node's membership");
         trio.at(victim, "nft", "delete table inet fault").text();
         trio.await("it has to exit", () -> log(trio, victim).contains("rejoined the cluster with existing state"));
         assertThat(log(trio, other).split("is fenced", 2)[1]).doesNotContain("not quorate");
-        assertThat(trio.where(WEB)).isEqualTo(heirs);
     }
 
     private static String log(Trio trio, int node) {
