@@ -60,7 +60,7 @@ class PostgresRecipeTest {
                 nodes.await("two replicas that wait", () -> Nodes.shows(nodes.clustat(), 2, "replica")
                         && Nodes.shows(nodes.clustat(), 3, "replica"));
 
-                assertThat(nodes.sh(2, "clustat --why db")).contains("node1 may have newer data");
+                assertThat(nodes.run(2, "clustat --why db").out()).contains("node1 may have newer data");
                 nodes.blade(1).powerOn();
                 assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(1);
                 commits.assertNoneLost();
