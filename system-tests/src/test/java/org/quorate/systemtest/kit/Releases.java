@@ -13,6 +13,8 @@ public final class Releases {
     public static final String SECOND = "3aa7ea56";
     /** The commit of 0.3.0. */
     public static final String THIRD = "d4624bc0";
+    /** The last release, which today's build must stay compatible with. It moves at each release. */
+    public static final String LAST = THIRD;
 
     private static final int TOO_SHORT = 3;
 
