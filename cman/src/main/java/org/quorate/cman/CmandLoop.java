@@ -30,6 +30,8 @@ import org.quorate.daemon.ExitStatus;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.FrameServer.Handler;
 import org.quorate.wire.server.Session;
 import org.slf4j.Logger;
@@ -41,6 +43,7 @@ final class CmandLoop implements Closeable {
 
     /** How long an epoch waits for the disk to remember it. */
     private static final Duration LONGEST_MEMORY = Duration.ofSeconds(1);
+    private static final Refused DENIED = new Refused("EACCES", "Permission denied", "run the command as root");
 
     private final Context context;
     private final Membership core;
@@ -70,6 +73,10 @@ final class CmandLoop implements Closeable {
 
         /** What was remembered with this number is on the disk, or has been waited for long enough. */
         record Remembered(long ticket) implements Input {}
+
+        /** A program asks something that is no API. */
+        record AskedInternal(Session<CmanReply, CmanEvent> session, long id, InternalRequest request)
+                implements Input {}
     }
 
     CmandLoop(Context context, Membership core, GroupTransport group, CounterFile memory, VotingFile votes,
@@ -113,6 +120,17 @@ final class CmandLoop implements Closeable {
                 told.release(ticket);
                 yield List.of();
             }
+            case Input.AskedInternal(var session, var id, var request) -> {
+                var reply = answer(request);
+                told.then(() -> session.replyInternal(id, reply));
+                yield List.of();
+            }
+        };
+    }
+
+    private InternalReply answer(InternalRequest request) {
+        return switch (request) {
+            case InternalRequest.ExclusionsQuery() -> new InternalReply.Exclusions(core.exclusions());
         };
     }
 
@@ -250,7 +268,7 @@ final class CmandLoop implements Closeable {
             @Override
             public void received(Session<CmanReply, CmanEvent> session, long id, CmanRequest request) {
                 if (!session.caller().root() && !new StatusAccess().allows(request)) {
-                    session.refuse(id, new Refused("EACCES", "Permission denied", "run the command as root"));
+                    session.refuse(id, DENIED);
                     return;
                 }
                 switch (request) {
@@ -261,6 +279,15 @@ final class CmandLoop implements Closeable {
                     }
                     default -> tell(new MembershipEvent.ClientAsked(numbers.get(session), id, request,
                             System.currentTimeMillis()));
+                }
+            }
+
+            @Override
+            public void receivedInternal(Session<CmanReply, CmanEvent> session, long id, InternalRequest request) {
+                if (session.caller().root() || new StatusAccess().allowsInternal(request)) {
+                    loop.tell(new Input.AskedInternal(session, id, request));
+                } else {
+                    session.refuse(id, DENIED);
                 }
             }
 

@@ -2,6 +2,7 @@ package org.quorate.cman;
 
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
+import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.ReadOnlyServer;
 
 /** The part of cmand's protocol that is open to all local users. */
@@ -9,6 +10,11 @@ final class StatusAccess implements ReadOnlyServer.Access<CmanRequest, CmanReply
     @Override
     public boolean allows(CmanRequest request) {
         return request instanceof CmanRequest.StatusQuery || request instanceof CmanRequest.NodesQuery;
+    }
+
+    @Override
+    public boolean allowsInternal(InternalRequest request) {
+        return request instanceof InternalRequest.ExclusionsQuery;
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
+import org.quorate.wire.internal.InternalReply;
 
 /**
  * The replies of one member's daemons, and its cluster.conf.
@@ -27,8 +28,8 @@ import org.quorate.config.ClusterConfig;
  * @param readiness    of the members, as ccsd has collected it
  * @param added        the new services that rgmanager is about to place
  */
-public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, Resources resources,
-        List<Explanation> explanations, FenceReply.Failures fencing, List<String> hung,
+public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, InternalReply.Exclusions exclusions,
+        Resources resources, List<Explanation> explanations, FenceReply.Failures fencing, List<String> hung,
         Optional<ClusterConfig> config, List<NodeReadiness> readiness, List<ServiceName> added) {
     /** How long a failure from which a service has recovered stays a warning. */
     static final Duration RECENT = Duration.ofMinutes(10);

@@ -24,7 +24,7 @@ record Findings(DaemonAnswers answers, long nowMs) {
 
     private Stream<HealthProblem> exclusion() {
         var members = answers.cman().present().names().stream().map(NodeName::name).toList();
-        return Exclusion.in(answers.cman(), Exclusion.Stage.IN_FORCE).stream().map(exclusion ->
+        return answers.exclusions().of(Exclusion.Stage.IN_FORCE).stream().map(exclusion ->
                 ProblemKind.of(exclusion.harm()).ofCluster(String.join(", ", exclusion.nodes()),
                         String.join(", ", members)));
     }

@@ -28,6 +28,7 @@ import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.wire.internal.Exclusion;
+import org.quorate.wire.internal.InternalReply;
 
 /** A healthy cluster of n1, n2 and n3 with the service web on n1, changed by facts in words. n1 is the observer. */
 final class Scene {
@@ -76,16 +77,16 @@ final class Scene {
         boolean overrode = has(self + " expects 1");
         int expected = overrode ? 1 : disk > 0 || has("disk dead") ? 5 : 3;
         var absent = NAMES.stream().filter(node -> !present.contains(node)).toList();
-        var flags = after(self + " risks ").map(words -> words.split(" ")).flatMap(words -> new Exclusion(
-                Exclusion.Stage.valueOf(words[0]), Exclusion.Harm.valueOf(words[1]), absent).flags().stream()).toList();
+        var risks = after(self + " risks ").map(words -> words.split(" ")).map(words -> new Exclusion(
+                Exclusion.Stage.valueOf(words[0]), Exclusion.Harm.valueOf(words[1]), absent)).toList();
         int votes = members.size() + disk;
         var epoch = new Epoch(1, members, votes > expected / 2, expected / 2 + 1, votes, null, null, null);
-        var cman = new CmanReply.Status("Cluster-Member", 2, "shop", 1, 1, expected, disk, 1, flags, 0, List.of(),
+        var cman = new CmanReply.Status("Cluster-Member", 2, "shop", 1, 1, expected, disk, 1, List.of(), 0, List.of(),
                 self, id(self), List.of(), List.of(), epoch);
         var nodes = NAMES.stream().map(node -> new CmanReply.Node(id(node), node, "", 1, 1, 3, 0, List.of(), 0, "",
                 !present.contains(node) && !has(node + " offline"),
                 List.of(new Link(2, "", "", has(node + " link") ? Link.DOWN : Link.UP, 7, "no heartbeats")))).toList();
-        return new DaemonAnswers(cman, nodes, resources(present), explanations(),
+        return new DaemonAnswers(cman, nodes, new InternalReply.Exclusions(risks), resources(present), explanations(),
                 withheld ? Withheld.from(fencing(self)) : fencing(self),
                 after("hung ").filter(_ -> self.equals("n1")).toList(),
                 Optional.of(config()), NAMES.stream().map(this::readiness).toList(),

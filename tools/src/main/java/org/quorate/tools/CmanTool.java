@@ -27,6 +27,8 @@ import org.quorate.tools.cman.Reload;
 import org.quorate.tools.cman.ServicesText;
 import org.quorate.tools.lock.LockDaemons;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.Exclusion;
+import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.server.StatusSocket;
 
 /** {@code cman_tool}: lets this node join and leave the cluster, shows and changes membership. cman_tool(8). */
@@ -126,7 +128,7 @@ public final class CmanTool {
             case "votes" -> new Changes(cman, err).votes(options);
             case "version" -> new Reload(paths, cman, out, err).run(options);
             case "wait" -> cman.awaitMembership(options.awaitsQuorum(), Deadline.in(options.limit()));
-            case "status" -> status();
+            case "status" -> status(cman);
             case "nodes" -> nodes(options);
             case "services" -> services();
             case "debug" -> debug();
@@ -134,9 +136,13 @@ public final class CmanTool {
         }
     }
 
-    private void status() throws Failure, IOException {
+    private void status(CmanDaemon cman) throws Failure, IOException {
         try (var client = CmanClient.at(StatusSocket.of(paths, "cmand"), NAME)) {
-            out.print(CmanStatusText.of(client.status(), client.nodes(), Files.exists(paths.socket("rgmanager"))));
+            var status = client.status();
+            var nodes = client.nodes();
+            var leftOut = InternalReply.Exclusions.arePossible(nodes) ? cman.exclusion(Exclusion.Stage.IN_FORCE)
+                    : Optional.<Exclusion>empty();
+            out.print(CmanStatusText.of(status, nodes, leftOut, Files.exists(paths.socket("rgmanager"))));
         } catch (RefusedException refused) {
             throw Failure.refused("can't get status", refused);
         }

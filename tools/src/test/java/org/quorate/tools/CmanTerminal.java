@@ -29,6 +29,9 @@ import org.quorate.api.cman.Victim;
 import org.quorate.system.Paths;
 import org.quorate.wire.Hello;
 import org.quorate.wire.Refused;
+import org.quorate.wire.internal.Exclusion;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.FrameServer.Handler;
 import org.quorate.wire.server.LocalAcceptor;
@@ -46,6 +49,9 @@ final class CmanTerminal implements Closeable {
     volatile List<String> overrideFences = List.of();
     /** Standard error as it was when the last change was asked for. */
     volatile String errWhenAsked = "";
+    volatile List<Exclusion> exclusions = List.of();
+    /** Whether cmand ends a connection at an internal request, as that of release 0.3.0 does. */
+    volatile boolean isOlder;
     volatile int deviceVotes = -1;
     volatile List<String> flags = List.of("2node");
     volatile List<CmanReply.Node> nodes = List.of(
@@ -85,7 +91,21 @@ final class CmanTerminal implements Closeable {
     /** It runs, and answers as told. */
     void cmand() throws IOException {
         cmand = FrameServer.open(LocalAcceptor.at(paths.socket("cmand")), CmanProtocol.LOCAL, Hello.of("cmand"),
-                this::answer);
+                new Handler<>() {
+                    @Override
+                    public void received(Session<CmanReply, CmanEvent> session, long id, CmanRequest request) {
+                        answer(session, id, request);
+                    }
+
+                    @Override
+                    public void receivedInternal(Session<CmanReply, CmanEvent> session, long id, InternalRequest what) {
+                        if (isOlder) {
+                            session.close();
+                        } else {
+                            session.replyInternal(id, new InternalReply.Exclusions(exclusions));
+                        }
+                    }
+                });
         open.add(cmand);
     }
 

@@ -124,19 +124,32 @@ class CmanToolTest {
         terminal.epoch = CmanTerminal.alone(new Takeover(Takeover.Kind.NONE, true, List.of()));
         terminal.next = CmanTerminal.epoch(true, 1);
         terminal.overrideFences = List.of("node2", "node3");
-        terminal.flags = new Exclusion(Exclusion.Stage.PLANNED, harm, terminal.overrideFences).flags();
+        terminal.exclusions = List.of(new Exclusion(Exclusion.Stage.PLANNED, harm, terminal.overrideFences));
         terminal.cmand();
         assertThat(terminal.run(line.split(" "))).isZero();
         assertThat(terminal.errWhenAsked).contains(risk, "wait_for_all");
     }
 
     @Test
-    void statusWarnsOfAnOverrideAndKeepsItOutOfTheFlags() throws Exception {
-        terminal.flags = new Exclusion(Exclusion.Stage.IN_FORCE, Exclusion.Harm.RUN_TWICE, List.of("a:b", "c")).flags();
+    void statusWarnsOfAnOverride() throws Exception {
+        terminal.nodes = List.of(terminal.nodes.getFirst(), CmanTerminal.node(2, "b", "Dead", 0, 0));
+        terminal.exclusions = List.of(new Exclusion(Exclusion.Stage.IN_FORCE, Exclusion.Harm.RUN_TWICE, List.of("b")));
         terminal.cmand();
         assertThat(terminal.run("status")).isZero();
-        assertThat(terminal.out()).contains("\nFlags: \n", "\nWarning: an override has left nodes out. ")
-                .endsWith(" a:b, c would run the services twice.\n");
+        assertThat(terminal.out()).contains("\nFlags: 2node \n", "\nWarning: an override has left nodes out. ")
+                .endsWith(" b would run the services twice.\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"status, 0", "expected -e 1, 1", "votes -v 3, 1"})
+    void worksWithACmandThatKnowsNoInternalRequest(String line, int changes) throws Exception {
+        terminal.isOlder = true;
+        terminal.nodes = List.of(terminal.nodes.getFirst(), CmanTerminal.node(2, "b", "Dead", 0, 0));
+        terminal.epoch = CmanTerminal.alone(Takeover.NONE);
+        terminal.overrideFences = List.of("b");
+        terminal.cmand();
+        assertThat(terminal.run(line.split(" "))).as(terminal.err()).isZero();
+        assertThat(terminal.asked).hasSize(changes);
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
+import org.quorate.cman.core.decision.RecordAgreement;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.CmanMessage.Info;
 import org.quorate.cman.core.message.CmanMessage.Ordered;
@@ -40,6 +41,7 @@ import org.quorate.cman.core.watchdog.MembershipLease;
 import org.quorate.cman.core.watchdog.ResetWaits;
 import org.quorate.cman.core.watchdog.WatchdogGuard;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.Exclusion;
 
 /**
  * Decides what cmand decides. One thread owns it; nothing in it blocks.
@@ -98,6 +100,11 @@ public final class Membership {
     /** The epoch in force here; {@link Epoch#NONE} before the first. */
     public Epoch epoch() {
         return me.epoch();
+    }
+
+    /** The nodes that an override has left out, and those that one would leave out now. */
+    public List<Exclusion> exclusions() {
+        return me.agreement().orElse(null) instanceof RecordAgreement recorded ? recorded.exclusions() : List.of();
     }
 
     /** Takes what happened and gives what is to be done about it, in order. */

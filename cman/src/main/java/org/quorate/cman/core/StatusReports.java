@@ -43,9 +43,6 @@ final class StatusReports {
         if (watchdog.isArmed()) {
             flags.add("Watchdog");
         }
-        if (me.agreement().orElse(null) instanceof RecordAgreement recorded) {
-            recorded.exclusions().forEach(exclusion -> flags.addAll(exclusion.flags()));
-        }
         var waits = new ArrayList<>(resets);
         watchdog.describe().ifPresent(waits::add);
         waits.addFirst(waiting.refusal().map(r -> "admission: " + r.why()).orElseGet(() -> waitsFor(me)));

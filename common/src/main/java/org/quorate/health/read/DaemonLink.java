@@ -61,8 +61,8 @@ final class DaemonLink<Q, R, E> implements Closeable {
     }
 
     /**
-     * Asks what release 0.2.0 does not know. Such a daemon logs a warning and ends the connection, so it is not asked
-     * again until it has made a new socket.
+     * Asks what a daemon of the last release does not know. It logs a warning and ends the connection, so it is not
+     * asked again until it has made a new socket.
      */
     <T> Optional<T> askUnlessOlder(Q request, Class<T> type) throws IOException {
         var made = StatusReader.modified(socket);

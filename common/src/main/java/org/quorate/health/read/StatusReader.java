@@ -37,6 +37,9 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.DaemonAnswers;
 import org.quorate.system.Paths;
+import org.quorate.wire.internal.InternalProtocol;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.StatusSocket;
 
 /** Reads the status from the local daemons and cluster.conf. It is not for several threads at a time. */
@@ -46,6 +49,7 @@ public final class StatusReader implements Closeable {
 
     private final Paths paths;
     private final DaemonLink<CmanRequest, CmanReply, CmanEvent> cman;
+    private final DaemonLink<InternalRequest, InternalReply, Void> cmanInternal;
     private final DaemonLink<RgRequest, RgReply, RgEvent> rgmanager;
     private final DaemonLink<FenceRequest, FenceReply, Void> fenced;
     private final DaemonLink<CcsRequest, CcsReply, CcsEvent> ccsd;
@@ -73,6 +77,8 @@ public final class StatusReader implements Closeable {
         this.paths = paths;
         cman = new DaemonLink<>(StatusSocket.of(paths, "cmand"), CmanProtocol.LOCAL, options,
                 Optional.of(new CmanRequest.Subscribe(false)));
+        cmanInternal = new DaemonLink<>(StatusSocket.of(paths, "cmand"), InternalProtocol.MESSAGES, options,
+                Optional.empty());
         rgmanager = new DaemonLink<>(StatusSocket.of(paths, "rgmanager"), RgProtocol.LOCAL, options,
                 Optional.of(new RgRequest.Subscribe()));
         fenced = new DaemonLink<>(StatusSocket.of(paths, "fenced"), FenceProtocol.LOCAL, options, Optional.empty());
@@ -90,7 +96,8 @@ public final class StatusReader implements Closeable {
         var status = cman.ask(new CmanRequest.StatusQuery(), CmanReply.Status.class)
                 .filter(one -> !one.present().members().isEmpty());
         var nodes = status.isPresent() ? nodes() : List.<CmanReply.Node>of();
-        if (cman.hangs()) {
+        var exclusions = exclusions(nodes);
+        if (cman.hangs() || InternalReply.Exclusions.arePossible(nodes) && cmanInternal.hangs()) {
             throw new IOException("cmand runs but does not answer; see its log");
         }
         status.ifPresent(readiness::begin);
@@ -104,7 +111,7 @@ public final class StatusReader implements Closeable {
         var fencing = fenced.askUnlessOlder(new FenceRequest.FailuresQuery(), FenceReply.Failures.class);
         var hung = Stream.of(fenced.hangs() ? "fenced" : "", rgmanager.hangs() ? "rgmanager" : "")
                 .filter(name -> !name.isEmpty()).toList();
-        return new DaemonAnswers(status.get(), nodes, resources, explanations,
+        return new DaemonAnswers(status.get(), nodes, exclusions, resources, explanations,
                 fencing.orElse(FenceReply.Failures.NONE), hung, active.or(() -> onDisk), readiness.latest(),
                 added.in(resources.services(), nowMs)).status(nowMs, scrub);
     }
@@ -113,6 +120,14 @@ public final class StatusReader implements Closeable {
     public List<CmanReply.Node> nodes() throws IOException {
         return cman.ask(new CmanRequest.NodesQuery(), CmanReply.Nodes.class).map(CmanReply.Nodes::nodes)
                 .orElse(List.of());
+    }
+
+    private InternalReply.Exclusions exclusions(List<CmanReply.Node> nodes) throws IOException {
+        if (!InternalReply.Exclusions.arePossible(nodes)) {
+            return InternalReply.Exclusions.NONE;
+        }
+        return cmanInternal.askUnlessOlder(new InternalRequest.ExclusionsQuery(), InternalReply.Exclusions.class)
+                .orElse(InternalReply.Exclusions.NONE);
     }
 
     static Optional<FileTime> modified(Path file) {
@@ -175,7 +190,7 @@ public final class StatusReader implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (cman; rgmanager; fenced; ccsd) {
+        try (cman; cmanInternal; rgmanager; fenced; ccsd) {
             explained.clear();
         }
     }

@@ -1,13 +1,9 @@
 package org.quorate.wire.internal;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.quorate.api.cman.CmanReply;
 
 /**
- * Nodes that an override leaves out, and that could start a cluster of their own by their older voting records. It
- * travels from cmand to the commands among the flags of a status, as one word for each node.
+ * Nodes that an override leaves out, and that could start a cluster of their own by their older voting records.
  *
  * @param harm  what they do if they start without a link to the members
  * @param nodes their names; at least one
@@ -16,7 +12,6 @@ public record Exclusion(Stage stage, Harm harm, List<String> nodes) {
     /** The advice that goes with every warning of an exclusion. */
     public static final String PREVENTION =
             "To rule that out in future, set wait_for_all=\"1\" in <cman> on all nodes.";
-    private static final String PREFIX = "exclusion:";
 
     public Exclusion {
         nodes = List.copyOf(nodes);
@@ -38,24 +33,6 @@ public record Exclusion(Stage stage, Harm harm, List<String> nodes) {
         TAKE_OVER
     }
 
-    /** The exclusion of this stage that a status tells. A cmand of release 0.3.0 tells none. */
-    public static Optional<Exclusion> in(CmanReply.Status status, Stage stage) {
-        return Stream.of(Harm.values()).map(harm -> new Exclusion(stage, harm, status.flags().stream()
-                        .filter(flag -> flag.startsWith(prefix(stage, harm)))
-                        .map(flag -> flag.substring(prefix(stage, harm).length())).toList()))
-                .filter(found -> !found.nodes.isEmpty()).findFirst();
-    }
-
-    /** Whether a flag belongs to an exclusion, and so is not one to show. */
-    public static boolean isPart(String flag) {
-        return flag.startsWith(PREFIX);
-    }
-
-    /** The words to add to the flags of a status. */
-    public List<String> flags() {
-        return nodes.stream().map(node -> prefix(stage, harm) + node).toList();
-    }
-
     /** The risk as a sentence. */
     public String warning() {
         return "If started without a link to this node, as after a power cut, " + String.join(", ", nodes) + " "
@@ -63,9 +40,5 @@ public record Exclusion(Stage stage, Harm harm, List<String> nodes) {
                     case RUN_TWICE -> "would run the services twice.";
                     case TAKE_OVER -> "would switch this node off and go on with older data.";
                 };
-    }
-
-    private static String prefix(Stage stage, Harm harm) {
-        return PREFIX + stage + ":" + harm + ":";
     }
 }

@@ -1,6 +1,8 @@
 /**
- * Messages between the programs of one node that are no API. They travel inside the API's messages.
+ * Messages between Quorate's own programs that are no API, and so may change with any release. Every new message
+ * belongs here: {@link org.quorate.wire.internal.InternalProtocol} gives it a number. This package is in neither the
+ * client library nor its Javadoc.
  *
- * <p><b>Knows:</b> {@code wire}, {@code api.cman}. <b>Must not know:</b> any daemon.
+ * <p><b>Knows:</b> {@code wire}, {@code api.cman}. <b>Must not know:</b> any daemon, or {@code wire.server}.
  */
 package org.quorate.wire.internal;

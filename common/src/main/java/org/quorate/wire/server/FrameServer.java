@@ -8,10 +8,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.quorate.wire.Connection;
+import org.quorate.wire.Frame;
 import org.quorate.wire.Greeting;
 import org.quorate.wire.Hello;
 import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Protocol;
+import org.quorate.wire.internal.InternalProtocol;
+import org.quorate.wire.internal.InternalRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +60,11 @@ public final class FrameServer<Q, R, E> implements Closeable {
          * later, by any thread; id 0 is a message that awaits no answer.
          */
         void received(Session<R, E> session, long id, Q request);
+
+        /** The same for a request that is no API, which is answered with {@code session.replyInternal(id, ...)}. */
+        default void receivedInternal(Session<R, E> session, long id, InternalRequest request) {
+            session.refuse(id, InternalProtocol.UNKNOWN);
+        }
 
         /** A client is gone; called once for each that was opened. */
         default void closed(Session<R, E> session) {}
@@ -126,8 +134,8 @@ public final class FrameServer<Q, R, E> implements Closeable {
             for (var next = connection.receive(); next.isPresent(); next = connection.receive()) {
                 var frame = next.get();
                 switch (frame.kind()) {
-                    case REQUEST -> handler.received(session, frame.id(), protocol.requests().message(frame));
-                    case EVENT -> handler.received(session, 0, protocol.requests().message(frame));
+                    case REQUEST -> deliver(session, frame.id(), frame);
+                    case EVENT -> deliver(session, 0, frame);
                     case PING -> { /* it kept the connection alive, that is all */ }
                     case REPLY, ERROR -> throw new MalformedFrameException("protocol error: the client sent a reply");
                 }
@@ -136,6 +144,15 @@ public final class FrameServer<Q, R, E> implements Closeable {
             writer.interrupt();
             writers.remove(session);
             handler.closed(session);
+        }
+    }
+
+    private void deliver(Session<R, E> session, long id, Frame frame) throws MalformedFrameException {
+        if (InternalProtocol.isInternal(frame)) {
+            InternalProtocol.request(frame).ifPresentOrElse(request -> handler.receivedInternal(session, id, request),
+                    () -> session.refuse(id, InternalProtocol.UNKNOWN));
+        } else {
+            handler.received(session, id, protocol.requests().message(frame));
         }
     }
 

@@ -9,6 +9,7 @@ import org.quorate.conga.http.ApiException;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.Exclusion;
+import org.quorate.wire.internal.InternalClient;
 
 /**
  * The effect of {@code cman_tool expected} on a node without quorum, as its cmand states it.
@@ -32,7 +33,7 @@ public record QuorumOverride(long epoch, int votes, List<String> switchedOff, bo
     /** The effect now. Refused if there is nothing to override. */
     public static QuorumOverride preview(Paths paths) throws IOException {
         try (var cman = CmanClient.connect(paths, "ricci")) {
-            return of(cman.status());
+            return of(cman.status(), paths);
         } catch (RefusedException refused) {
             throw ApiException.conflict(refused.refused().line());
         }
@@ -41,7 +42,7 @@ public record QuorumOverride(long epoch, int votes, List<String> switchedOff, bo
     /** Asks cmand at once. A task could start late, and switch off other nodes than those that were confirmed. */
     public static void run(Paths paths, Order order) throws IOException {
         try (var cman = CmanClient.connect(paths, "ricci")) {
-            var override = of(cman.status());
+            var override = of(cman.status(), paths);
             if (override.epoch() != order.epoch()) {
                 throw outdated();
             }
@@ -56,7 +57,7 @@ public record QuorumOverride(long epoch, int votes, List<String> switchedOff, bo
         return new ApiException(409, "outdated", "the membership has changed; check the absent nodes again");
     }
 
-    private static QuorumOverride of(CmanReply.Status status) {
+    private static QuorumOverride of(CmanReply.Status status, Paths paths) throws IOException, RefusedException {
         var epoch = status.present();
         if (epoch.quorate() || epoch.members().isEmpty()) {
             throw outdated();
@@ -65,7 +66,9 @@ public record QuorumOverride(long epoch, int votes, List<String> switchedOff, bo
             throw ApiException.conflict("a member runs 0.2.0, which would not fence all absent nodes;"
                     + " switch them off, then run cman_tool expected");
         }
-        var risk = Exclusion.in(status, Exclusion.Stage.PLANNED).map(planned -> switch (planned.harm()) {
+        // Asked after the status: should this be of a later epoch, an order for the status's epoch is refused.
+        var exclusions = new InternalClient(paths.socket("cmand"), "ricci").exclusions();
+        var risk = exclusions.of(Exclusion.Stage.PLANNED).map(planned -> switch (planned.harm()) {
             case RUN_TWICE -> "run-twice";
             case TAKE_OVER -> "take-over";
         });

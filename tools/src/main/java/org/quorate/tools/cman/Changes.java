@@ -70,7 +70,7 @@ public final class Changes {
     }
 
     /** Comes before the request, as fencing may cut off the terminal that this command runs in. */
-    private void announceOverride(CmanReply.Status status) {
+    private void announceOverride(CmanReply.Status status) throws IOException, RefusedException {
         if (status.overrideFences().isEmpty()) {
             return;
         }
@@ -78,7 +78,7 @@ public final class Changes {
                 + String.join(", ", status.overrideFences()) + ". " + (status.present().takeover().stayOff()
                         ? "They stay off, and must not be switched on until they can reach this node."
                         : "Fencing may switch them on again afterwards."));
-        Exclusion.in(status, Exclusion.Stage.PLANNED)
+        daemon.exclusion(Exclusion.Stage.PLANNED)
                 .ifPresent(risk -> err.println(risk.warning() + " " + Exclusion.PREVENTION));
         err.flush();
     }

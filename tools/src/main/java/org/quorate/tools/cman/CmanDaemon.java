@@ -16,6 +16,9 @@ import org.quorate.tools.cli.Errno;
 import org.quorate.tools.cli.WaitReporter;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.Exclusion;
+import org.quorate.wire.internal.InternalClient;
+import org.quorate.wire.server.StatusSocket;
 
 /** The cmand of this node, as {@code cman_tool} finds it, waits for it, and waits for it to go. */
 public final class CmanDaemon {
@@ -58,6 +61,11 @@ public final class CmanDaemon {
         } catch (IOException failed) {
             throw unreachable(failed);
         }
+    }
+
+    /** What an override risks at this stage; empty if nothing, or if cmand is too old to tell. */
+    public Optional<Exclusion> exclusion(Exclusion.Stage stage) throws IOException, RefusedException {
+        return new InternalClient(StatusSocket.of(paths, "cmand"), PROGRAM).exclusions().of(stage);
     }
 
     /** Why it cannot be spoken to. */

@@ -1,6 +1,7 @@
 package org.quorate.tools.cman;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.wire.internal.Exclusion;
@@ -12,8 +13,13 @@ public final class CmanStatusText {
 
     private CmanStatusText() {}
 
-    /** All lines. */
-    public static String of(CmanReply.Status status, List<CmanReply.Node> nodes, boolean managerRuns) {
+    /**
+     * All lines.
+     *
+     * @param leftOut the nodes that an override has left out
+     */
+    public static String of(CmanReply.Status status, List<CmanReply.Node> nodes, Optional<Exclusion> leftOut,
+            boolean managerRuns) {
         var epoch = status.present();
         var text = new StringBuilder();
         line(text, "Version: " + PROTOCOL);
@@ -32,8 +38,7 @@ public final class CmanStatusText {
         line(text, "Node votes: " + status.nodeVotes());
         line(text, "Quorum: " + epoch.quorum() + " " + (epoch.quorate() ? " " : "Activity blocked"));
         line(text, "Active subsystems: " + status.subsystems());
-        line(text, "Flags:" + status.flags().stream().filter(flag -> !Exclusion.isPart(flag))
-                .map(flag -> " " + flag).collect(Collectors.joining()) + " ");
+        line(text, "Flags:" + status.flags().stream().map(flag -> " " + flag).collect(Collectors.joining()) + " ");
         line(text, "Ports Bound: " + status.ports().stream().map(port -> port + " ").collect(Collectors.joining())
                 + " ");
         line(text, "Node name: " + status.nodeName());
@@ -53,8 +58,7 @@ public final class CmanStatusText {
         if (!status.warning().isEmpty()) {
             line(text, "Warning: " + status.warning());
         }
-        Exclusion.in(status, Exclusion.Stage.IN_FORCE).ifPresent(risk ->
-                line(text, "Warning: an override has left nodes out. " + risk.warning()));
+        leftOut.ifPresent(risk -> line(text, "Warning: an override has left nodes out. " + risk.warning()));
         return text.toString();
     }
 

@@ -68,9 +68,9 @@ public final class Join {
     /** A low {@code -e} lets a minority take over. Only the first epoch tells whether this node is one. */
     private void warnOfExclusion(Deadline limit) {
         var soon = Deadline.in(OptionalInt.of(FIRST_EPOCH_SECONDS));
-        try (var client = daemon.connect()) {
+        try {
             daemon.awaitMembership(false, limit.end().isBefore(soon.end()) ? limit : soon);
-            Exclusion.in(client.status(), Exclusion.Stage.IN_FORCE)
+            daemon.exclusion(Exclusion.Stage.IN_FORCE)
                     .ifPresent(risk -> err.println(risk.warning() + " " + Exclusion.PREVENTION));
         } catch (Failure | IOException | RefusedException unknown) {
             err.println("cman_tool: this node is no member yet; run 'quorate check' later to see what -e risks");

@@ -1,0 +1,38 @@
+package org.quorate.wire.internal;
+
+import java.util.Optional;
+import org.quorate.wire.Frame;
+import org.quorate.wire.MalformedFrameException;
+import org.quorate.wire.Messages;
+import org.quorate.wire.Protocol;
+import org.quorate.wire.Refused;
+
+/** The numbers of the internal messages on the wire. All daemons share them, and each answers only its own. */
+public final class InternalProtocol {
+    /** The lowest number of an internal message. The protocols of the API stay below it. */
+    public static final int FIRST = 0x8000;
+    /** All internal messages. There are no events: a client that waits for something asks, and is answered late. */
+    public static final Protocol<InternalRequest, InternalReply, Void> MESSAGES = new Protocol<>(
+            new Messages<InternalRequest>().with(FIRST, InternalRequest.ExclusionsQuery.class),
+            new Messages<InternalReply>().with(FIRST, InternalReply.Exclusions.class),
+            new Messages<>());
+    /** The refusal of an internal request that a daemon does not know. The connection stays open. */
+    public static final Refused UNKNOWN = new Refused("ENOTSUP", "this daemon does not know the request",
+            "if it has been upgraded, restart it");
+
+    private InternalProtocol() {}
+
+    /** Whether a frame carries an internal message, known or not. */
+    public static boolean isInternal(Frame frame) {
+        return frame.type() >= FIRST;
+    }
+
+    /** The request in a frame; empty if this release cannot read it, as when a later one has sent it. */
+    public static Optional<InternalRequest> request(Frame frame) {
+        try {
+            return Optional.of(MESSAGES.requests().message(frame));
+        } catch (MalformedFrameException _) {
+            return Optional.empty();
+        }
+    }
+}

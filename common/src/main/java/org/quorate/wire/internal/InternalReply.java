@@ -1,0 +1,28 @@
+package org.quorate.wire.internal;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.cman.CmanReply;
+
+/** The reply to an {@link InternalRequest}. */
+public sealed interface InternalReply {
+    /** The nodes that an override has left out, and those that one would leave out now; at most one of each stage. */
+    record Exclusions(List<Exclusion> all) implements InternalReply {
+        /** No override is a risk, or cmand is too old to tell. */
+        public static final Exclusions NONE = new Exclusions(List.of());
+
+        public Exclusions {
+            all = List.copyOf(all);
+        }
+
+        /** The exclusion of this stage, if there is one. */
+        public Optional<Exclusion> of(Exclusion.Stage stage) {
+            return all.stream().filter(one -> one.stage() == stage).findFirst();
+        }
+
+        /** Whether cmand need be asked at all: only a node that is absent can be left out. */
+        public static boolean arePossible(List<CmanReply.Node> nodes) {
+            return nodes.stream().anyMatch(node -> node.id() > 0 && node.state().equals("Dead"));
+        }
+    }
+}
