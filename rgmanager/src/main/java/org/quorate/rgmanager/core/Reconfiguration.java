@@ -36,6 +36,7 @@ import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.tracking.Watchlist;
 import org.quorate.rgmanager.core.worker.Assignments;
 import org.quorate.rgmanager.core.worker.Job;
+import org.quorate.rgmanager.core.worker.StatusChecks;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
 import org.quorate.time.Moment;
@@ -122,7 +123,7 @@ final class Reconfiguration {
         scope = wanted.map(coming -> ChangeScope.of(context.configuration(), coming));
         waitingSince = context.now();
         context.hold(held());
-        held().forEach(service -> workers.find(service).ifPresent(Worker::endCheckSoon));
+        held().forEach(service -> workers.find(service).map(Worker::checks).ifPresent(StatusChecks::endSoon));
         workers.each(Worker::goOn);
     }
 

@@ -105,7 +105,7 @@ public final class Services {
             case ServicesEvent.Told(long epoch, int from, var message) -> told(epoch, from, message);
             case ServicesEvent.LockGranted(var service, long number) -> workers.of(service).granted(number);
             case ServicesEvent.LockRefused(var service, long number, var why) ->
-                    workers.of(service).refused(number, why);
+                    workers.of(service).lockWait().refused(number, why);
             case ServicesEvent.ArrivalAnswered(var service, long number, boolean granted, var why) ->
                     workers.of(service).arrivalAnswered(number, granted, why);
             case ServicesEvent.PartGranted(var part, long number) -> context.parts().granted(part, number);
@@ -121,9 +121,9 @@ public final class Services {
             case ServicesEvent.DumpAsked() ->
                     context.put(new ServicesEffect.WriteDump(new Dump(context, workers).text(part.phase())));
             case ServicesEvent.ClusterLost(var why) -> clusterLost(why);
-            case ServicesEvent.CheckDue(var service) -> workers.of(service).checkDue();
+            case ServicesEvent.CheckDue(var service) -> workers.of(service).checks().due();
             case ServicesEvent.ProcessExited(var service, var node) -> workers.of(service).processExited(node);
-            case ServicesEvent.LockLate(var service, long number) -> workers.of(service).lockLate(number);
+            case ServicesEvent.LockLate(var service, long number) -> workers.of(service).lockWait().late(number);
             case ServicesEvent.StartDue(var service) -> workers.of(service).startDue();
             case ServicesEvent.RetryDue(var service) -> retries.due(service);
             case ServicesEvent.RecoveryDue(), ServicesEvent.AgentsDue(), ServicesEvent.KeepersDue() -> {
@@ -131,7 +131,7 @@ public final class Services {
             }
             case ServicesEvent.FailbackDue(var node) -> deferred.failbackDue(node);
             case ServicesEvent.WatchDue() -> watch();
-            case ServicesEvent.CheckInTheWay(var service) -> workers.of(service).checkInTheWay();
+            case ServicesEvent.CheckInTheWay(var service) -> workers.of(service).checks().endIfInTheWay();
             case ServicesEvent.PauseOver(var service, long number) -> workers.of(service).pauseOver(number);
             case ServicesEvent.ScriptSaid(long number, var line) -> events.scriptSaid(number, line);
             case ServicesEvent.ScriptEnded(long number, int code) -> events.scriptEnded(number, code);

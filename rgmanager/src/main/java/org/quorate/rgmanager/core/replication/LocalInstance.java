@@ -104,7 +104,7 @@ final class LocalInstance {
             setFault(instance, Optional.of(answer.why()));
         } else if (context.agreed() && !context.ending()) {
             // A start sets the score, and a demotion may have stopped the resource.
-            workers.of(instance).checkRoles();
+            workers.of(instance).checks().checkRoles();
         }
     }
 
@@ -192,7 +192,7 @@ final class LocalInstance {
             context.wake(ELECTION, new ServicesEvent.PlanDue(service));
             // A plan may be about to promote, and a check would only be in its way.
             if (!begins && workers.of(instance).isIdle()) {
-                workers.of(instance).checkRoles();
+                workers.of(instance).checks().checkRoles();
             }
         }
     }

@@ -3,13 +3,9 @@ package org.quorate.rgmanager.core.worker;
 import static org.quorate.api.rgmanager.ServiceRequest.ARRIVED;
 import static org.quorate.api.rgmanager.ServiceRequest.CONDITIONAL_START;
 import static org.quorate.api.rgmanager.ServiceRequest.EXPECT;
-import static org.quorate.api.rgmanager.ServiceRequest.INIT;
 import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
-import static org.quorate.api.rgmanager.ServiceState.DISABLED;
-import static org.quorate.api.rgmanager.ServiceState.MIGRATING;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
-import java.time.Duration;
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -19,19 +15,12 @@ import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
-import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
-import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
-import org.quorate.rgmanager.core.tree.Role;
-import org.quorate.rgmanager.core.tree.TreeNode;
 
 /** Carries out the requests for one service on this member, one after the other. */
 public final class Worker {
-    /** A running status check holds up a request or an update for this long. */
-    private static final Duration CHECK_GRACE = Duration.ofSeconds(2);
-
     private final ServiceName service;
     private final CoreContext context;
     private final Endings endings;
@@ -42,14 +31,10 @@ public final class Worker {
     private final StepRunner runner;
     private final MigrationTargets sending;
     private final EmergencyStop emergency;
-    private final EarlyChecks earlyChecks;
     private final PostponedStart postponed;
-    /** Whether a CheckDue timer is pending; there is at most one. */
-    private boolean checkSet;
-    /** Whether a clean-up stop was queued for a disabled VM that may be here; reset when that no longer holds. */
-    private boolean swept;
-    /** Whether the service runs here without what the last configuration added to it. */
-    private boolean growing;
+    private final StatusChecks checks;
+    private final LockWait lockWait;
+    private final Upkeep upkeep;
 
     /** Who hears of what a worker ends. */
     public interface Endings {
@@ -68,11 +53,13 @@ public final class Worker {
         permission = new RunPermission(service, context, tree::mayRun);
         sending = new MigrationTargets(service, context, peerCalls);
         lock = permission.lock();
-        earlyChecks = new EarlyChecks(service, context);
         postponed = new PostponedStart(service, context);
         runner = new StepRunner(service, context, peerCalls, permission, tree, this::answered);
         emergency = new EmergencyStop(service, context, runner, permission, tree,
                 success -> endings.stoppedInEmergency(service, success));
+        checks = new StatusChecks(service, context, this, queue, runner, tree);
+        lockWait = new LockWait(service, context, queue, runner, permission, endings);
+        upkeep = new Upkeep(service, context, this, permission, tree, sending, checks);
     }
 
     public ServiceLock lock() {
@@ -85,6 +72,14 @@ public final class Worker {
 
     public MigrationTargets sending() {
         return sending;
+    }
+
+    public StatusChecks checks() {
+        return checks;
+    }
+
+    public LockWait lockWait() {
+        return lockWait;
     }
 
     /** Whether anything of it may run here. */
@@ -109,7 +104,7 @@ public final class Worker {
 
     /** Something new in it is started here as soon as its locks are held: another node may still have it. */
     public void growLater() {
-        growing = true;
+        upkeep.growLater();
         lookAtLock();
     }
 
@@ -191,41 +186,13 @@ public final class Worker {
         queue.add(job).forEach(j -> endings.ended(service, j, new Answer(ServiceResult.ABORTED, 0,
                 job.request().words() + " of " + service + " goes first: " + job.why())));
         if (job.endsCheck()) {
-            endCheckSoon();
+            checks.endSoon();
         }
         if (runner.isFree()) {
             next();
-        } else if (job.isForChange() && runner.waiting() instanceof WaitCondition.Lock(var own)) {
-            // The lock cannot be used before the change is over, and the change would wait for whoever waits for it.
-            lock.dropUnlessHeld("the configuration changes first");
-            runner.go(own.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, "the configuration is changing")));
-        } else if (job.endsWaiting() && runner.waiting() instanceof WaitCondition.Lock(var own)) {
-            lock.dropUnlessHeld("its start was cancelled");
-            runner.go(own.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, job.why())));
+        } else {
+            lockWait.yieldTo(job);
         }
-    }
-
-    /** Something waits for the running status check, if there is one. A healthy check gets time to finish. */
-    public void endCheckSoon() {
-        if (check().isPresent()) {
-            context.wake(CHECK_GRACE, new ServicesEvent.CheckInTheWay(service));
-        }
-    }
-
-    /** Ends the running status check, if something still waits for it. */
-    public void checkInTheWay() {
-        if (queue.hasWaiting(Job::endsCheck) || context.reconfiguring(service) || inEmergency()) {
-            check().ifPresent(TreeRun::cancelCheck);
-            // The agent may end by itself first, and the next one hang.
-            endCheckSoon();
-        }
-    }
-
-    private Optional<TreeRun> check() {
-        var run = runner.waiting() instanceof WaitCondition.AgentToDiscard(var discarded) ? discarded
-                : runner.waiting() instanceof WaitCondition.Tree(var walking, _) ? Optional.of(walking)
-                : Optional.<TreeRun>empty();
-        return run.filter(TreeRun::isCheck);
     }
 
     /** Its owner wants to send it here, and waits for the answer with everything else. */
@@ -293,62 +260,9 @@ public final class Worker {
     private void rest() {
         if (hasStrays()) {
             next();
-            return;
+        } else {
+            upkeep.run();
         }
-        if (permission.hasArrived()) {
-            if (!tree.mayRun()) {
-                tree.adopt();
-            }
-            arrival().drop("it has arrived and its lock is held here");
-            // Nobody may know any more whom else it was sent to before.
-            sending.mayHaveBegun();
-        }
-        if (context.agreed() && lock.isHeld()) {
-            sending.noMore();
-        }
-        lock.dropIfNotMine();
-        if (context.agreed() && !lock.isHeld() && record().owner() != context.self()) {
-            tree.stopped();
-            if (!mayRunHere()) {
-                tree.forget();
-            }
-        }
-        boolean mine = context.agreed() && record().owner() == context.self() && record().is(STARTED, MIGRATING);
-        if (mine && !lock.isHeld()) {
-            // It came here by itself, or was sent: it runs, and its lock has to follow.
-            lock.takeUnlessAsked();
-            sending.mayHaveBegun();
-        }
-        if (mine && lock.isHeld()) {
-            takeParts();
-        }
-        if (mine && lock.isHeld() && !checkSet) {
-            checkSet = true;
-            context.wake(context.configuration().checkInterval(service), new ServicesEvent.CheckDue(service));
-        }
-        if (mine && lock.isHeld() && isIdle() && earlyChecks.take()) {
-            accept(Job.own(STATUS, 0, "a main process has exited"));
-        }
-        sweep();
-    }
-
-    /** Of what runs here and was not started by this manager, or has grown since, not all need be locked yet. */
-    private void takeParts() {
-        boolean complete = tree.configuration().filter(by -> context.parts().take(service, by)).isPresent();
-        if (complete && growing && !context.reconfiguring(service) && !record().frozen()) {
-            growing = false;
-            accept(Job.own(CONDITIONAL_START, 0, "its new resources have stopped elsewhere"));
-        }
-    }
-
-    /** It may have come here, and was disabled before anybody could look. */
-    private void sweep() {
-        boolean due = arrival().isHeld() && context.agreed() && record().is(DISABLED) && !context.ending();
-        if (due && !swept) {
-            swept = true;
-            accept(Job.own(INIT, 0, "it is disabled, and may have migrated here"));
-        }
-        swept &= due;
     }
 
     /** The time of a postponed start has come. */
@@ -361,24 +275,6 @@ public final class Worker {
         runner.arrivalAnswered(number, granted);
     }
 
-    /** It is time for a status check; while something else goes on, that will see to it. */
-    public void checkDue() {
-        checkSet = false;
-        if (isIdle()) {
-            accept(Job.own(STATUS, 0, "a status check is due"));
-        }
-    }
-
-    /** Checks the resources that can be promoted, whatever their intervals. */
-    public void checkRoles() {
-        var replicas = tree.root().stream().flatMap(TreeNode::subtree)
-                .filter(use -> use.role() == Role.REPLICA).toList();
-        replicas.forEach(use -> use.checks().processExited());
-        if (!replicas.isEmpty() && record().is(STARTED) && record().owner() == context.self()) {
-            accept(Job.own(STATUS, 0, "its role may change"));
-        }
-    }
-
     /** Whether it is an instance whose stop waits for the primary on this node. */
     public boolean waitsForPrimary() {
         return runner.waiting() instanceof WaitCondition.Tree(var run, _) && run.waitsForPrimary()
@@ -388,7 +284,7 @@ public final class Worker {
     /** The main process of a resource has exited: it is checked as soon as nothing else goes on. */
     public void processExited(String node) {
         if (lock.isHeld()) {
-            tree.root().ifPresent(root -> earlyChecks.exited(root, node));
+            checks.noteExit(node);
         }
         if (runner.isFree()) {
             rest();
@@ -406,57 +302,11 @@ public final class Worker {
 
     /** A victim is fenced, or something was written: a lock that is waited for may be usable now, or not needed. */
     public void lookAtLock() {
-        if (!(runner.waiting() instanceof WaitCondition.Lock(var own))) {
-            if (runner.isFree()) {
-                rest();
-            }
-            return;
+        if (runner.waiting() instanceof WaitCondition.Lock(var own)) {
+            lockWait.look(own);
+        } else if (runner.isFree()) {
+            rest();
         }
-        if (!context.agreed()) {
-            // The owner may have restarted. Only the exchange of reports establishes that its service has stopped.
-            return;
-        }
-        var refused = permission.unconfigured().or(own.refused());
-        if (refused.isPresent()) {
-            lock.dropIfNotMine();
-            lock.dropUnlessHeld("it is not needed any more");
-            runner.go(own.otherwise().apply(refused.get()));
-        } else if (permission.mayOwn()) {
-            runner.go(own.waited().get());
-        }
-    }
-
-    public void refused(long asking, String why) {
-        if (lock.refused(asking) && runner.waiting() instanceof WaitCondition.Lock(var own)) {
-            String line = "cannot acquire the lock of " + service + ": " + why;
-            context.say(Weight.WARNING, line);
-            runner.go(own.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, line)));
-        }
-    }
-
-    /**
-     * The start has waited quite long. It goes on waiting where something else has to end first; people are told what,
-     * and need not wait with it.
-     */
-    public void lockLate(long asking) {
-        if (!(runner.waiting() instanceof WaitCondition.Lock(var own)) || asking != lock.number()) {
-            return;
-        }
-        var start = new StartBlocker(service, context);
-        if (start.lasts() || queue.current().map(Job::isOwn).orElse(false)) {
-            new Decisions(context).tellOnce(service, "postpone the start on " + context.nameOf(context.self()),
-                    start.why());
-            var answer = new Answer(context.members().anyVictim() ? ServiceResult.FENCING : ServiceResult.TRY_AGAIN, 0,
-                    start.why() + "; " + service + " starts as soon as that is over");
-            // The manager that asks may hold what this start waits for, and cannot apply an update while it is busy.
-            queue.detach(job -> job.isAskedStart() || job.isRemoteStart() && !context.members().anyVictim())
-                    .forEach(job -> endings.ended(service, job, answer));
-            permission.lookLater();
-            return;
-        }
-        lock.dropUnlessInUse("timed out waiting for it");
-        runner.go(own.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, start.why()
-                + "; try again when clustat shows that it is over")));
     }
 
     /** A write of this member was heard by all. */
@@ -523,7 +373,7 @@ public final class Worker {
         arrival().refuse(why);
         context.changes().touch(service);
         emergency.begin(why);
-        endCheckSoon();
+        checks.endSoon();
     }
 
     /** Whether {@link #emergency} is not over yet. */

@@ -1,0 +1,101 @@
+package org.quorate.rgmanager.core.worker;
+
+import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.tree.Role;
+import org.quorate.rgmanager.core.tree.TreeNode;
+
+/** The status checks of one service on this member: when one begins, and when one has to make way. */
+public final class StatusChecks {
+    /** A running status check holds up a request or an update for this long. */
+    private static final Duration CHECK_GRACE = Duration.ofSeconds(2);
+
+    private final ServiceName service;
+    private final CoreContext context;
+    private final Worker worker;
+    private final JobQueue queue;
+    private final StepRunner runner;
+    private final OperatedTree tree;
+    private final EarlyChecks early;
+    /** Whether a CheckDue timer is pending; there is at most one. */
+    private boolean timerSet;
+
+    StatusChecks(ServiceName service, CoreContext context, Worker worker, JobQueue queue, StepRunner runner,
+            OperatedTree tree) {
+        this.service = service;
+        this.context = context;
+        this.worker = worker;
+        this.queue = queue;
+        this.runner = runner;
+        this.tree = tree;
+        early = new EarlyChecks(service, context);
+    }
+
+    /** Sets the timer of the next regular check, unless it is set. */
+    void schedule() {
+        if (!timerSet) {
+            timerSet = true;
+            context.wake(context.configuration().checkInterval(service), new ServicesEvent.CheckDue(service));
+        }
+    }
+
+    /** The main process of the resource at this path has exited. */
+    void noteExit(String node) {
+        tree.root().ifPresent(root -> early.exited(root, node));
+    }
+
+    /** Begins a check ahead of its time if a main process has exited, and nothing else goes on. */
+    void beginEarly() {
+        if (worker.isIdle() && early.take()) {
+            worker.accept(Job.own(STATUS, 0, "a main process has exited"));
+        }
+    }
+
+    /** It is time for a status check; while something else goes on, that will see to it. */
+    public void due() {
+        timerSet = false;
+        if (worker.isIdle()) {
+            worker.accept(Job.own(STATUS, 0, "a status check is due"));
+        }
+    }
+
+    /** Checks the resources that can be promoted, whatever their intervals. */
+    public void checkRoles() {
+        var replicas = tree.root().stream().flatMap(TreeNode::subtree)
+                .filter(use -> use.role() == Role.REPLICA).toList();
+        replicas.forEach(use -> use.checks().processExited());
+        var record = context.record(service);
+        if (!replicas.isEmpty() && record.is(STARTED) && record.owner() == context.self()) {
+            worker.accept(Job.own(STATUS, 0, "its role may change"));
+        }
+    }
+
+    /** Something waits for the running status check, if there is one. A healthy check gets time to finish. */
+    public void endSoon() {
+        if (running().isPresent()) {
+            context.wake(CHECK_GRACE, new ServicesEvent.CheckInTheWay(service));
+        }
+    }
+
+    /** Ends the running status check, if something still waits for it. */
+    public void endIfInTheWay() {
+        if (queue.hasWaiting(Job::endsCheck) || context.reconfiguring(service) || worker.inEmergency()) {
+            running().ifPresent(TreeRun::cancelCheck);
+            // The agent may end by itself first, and the next one hang.
+            endSoon();
+        }
+    }
+
+    private Optional<TreeRun> running() {
+        var run = runner.waiting() instanceof WaitCondition.AgentToDiscard(var discarded) ? discarded
+                : runner.waiting() instanceof WaitCondition.Tree(var walking, _) ? Optional.of(walking)
+                : Optional.<TreeRun>empty();
+        return run.filter(TreeRun::isCheck);
+    }
+}

@@ -1,0 +1,104 @@
+package org.quorate.rgmanager.core.worker;
+
+import static org.quorate.api.rgmanager.ServiceRequest.CONDITIONAL_START;
+import static org.quorate.api.rgmanager.ServiceRequest.INIT;
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.MIGRATING;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.rgmanager.core.state.CoreContext;
+
+/** The duties of a worker that has no job: the locks follow the record, and what runs here is completed and checked. */
+final class Upkeep {
+    private final ServiceName service;
+    private final CoreContext context;
+    private final Worker worker;
+    private final RunPermission permission;
+    private final ServiceLock lock;
+    private final OperatedTree tree;
+    private final MigrationTargets sending;
+    private final StatusChecks checks;
+    /** Whether a clean-up stop was queued for a disabled VM that may be here; reset when that no longer holds. */
+    private boolean swept;
+    /** Whether the service runs here without what the last configuration added to it. */
+    private boolean growing;
+
+    Upkeep(ServiceName service, CoreContext context, Worker worker, RunPermission permission, OperatedTree tree,
+            MigrationTargets sending, StatusChecks checks) {
+        this.service = service;
+        this.context = context;
+        this.worker = worker;
+        this.permission = permission;
+        this.tree = tree;
+        this.sending = sending;
+        this.checks = checks;
+        lock = permission.lock();
+    }
+
+    /** The service has new resources, which are to start when their locks are held. */
+    void growLater() {
+        growing = true;
+    }
+
+    /** Brings the locks into line with the record, and begins the jobs that are due. */
+    void run() {
+        if (permission.hasArrived()) {
+            if (!tree.mayRun()) {
+                tree.adopt();
+            }
+            permission.arrival().drop("it has arrived and its lock is held here");
+            // Nobody may know any more whom else it was sent to before.
+            sending.mayHaveBegun();
+        }
+        if (context.agreed() && lock.isHeld()) {
+            sending.noMore();
+        }
+        lock.dropIfNotMine();
+        if (context.agreed() && !lock.isHeld() && record().owner() != context.self()) {
+            tree.stopped();
+            if (!permission.mayRunHere()) {
+                tree.forget();
+            }
+        }
+        boolean mine = context.agreed() && record().owner() == context.self() && record().is(STARTED, MIGRATING);
+        if (mine && !lock.isHeld()) {
+            // It came here by itself, or was sent: it runs, and its lock has to follow.
+            lock.takeUnlessAsked();
+            sending.mayHaveBegun();
+        }
+        if (mine && lock.isHeld()) {
+            takeParts();
+        }
+        // Taking the parts may have begun a job, and that may have released the lock.
+        if (mine && lock.isHeld()) {
+            checks.schedule();
+            checks.beginEarly();
+        }
+        sweep();
+    }
+
+    /** Of what runs here and was not started by this manager, or has grown since, not all need be locked yet. */
+    private void takeParts() {
+        boolean complete = tree.configuration().filter(by -> context.parts().take(service, by)).isPresent();
+        if (complete && growing && !context.reconfiguring(service) && !record().frozen()) {
+            growing = false;
+            worker.accept(Job.own(CONDITIONAL_START, 0, "its new resources have stopped elsewhere"));
+        }
+    }
+
+    /** It may have come here, and was disabled before anybody could look. */
+    private void sweep() {
+        boolean due = permission.arrival().isHeld() && context.agreed() && record().is(DISABLED) && !context.ending();
+        if (due && !swept) {
+            swept = true;
+            worker.accept(Job.own(INIT, 0, "it is disabled, and may have migrated here"));
+        }
+        swept &= due;
+    }
+
+    private ServiceRecord record() {
+        return context.record(service);
+    }
+}
