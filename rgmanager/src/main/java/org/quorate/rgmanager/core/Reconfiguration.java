@@ -338,7 +338,7 @@ final class Reconfiguration {
             return;
         }
         context.parts().reduce(service, stuck.getOrDefault(service, Collections.emptySortedSet()));
-        if (context.parts().has(service, next.parts(service))) {
+        if (context.parts().has(service, next)) {
             // Nothing waits for it: later jobs of the service queue up behind it.
             workers.of(service).accept(job(CONDITIONAL_START));
         } else {

@@ -48,7 +48,7 @@ public final class PartNames {
         return objectOf(node).map(PartNames::partOf);
     }
 
-    /** The volume group of a logical volume. The volume needs that lock too where a resource is the whole group. */
+    /** The volume group of a logical volume. The volume shares that lock, which keeps out the whole group. */
     public static Optional<Part> group(TreeNode node) {
         return objectOf(node).flatMap(ExclusiveObject::group).map(PartNames::partOf);
     }

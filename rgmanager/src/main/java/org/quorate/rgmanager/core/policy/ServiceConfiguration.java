@@ -62,6 +62,8 @@ public final class ServiceConfiguration {
     private final Map<Part, Integer> partUsers = new LinkedHashMap<>();
     /** The parts that must never be on two nodes; fixed after construction. */
     private final SortedSet<Part> exclusiveParts = new TreeSet<>();
+    /** The groups of all logical volumes; fixed after construction. */
+    private final SortedSet<Part> volumeGroups = new TreeSet<>();
     /** The keys of {@link #roots}; immutable. */
     private final List<ServiceName> services;
     /** Those of {@link #services} that are exclusive; immutable. */
@@ -81,8 +83,6 @@ public final class ServiceConfiguration {
         resources = ResourceConfiguration.read(cluster.root(), types, Defaults.FOR_INLINE, List.copyOf(nodes.keySet()));
         this.edition = edition.orElse(cluster.version());
         domains = FailoverDomains.read(cluster);
-        resources.tree().roots().stream().flatMap(TreeNode::subtree)
-                .forEach(node -> PartNames.exclusive(node).ifPresent(exclusiveParts::add));
         resources.tree().roots().forEach(this::addRoot);
         services = List.copyOf(roots.keySet());
         var settings = ServiceSettings.allOf(cluster.root());
@@ -115,7 +115,11 @@ public final class ServiceConfiguration {
 
     private void addParts(TreeNode node, SortedSet<Part> all) {
         var own = PartNames.of(node);
-        PartNames.group(node).filter(exclusiveParts::contains).ifPresent(own::add);
+        PartNames.exclusive(node).ifPresent(exclusiveParts::add);
+        PartNames.group(node).ifPresent(group -> {
+            volumeGroups.add(group);
+            own.add(group);
+        });
         partsOfNodes.put(node.path(), own);
         all.addAll(own);
         node.children().forEach(child -> addParts(child, all));
@@ -243,9 +247,14 @@ public final class ServiceConfiguration {
         node.children().forEach(child -> addPartsInUse(child, used));
     }
 
-    /** Whether several services have a part and may run it at once. An exclusive part serves one at a time. */
+    /** Whether several services may run a part at once: they all have it, or it is the group of their volumes. */
     public boolean isShared(Part part) {
-        return partUsers.getOrDefault(part, 0) > 1 && !exclusiveParts.contains(part);
+        return (partUsers.getOrDefault(part, 0) > 1 || volumeGroups.contains(part)) && !isExclusive(part);
+    }
+
+    /** Whether a part must never be on two nodes, however many services have it. */
+    public boolean isExclusive(Part part) {
+        return exclusiveParts.contains(part);
     }
 
     /** What is said of a service as a whole. */

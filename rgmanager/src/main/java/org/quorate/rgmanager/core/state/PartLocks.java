@@ -20,7 +20,8 @@ import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
  * stopped, whoever dies, and whatever becomes of it in cluster.conf.
  *
  * <p>What one configuration gives to several services is locked in a mode that several nodes can hold, unless
- * it is exclusive: then one service has it, and the others wait.
+ * it is exclusive: then one service has it, and the others wait. When an update makes a part exclusive or ends that,
+ * its lock is released after the stop and acquired again, since the old mode protects what ran by the old definition.
  */
 public final class PartLocks {
     private final CoreContext context;
@@ -41,6 +42,8 @@ public final class PartLocks {
         private final long number;
         /** Whether other nodes may hold it too. */
         private boolean shared;
+        /** Whether its users took it for an exclusive object. It is then not shared while it has a user. */
+        private boolean exclusive;
         /** Whether it was granted. */
         private boolean held;
         /** Whether it was held before this manager was started, and nobody knows yet by whom. */
@@ -55,6 +58,16 @@ public final class PartLocks {
         Entry(long number, boolean shared) {
             this.number = number;
             this.shared = shared;
+        }
+
+        /** Whether a service has it, in a mode that is strict enough. */
+        boolean protects(ServiceName service, boolean exclusively) {
+            return users.contains(service) && !(exclusively && shared);
+        }
+
+        void addUser(ServiceName service, boolean exclusively) {
+            exclusive = exclusively || exclusive && !users.isEmpty();
+            users.add(service);
         }
     }
 
@@ -84,8 +97,12 @@ public final class PartLocks {
      */
     public void adopt(ServiceName service, ServiceConfiguration by) {
         claimsOf(service).addAll(by.parts(service));
-        by.parts(service).stream().map(entries::get).filter(entry -> entry != null && entry.held)
-                .filter(entry -> entry.shared || entry.users.isEmpty()).forEach(entry -> entry.users.add(service));
+        for (var part : by.parts(service)) {
+            var entry = entries.get(part);
+            if (entry != null && entry.held && (entry.shared || entry.users.isEmpty())) {
+                entry.addUser(service, by.isExclusive(part));
+            }
+        }
     }
 
     /**
@@ -123,7 +140,7 @@ public final class PartLocks {
      */
     public boolean take(ServiceName service, ServiceConfiguration by) {
         for (var part : by.parts(service)) {
-            if (!take(service, part, by.isShared(part))) {
+            if (!take(service, part, by)) {
                 awaitOnly(service, part);
                 return false;
             }
@@ -138,7 +155,8 @@ public final class PartLocks {
         giveUp(service, others.toList(), service + " needs " + part + " first");
     }
 
-    private boolean take(ServiceName service, Part part, boolean shared) {
+    private boolean take(ServiceName service, Part part, ServiceConfiguration by) {
+        boolean shared = by.isShared(part);
         claimsOf(service).add(part);
         var entry = entries.get(part);
         if (entry == null) {
@@ -149,7 +167,8 @@ public final class PartLocks {
             return false;
         }
         if (entry.users.contains(service)) {
-            return true;
+            entry.addUser(service, by.isExclusive(part));
+            return entry.protects(service, by.isExclusive(part));
         }
         entry.waiting.add(service);
         if (!entry.held || !entry.users.isEmpty() && !(shared && isSharedByAll(entry, part))) {
@@ -158,19 +177,19 @@ public final class PartLocks {
         if (!shared && entry.shared) {
             // Other nodes may have it. Once it is given up it is asked for again, alone.
             drop(part, "it is needed exclusively");
-            return take(service, part, false);
+            return take(service, part, by);
         }
         if (shared) {
             share(part, entry);
         }
         entry.waiting.remove(service);
-        entry.users.add(service);
+        entry.addUser(service, by.isExclusive(part));
         return true;
     }
 
     /** Whether the configuration in use gives it to all that have it here: not what runs by an older one. */
     private boolean isSharedByAll(Entry entry, Part part) {
-        return context.configuration().isShared(part)
+        return !entry.exclusive && context.configuration().isShared(part)
                 && entry.users.stream().allMatch(user -> context.configuration().parts(user).contains(part));
     }
 
@@ -193,7 +212,7 @@ public final class PartLocks {
     }
 
     /**
-     * A service runs on by the configuration in use, without what went away.
+     * A service runs on by the configuration in use, without what went away, and without idle locks of the wrong mode.
      *
      * @param inUse what ran when the configuration before it had been stopped where it changed
      */
@@ -207,6 +226,14 @@ public final class PartLocks {
             }
         }
         giveUp(service, lost, service + " no longer uses it");
+        giveUp(service, claimed(service).stream().filter(part -> !inUse.contains(part) && hasWrongMode(service, part))
+                .toList(), service + " needs it in another mode");
+    }
+
+    private boolean hasWrongMode(ServiceName service, Part part) {
+        var entry = entries.get(part);
+        return entry.users.contains(service)
+                && (context.configuration().isExclusive(part) ? entry.shared : entry.exclusive);
     }
 
     /** Nothing of a service runs here. */
@@ -288,9 +315,10 @@ public final class PartLocks {
                 .anyMatch(entry -> entry.held && entry.users.isEmpty() && entry.waiting.contains(service));
     }
 
-    /** Whether a service has all these. */
-    public boolean has(ServiceName service, Collection<Part> parts) {
-        return parts.stream().map(entries::get).allMatch(entry -> entry != null && entry.users.contains(service));
+    /** Whether a service has all that it needs by a configuration. */
+    public boolean has(ServiceName service, ServiceConfiguration by) {
+        return by.parts(service).stream().allMatch(part ->
+                entries.containsKey(part) && entries.get(part).protects(service, by.isExclusive(part)));
     }
 
     /** Whether any service of this node has the lock of a resource. */

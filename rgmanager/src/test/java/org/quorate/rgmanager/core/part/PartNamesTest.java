@@ -56,7 +56,7 @@ class PartNamesTest {
           <fs name='a' mountpoint='/srv/a/' device='/dev//sdb'/>      | device:/dev/sdb, mountpoint:/srv/a
           <fs name='b' mountpoint='/srv/a' device='LABEL=data'/>      | device:LABEL=data, mountpoint:/srv/a
           <script name='a' file='/etc/init.d/web'/>                   | script:/etc/init.d/web
-          <lvm name='a' vg_name='vg' lv_name='data'/>                 | lvm:vg/data
+          <lvm name='a' vg_name='vg' lv_name='data'/>                 | lvm:vg, lvm:vg/data
           <lvm name='a' vg_name='vg'/>                                | lvm:vg
           <mysql name='a' config_file='/etc/my.cnf'/>                 | mysql:/etc/my.cnf
           <fs name='c' mountpoint='/a' device='/dev/disk/by-uuid/1'/> | \
@@ -88,6 +88,7 @@ class PartNamesTest {
           <lvm name='a' vg_name='vg'/>            | <lvm name='b' vg_name='vg'/>                  | lvm:vg     | false
           <lvm name='a' vg_name='vg' lv_name='x'/> | <lvm name='b' vg_name='vg'/>                 | lvm:vg     | false
           <lvm name='a' vg_name='vg'/>            | <O='LVM-activate' vgname='vg' lvname='x'/>    | lvm:vg     | false
+          <lvm name='a' vg_name='vg' lv_name='x'/> | <lvm name='b' vg_name='vg' lv_name='y'/>     | lvm:vg     | true
           <mysql name='a' config_file='/my.cnf'/> | <mysql name='b' config_file='/my.cnf'/>   | mysql:/my.cnf  | true
         """)
     void neverSharesAnExclusiveObject(String one, String other, String lock, boolean shared) {
