@@ -59,6 +59,14 @@ public record ExclusiveObject(String kind, String value) {
         return found.map(object -> object.value.isEmpty() ? new ExclusiveObject(lower, name) : object);
     }
 
+    /** The device of a resource that mounts a cluster file system. No other resource may have it exclusively. */
+    public static Optional<ExclusiveObject> clusterDevice(String type, UnaryOperator<String> parameters) {
+        boolean clustered = type.equalsIgnoreCase("clusterfs") || type.equalsIgnoreCase("ocf")
+                && parameters.apply("type").equals("Filesystem")
+                && Mounts.hasClusterLocks(parameters.apply("fstype"), parameters.apply("options"));
+        return device(parameters.apply("device")).filter(_ -> clustered);
+    }
+
     private static Optional<ExclusiveObject> ofOcf(String agent, UnaryOperator<String> parameters) {
         String kind = "ocf:" + agent;
         return switch (agent) {

@@ -28,10 +28,15 @@ public final class Mounts {
         return split(options).filter(WITHOUT_LOCKS.asMatchPredicate()).findFirst();
     }
 
+    /** Whether this is a cluster file system with its locks in use. */
+    static boolean hasClusterLocks(String type, String options) {
+        return CLUSTER_TYPES.contains(type) && optionWithoutLocks(options).isEmpty();
+    }
+
     /** Whether the OCF agent Filesystem mounts something that several nodes may have. */
     static boolean isShared(String type, String device, String options) {
         if (CLUSTER_TYPES.contains(type)) {
-            return optionWithoutLocks(options).isEmpty();
+            return hasClusterLocks(type, options);
         }
         // With the type none, the agent lets mount(8) detect the type, unless it binds a directory.
         boolean bound = type.equals("none") && split(options).anyMatch(option -> option.matches("r?bind"));

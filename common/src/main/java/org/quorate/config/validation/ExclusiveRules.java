@@ -42,8 +42,9 @@ final class ExclusiveRules {
         services.forEach(service -> uses(service, service.instanceElements()).forEach(use -> problems.error(
                 use.element(), "instance-exclusive", subject(use.element()) + " would run on all nodes at once",
                 "move it into <primary>")));
-        checkAcross(services.stream().flatMap(service -> uses(service, ServiceSettings.subtree(service.use())))
-                .toList());
+        var uses = services.stream().flatMap(service -> uses(service, ServiceSettings.subtree(service.use()))).toList();
+        checkAcross(uses);
+        checkClusterDevices(services, uses);
     }
 
     private void checkMount(Element mount) {
@@ -88,10 +89,27 @@ final class ExclusiveRules {
         }
     }
 
+    /** One service is no safer than two: a cluster file system stays mounted on the nodes that its service has left. */
+    private void checkClusterDevices(Collection<ServiceSettings> services, List<Use> uses) {
+        var mounts = new HashMap<ExclusiveObject, Element>();
+        services.stream().flatMap(service -> ServiceSettings.subtree(service.use())).forEach(element ->
+                ExclusiveObject.clusterDevice(element.name(), name -> definitionOf(element).attribute(name, ""))
+                        .ifPresent(device -> mounts.putIfAbsent(device, element)));
+        for (var use : uses) {
+            Optional.ofNullable(mounts.get(use.object())).ifPresent(mount -> problems.error(use.element(),
+                    "exclusive-shared", subject(use.element()) + " needs device " + Problem.quoted(use.object().value())
+                            + " on one node, but " + subject(mount) + " (line " + mount.at().line()
+                            + ") mounts it on several", "mount it with <clusterfs> in both places"));
+        }
+    }
+
+    private Element definitionOf(Element resource) {
+        return resource.attribute("ref").map(name -> shared.get(typeOf(resource) + ":" + name)).orElse(resource);
+    }
+
     private Stream<Use> uses(ServiceSettings service, Stream<Element> elements) {
         return elements.flatMap(element -> {
-            var definition = element.attribute("ref").map(name -> shared.get(typeOf(element) + ":" + name))
-                    .orElse(element);
+            var definition = definitionOf(element);
             return ExclusiveObject.of(element.name(), ResourceNaming.nameOf(element),
                             parameter -> definition.attribute(parameter, ""))
                     .map(object -> new Use(service.name(), element, definition, object)).stream();

@@ -39,6 +39,7 @@ class ExclusiveRulesTest {
         instance-exclusive | <O='Filesystem' device='/dev/sdb' fstype='lustre'/>
         instance-exclusive | <O='Filesystem' device='//dev/sdb' fstype='ext4'/>
         instance-exclusive | <O='Filesystem' device='/dev/sdb' fstype='gfs2' options='lockproto=lock_nolock'/>
+        instance-exclusive | <O='Filesystem' device='/dev/sdb' fstype='ext4' force_clones='true'/>
         ""                 | <O='LVM-activate' vgname='vg' vg_access_mode='lvmlockd' activation_mode='shared'/>
         instance-exclusive | <O='LVM-activate' vgname='vg' vg_access_mode='system_id' activation_mode='shared'/>
         ""                 | <O='Raid1' raiddev='/dev/md0' force_clones='true'/>
@@ -58,6 +59,12 @@ class ExclusiveRulesTest {
           true    | <fs MOUNT/>                         | <O='Filesystem' device='/dev//vg/a-b'/>
           true    | <fs MOUNT/>                         | <O='Filesystem' device='/dev/mapper/vg-a--b'/>
           true    | <O='Filesystem' device='-L data'/>  | <fs name='f' mountpoint='/f' device='data'/>
+          true    | <clusterfs MOUNT/>                  | <fs name='f' mountpoint='/f' device='/dev/mapper/vg-a--b'/>
+          true    | <fs MOUNT/>                         | <O='Filesystem' device='/dev/vg/a-b' fstype='gfs2'/>
+          true    | <clusterfs MOUNT/>                  | <O='Filesystem' device='/dev/vg/a-b' fstype='xfs'/>
+          true    | <clusterfs MOUNT/><fs MOUNT/>       | <script ref='s'/>
+          false   | <clusterfs MOUNT/>                  | <O='Filesystem' device='/dev/vg/a-b' fstype='gfs2'/>
+          false   | <clusterfs MOUNT/>                  | <fs name='f' mountpoint='/f' device='/dev/vg/a'/>
           true    | <ip address='fd00::1/64'/>          | <O='IPv6addr' ipv6addr='FD00:0::01'/>
           true    | <ip address='10.0.0.1/24'/>         | <ip address='10.0.0.1'/>
           false   | <ip address='10.0.0.1'/>            | <O='IPaddr2' ip='10.0.0.1' nic='lo'/>
