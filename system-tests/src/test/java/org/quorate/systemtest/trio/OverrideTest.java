@@ -71,6 +71,7 @@ class OverrideTest {
     void withoutItTheRiskIsCriticalUntilAllHaveRejoined() throws IOException {
         assertThat(override("<cman/>")).contains("amcluster2, amcluster3 " + TWICE, "wait_for_all");
         assertCritical(1, "amcluster2, amcluster3");
+        assertMonitoringSeesIt();
 
         trio.blade(1).powerOff();
         trio.blade(1).powerOn();
@@ -112,6 +113,22 @@ class OverrideTest {
     private void assertCritical(int node, String excluded) {
         assertThat(check(node)).startsWith("CRITICAL").contains("left out " + excluded + ", which " + TWICE)
                 .doesNotContain("switch it on");
+    }
+
+    private void assertMonitoringSeesIt() {
+        var health = Trio.json(trio.at(1, "quorate", "check", "--json").out());
+        assertThat(health.path("verdict").asText()).isEqualTo("critical");
+        assertThat(health.at("/problems/0/kind").asText()).isEqualTo("override-runs-twice");
+
+        trio.at(1, "sh", "-ec", """
+                cd /tmp
+                openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=monitor -keyout key -out certificate
+                ricci_admin -r trust certificate
+                /etc/init.d/ricci start""").text();
+        String metrics = trio.at(1, "curl", "-sSk", "--retry", "30", "--retry-delay", "1", "--retry-connrefused",
+                "--cert", "/tmp/certificate", "--key", "/tmp/key", "https://amcluster1:11111/metrics").text();
+        assertThat(metrics.lines()).contains("quorate_health{verdict=\"critical\"} 1",
+                "quorate_problems_of_kind{kind=\"override-runs-twice\",severity=\"critical\"} 1");
     }
 
     private String check(int node) {
