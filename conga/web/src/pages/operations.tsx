@@ -4,6 +4,7 @@ import { type ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../i18n';
 import { commandOf } from '../model/commands';
+import { problemsOf } from '../model/health';
 import { canSucceed } from '../model/offers';
 import { shortName } from '../model/tree';
 import { api, atNode, inCluster, may } from '../state/api';
@@ -80,6 +81,11 @@ function Confirm({ group, action, subjects, verb, outcome, placed, machine, leav
       typed={group === 'fence' ? checked || shortName(subjects[0]) : undefined}
     >
       <p>{outcome}</p>
+      {/^(join|reboot|daemon-start)$/.test(action) &&
+        live.value &&
+        problemsOf(live.value)
+          .filter((one) => one.kind.startsWith('override-'))
+          .map((one) => <Note tone="warn">{t('{0}. {1}', one.title, one.remedy)}</Note>)}
       {placed && !places && (error ? <Note tone="error">{error.message}</Note> : <Waiting />)}
       {placed && places && !targets.length && <Note tone="warn">{t('No other node can take it.')}</Note>}
       {placed && ready && (

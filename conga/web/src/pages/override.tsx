@@ -74,7 +74,9 @@ function Override({ plan }: { plan: OverridePlan }) {
         <Check name={'off ' + name} label={t('I have seen that {0} has no power', name)} required />
       ))}
       {running.length > 0 && (
-        <Note tone="warn">{t('Try first to let {0} join. That switches nothing off.', running.join(', '))}</Note>
+        <Note tone="warn">
+          {t('Try first to let {0} join, unless another node has gone on alone by an override.', running.join(', '))}
+        </Note>
       )}
       <p>
         <b>{t('This switches off {0}.', switchedOff.map((one) => one.node).join(', '))}</b>{' '}

@@ -26,8 +26,9 @@ public enum ProblemKind {
             "An override has left out {0}, which would switch off {1} and go on with older data",
             ProblemKind.KEEP_OFF),
     NO_QUORUM(Severity.CRITICAL, "The cluster has no quorum",
-            "No service runs without it. Repair the network between the nodes. Start more of them, unless another"
-                    + " has gone on alone by an override. If nodes are gone for good, see cman_tool expected."),
+            "No service runs without it. Repair the network between the nodes, then start more of them. If one has"
+                    + " gone on alone by an override, they must reach that one first. If nodes are gone for good, see"
+                    + " cman_tool expected."),
     NODE_LOST(Severity.CRITICAL, "{0} is silent and not fenced yet",
             "Its services start elsewhere once it is known to be off. Do not start them by hand: they could run"
                     + " twice. If fencing keeps failing, cut its power and confirm that it is off."),
@@ -49,15 +50,15 @@ public enum ProblemKind {
     SERVICES_UNKNOWN(Severity.WARNING, "The state of the services is unknown",
             "rgmanager is stopped or still starting."),
     NODE_ABSENT(Severity.WARNING, "{0} is not in the cluster",
-            "Make sure that it can reach all members, then let it join. If it is off or suspended, boot it afresh;"
-                    + " never resume it."),
+            "Make sure that it can reach every running node, then let it join. If it is off or suspended, boot it"
+                    + " afresh; never resume it."),
     MAINTENANCE(Severity.WARNING, "{0} is in maintenance", "It takes no services until you end that."),
     NO_RGMANAGER(Severity.WARNING, "{0} cannot run services", "rgmanager is stopped or still starting."),
     UNREACHED(Severity.WARNING, "The console does not reach {0}",
             "What only that node sees is unknown. Start ricci there, or connect it on its page."),
     DISK_WITHOUT_VOTES(Severity.WARNING, "The quorum disk gives no votes",
-            "Fewer nodes may fail than planned. For a new disk, press Start all under Nodes; otherwise read the"
-                    + " log of qdiskd."),
+            "Fewer nodes may fail than planned. For a new disk, make sure that all nodes can reach each other, and"
+                    + " press Start all under Nodes; otherwise read the log of qdiskd."),
     DAEMON_MISSING(Severity.WARNING, "{1} does not take part on {0}", "Start it there, or read its log."),
     DAEMON_HANGS(Severity.WARNING, "{1} does not answer on {0}", "Read its log."),
     CHECK_HANGS(Severity.WARNING, "A check of {0} hangs on {1}",
@@ -80,10 +81,11 @@ public enum ProblemKind {
     VERSION_DIFFERS(Severity.WARNING, "{0} runs version {1} of cluster.conf, not {2}",
             "If this lasts, ccs_tool status says why."),
     NO_SPARE_VOTE(Severity.WARNING, "Quorum depends on {0}",
-            "One more failure there stops all services. Bring back what is missing, or add a node, a quorum"
-                    + " disk or an arbiter."),
+            "One more failure there stops all services. Restore the missing votes, or add a node, a quorum disk or an"
+                    + " arbiter. " + ProblemKind.LINK_FIRST),
     NO_SECOND_NODE(Severity.WARNING, "{0} has no second node",
-            "It stays down if {1} fails. Bring back a node of its failover domain {2}, or add one."),
+            "It stays down if {1} fails. Make another node of its failover domain {2} available, or add one. "
+                    + ProblemKind.LINK_FIRST),
     NO_READY_NODE(Severity.WARNING, "No other node has what {0} needs",
             "It stays down if {1} fails. Install what is missing on {2}."),
     NODE_LACKS(Severity.WARNING, "{1} lacks something that {0} needs",
@@ -102,8 +104,10 @@ public enum ProblemKind {
             "Unless it is bonded, give each node an altname on a second network.");
 
     private static final String KEEP_OFF = "Keep each of those nodes off, also when the power returns, until it can"
-            + " reach {1}. Then boot it afresh, or remove it from cluster.conf. With wait_for_all in cluster.conf,"
-            + " later overrides do not have this risk.";
+            + " reach {1}. Then boot it afresh. Remove one from cluster.conf only if it can never start the cluster"
+            + " software again. With wait_for_all in cluster.conf, later overrides do not have this risk.";
+    /** It is said always, since not every observer knows of an override: the nodes that it left out never do. */
+    private static final String LINK_FIRST = "Start an absent node only once it can reach every running node.";
     private static final Pattern PLACE = Pattern.compile("\\{(\\d)}");
 
     private final Severity severity;

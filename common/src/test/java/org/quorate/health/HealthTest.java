@@ -6,12 +6,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class HealthTest {
+    private static final Pattern STARTS_A_NODE = Pattern.compile(
+            "(?i)bring back|let it join|boot it|switch (it|them) on|start (all|more|an absent|cman)");
+
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', textBlock = """
             well     | nothing                                              |
@@ -125,7 +129,24 @@ class HealthTest {
         assertThat(health.verdict()).isEqualTo("critical");
         assertThat(health.problems().getFirst().kind()).isEqualTo(kind);
         assertThat(health.problems().getFirst().title()).endsWith(title);
-        assertThat(health.problems()).map(HealthProblem::remedy).noneMatch(remedy -> remedy.contains("switch it on"));
+    }
+
+    /** A node that starts without a link after an override runs the services twice, whether that is reported or not. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # facts, besides that n2 and n3 are offline                      | the kinds that ask for nodes
+          n1 expects 1, n1 risks IN_FORCE RUN_TWICE                      | override-runs-twice node-absent no-spare-vote
+          n1 expects 1, n1 risks IN_FORCE TAKE_OVER, restricted to n1 n2 | override-takes-over no-second-node
+          n1 expects 1, n1 risks IN_FORCE RUN_TWICE, disk dead           | disk-without-votes
+          n1 risks IN_FORCE RUN_TWICE                                    | no-quorum node-absent
+          n1 expects 1, restricted to n1 n2                              | node-absent no-spare-vote no-second-node
+          n1 offline                                                     | stopped
+        """)
+    void advisesToStartANodeOnlyWithItsLink(String facts, String kinds) {
+        var starting = new Scene("n2 offline, n3 offline, " + facts).judged().problems().stream()
+                .filter(problem -> STARTS_A_NODE.matcher(problem.remedy()).find()).toList();
+        assertThat(starting).map(HealthProblem::kind).contains(kinds.split(" "));
+        assertThat(starting).allSatisfy(problem -> assertThat(problem.remedy()).containsPattern("(can|must) reach"));
     }
 
     @Test

@@ -77,7 +77,8 @@ public record KeyPlan(KeyStep step, List<String> nodes) {
         if (!config.cman().twoNode() && 2 * absent.stream().mapToInt(NodeConfig::votes).sum() > expected) {
             return Optional.of(new Refused("EAGAIN", "the absent nodes (" + String.join(", ",
                     absent.stream().map(NodeConfig::name).toList()) + ") have enough votes to start a cluster with the"
-                    + " old key", "start them once they can reach this node, or remove them from cluster.conf"));
+                    + " old key", "start them once they can reach this node, or remove them from cluster.conf if they"
+                    + " will never start again"));
         }
         return Optional.empty();
     }
