@@ -32,6 +32,7 @@ import org.quorate.ccsd.file.ConfigStore;
 import org.quorate.ccsd.file.VersionHistory;
 import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.system.Paths;
+import org.quorate.testing.Loopback;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.peer.ClusterKey;
@@ -41,6 +42,7 @@ import org.quorate.wire.server.LocalAcceptor;
 
 /** Three configuration daemons with real files, sockets and TLS on three loopback addresses. */
 class CcsdLoopTest {
+    private static final Loopback NETWORK = Loopback.claim();
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @TempDir
@@ -273,7 +275,7 @@ class CcsdLoopTest {
     }
 
     private static String address(int node) {
-        return "127.0.50." + node;
+        return NETWORK.text(node);
     }
 
     private static String file(int version) {

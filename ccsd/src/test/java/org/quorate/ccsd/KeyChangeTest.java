@@ -31,6 +31,7 @@ import org.quorate.ccsd.file.VersionHistory;
 import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.daemon.KeySocket;
 import org.quorate.system.Paths;
+import org.quorate.testing.Loopback;
 import org.quorate.wire.Hello;
 import org.quorate.wire.peer.ClusterKey;
 import org.quorate.wire.peer.HeldKeys;
@@ -42,6 +43,7 @@ import org.quorate.wire.server.LocalAcceptor;
 
 /** Changes of the cluster key among ccsds with real files, sockets and TLS. The third node is a member where said. */
 class KeyChangeTest {
+    private static final Loopback NETWORK = Loopback.claim();
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final HeldKeys OLD = HeldKeys.of(ClusterKey.of(ClusterKey.generate()));
     private static final String CONFIGURATION = """
@@ -226,6 +228,6 @@ class KeyChangeTest {
     }
 
     private static InetAddress address(String node) {
-        return InetAddress.ofLiteral("127.0.53." + node.substring(1));
+        return NETWORK.address(Integer.parseInt(node.substring(1)));
     }
 }

@@ -27,6 +27,7 @@ import org.quorate.ccsd.file.ConfigStore;
 import org.quorate.ccsd.file.VersionHistory;
 import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.system.Paths;
+import org.quorate.testing.Loopback;
 import org.quorate.wire.Hello;
 import org.quorate.wire.peer.ClusterKey;
 import org.quorate.wire.peer.PeerSockets;
@@ -39,6 +40,7 @@ import org.quorate.wire.server.LocalAcceptor;
  */
 @Tag("system")
 class ManyNodesTest {
+    private static final Loopback NETWORK = Loopback.claim();
     private static final int NODES = Integer.getInteger("quorate.nodes", 128);
     private static final int ROUNDS = Integer.getInteger("quorate.rounds", 3);
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -108,7 +110,7 @@ class ManyNodesTest {
     }
 
     private static String address(int node) {
-        return "127.0.51." + node;
+        return NETWORK.text(node);
     }
 
     private static String file(int version) {

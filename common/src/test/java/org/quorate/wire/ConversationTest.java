@@ -34,6 +34,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.testing.Loopback;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.peer.ClusterKey;
 import org.quorate.wire.peer.PeerSockets;
@@ -122,7 +123,7 @@ class ConversationTest {
     @Test
     void peersWithTheSameKeySpeakAndOthersDoNot() throws Exception {
         var ours = key("ours");
-        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), freePort());
+        var address = Loopback.claim().socket(1);
         try (var server = FrameServer.open(PeerSockets.keyed(ours).listen(address), ECHO, SERVER, new Echo())) {
             assertThat(server).isNotNull();
             var link = PeerSockets.keyed(ours).connect(address, Optional.empty(), LIMIT);
@@ -137,7 +138,7 @@ class ConversationTest {
 
     @Test
     void aPeerOfAnotherClusterIsTurnedAway() throws Exception {
-        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), freePort());
+        var address = Loopback.claim().socket(1);
         try (var server = FrameServer.open(PeerSockets.open().listen(address), ECHO, SERVER, new Echo())) {
             assertThat(server).isNotNull();
             var link = PeerSockets.open().connect(address, Optional.empty(), LIMIT);
@@ -231,7 +232,7 @@ class ConversationTest {
 
     @Test
     void norDoesAPeer() throws Exception {
-        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), freePort());
+        var address = Loopback.claim().socket(1);
         var sockets = PeerSockets.keyed(key("ours"));
         holdsUpNoEnd(sockets.listen(address), () -> sockets.connect(address, Optional.empty(), LIMIT));
     }
@@ -401,11 +402,5 @@ class ConversationTest {
             Files.write(file, ClusterKey.generate());
         }
         return ClusterKey.read(file);
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

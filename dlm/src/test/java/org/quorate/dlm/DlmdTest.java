@@ -35,6 +35,7 @@ import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
 import org.quorate.dlm.core.Tuning;
 import org.quorate.dlm.net.Transport;
+import org.quorate.testing.Loopback;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.peer.ClusterKey;
 import org.quorate.wire.peer.PeerSockets;
@@ -53,14 +54,12 @@ class DlmdTest {
     private final Map<Integer, DlmClient> clients = new TreeMap<>();
     private final List<DlmClient> others = new ArrayList<>();
     private PeerSockets sockets;
-    private int port;
 
     @BeforeEach
     void threeNodes() throws Exception {
         var key = Files.write(root.resolve("authkey"), ClusterKey.generate());
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("r--------"));
         sockets = PeerSockets.keyed(ClusterKey.read(key));
-        port = FreePort.find();
         for (int node = 1; node <= 3; node++) {
             boot(node);
         }
@@ -69,7 +68,7 @@ class DlmdTest {
     private void boot(int node) throws Exception {
         var paths = cluster.boot(node, root);
         var transport = node == 2 ? Transport.NIO : Transport.available();
-        daemons.put(node, Dlmd.open(paths, "c", Tuning.of(TOKEN), transport, sockets, port, why -> { }));
+        daemons.put(node, Dlmd.open(paths, "c", Tuning.of(TOKEN), transport, sockets, Loopback.PORT, why -> { }));
         clients.put(node, client(node));
     }
 

@@ -17,6 +17,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.system.Paths;
+import org.quorate.testing.Loopback;
 import org.quorate.wire.Hello;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.LocalAcceptor;
@@ -24,6 +25,7 @@ import org.quorate.wire.server.Session;
 
 /** The cmands of a few nodes on loopback addresses, which agree because they are one object. */
 final class FakeCluster implements Closeable {
+    private final Loopback network = Loopback.claim();
     private final Map<NodeId, Node> nodes = new TreeMap<>();
     private final Map<NodeId, Long> victims = new TreeMap<>();
     private long epoch;
@@ -41,8 +43,8 @@ final class FakeCluster implements Closeable {
         }
     }
 
-    static String address(NodeId node) {
-        return "127.0.0." + (10 + node.number());
+    private String address(NodeId node) {
+        return network.text(node.number());
     }
 
     /** A node joins. */

@@ -43,9 +43,8 @@ class HistoryTest {
     @Test
     void grantsAndValuesStayConsistentUnderKillsAndPauses() throws Exception {
         Files.createFile(history());
-        int port = FreePort.find();
         for (int node = 1; node <= 3; node++) {
-            daemons.add(startDaemon(node, port));
+            daemons.add(startDaemon(node));
         }
         for (int i = 0; i < 6; i++) {
             clients.add(startClient(i));
@@ -118,11 +117,11 @@ class HistoryTest {
         return directory.resolve("history");
     }
 
-    private Process startDaemon(int node, int port) throws IOException {
+    private Process startDaemon(int node) throws IOException {
         cluster.boot(node, directory);
         return new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-ea", "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"),
-                ThreeDaemons.class.getName(), directory.resolve("n" + node).toString(), Integer.toString(port))
+                ThreeDaemons.class.getName(), directory.resolve("n" + node).toString())
                 .redirectErrorStream(true).redirectOutput(Path.of("target/history-" + node + ".log").toFile()).start();
     }
 

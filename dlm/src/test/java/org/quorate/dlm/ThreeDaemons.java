@@ -10,6 +10,7 @@ import org.quorate.daemon.StartFailure;
 import org.quorate.dlm.core.Tuning;
 import org.quorate.dlm.net.Transport;
 import org.quorate.system.Paths;
+import org.quorate.testing.Loopback;
 import org.quorate.wire.peer.PeerSockets;
 
 /** Three real dlmds in this process, under a {@link FakeCluster}. */
@@ -20,22 +21,21 @@ final class ThreeDaemons implements Closeable {
 
     ThreeDaemons(Path directory) throws IOException, StartFailure {
         this.directory = directory;
-        int port = FreePort.find();
         for (int node = 1; node <= 3; node++) {
-            daemons.put(node, open(cluster.boot(node, directory), port));
+            daemons.put(node, open(cluster.boot(node, directory)));
         }
     }
 
-    /** Runs one such dlmd as a process, until its input ends. Arguments: root directory, port. */
+    /** Runs one such dlmd as a process, until its input ends. Its argument is the root directory. */
     public static void main(String[] words) throws IOException, StartFailure {
-        try (var _ = open(new Paths(Path.of(words[0])), Integer.parseInt(words[1]))) {
+        try (var _ = open(new Paths(Path.of(words[0])))) {
             System.in.readAllBytes();
         }
     }
 
-    private static Closeable open(Paths paths, int port) throws StartFailure {
-        return Dlmd.open(paths, "c", Tuning.of(Duration.ofMinutes(1)), Transport.available(), PeerSockets.open(), port,
-                _ -> { });
+    private static Closeable open(Paths paths) throws StartFailure {
+        return Dlmd.open(paths, "c", Tuning.of(Duration.ofMinutes(1)), Transport.available(), PeerSockets.open(),
+                Loopback.PORT, _ -> { });
     }
 
     Path root(int node) {

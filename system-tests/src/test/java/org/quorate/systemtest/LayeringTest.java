@@ -65,6 +65,11 @@ class LayeringTest {
             .orShould().callMethodWhere(unorderedFactory());
 
     @ArchTest
+    static final ArchRule onlyTestsUseTheirAids = noClasses()
+            .that().resideOutsideOfPackage("org.quorate.testing")
+            .should().dependOnClassesThat().resideInAPackage("org.quorate.testing");
+
+    @ArchTest
     static final ArchRule packagesHaveNoCycles = slices().matching("org.quorate.(**)").should().beFreeOfCycles();
 
     private static DescribedPredicate<JavaClass> inJavaTime() {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -16,13 +15,15 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.quorate.testing.Loopback;
 
 @Timeout(20)
 class EitherLinkTest {
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
-    private final ServerSocket first = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.51"));
-    private final ServerSocket second = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.52"));
+    private final Loopback network = Loopback.claim();
+    private final ServerSocket first = new ServerSocket(Loopback.PORT, 50, network.address(1));
+    private final ServerSocket second = new ServerSocket(Loopback.PORT, 50, network.address(2));
     private final EitherLink links = new EitherLink((InetSocketAddress) first.getLocalSocketAddress(),
             (InetSocketAddress) second.getLocalSocketAddress());
     private final List<String> tried = new ArrayList<>();
@@ -43,7 +44,7 @@ class EitherLinkTest {
     @Test
     void takesTheLinkThatConnectsAndFailsIfNoneDoes() throws IOException {
         first.close();
-        assertThat(links.<String, IOException>run(LIMIT, this::note)).isEqualTo("127.0.0.52");
+        assertThat(links.<String, IOException>run(LIMIT, this::note)).isEqualTo(network.text(2));
 
         second.close();
         assertThatThrownBy(() -> links.run(LIMIT, this::note)).isInstanceOf(ConnectException.class);
@@ -62,7 +63,7 @@ class EitherLinkTest {
             }
         });
 
-        assertThat(tried).containsExactlyInAnyOrder("127.0.0.51", "127.0.0.52");
+        assertThat(tried).containsExactlyInAnyOrder(network.text(1), network.text(2));
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.MembershipEvent.Received;
 import org.quorate.cman.core.state.MembershipEvent.ViewInstalled;
 import org.quorate.config.network.Transport;
+import org.quorate.testing.Loopback;
 
 /** Real channels that multicast on the loopback interface. */
 class JGroupsGroupTest {
@@ -27,6 +28,11 @@ class JGroupsGroupTest {
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
     private static final SecretKey OURS = key(1);
 
+    /**
+     * A channel needs an address that an interface has, and takes any port if its own is in use. So a claimed network
+     * only gives each test a multicast group and a cluster name of its own.
+     */
+    private final String multicast = Loopback.claim().text(1).replaceFirst("127", "239");
     private final List<GroupTransport> open = new ArrayList<>();
 
     /** A channel and what it told. */
@@ -124,9 +130,10 @@ class JGroupsGroupTest {
     }
 
     private Heard join(String node, Optional<SecretKey> key, Runnable onMessage, int nodes) throws Exception {
-        var group = JGroupsGroup.prepare(new GroupSettings("test", node, NetworkInterface.getByInetAddress(LOOPBACK),
-                LOOPBACK, LOOPBACK, InetAddress.ofLiteral("239.192.77.1"), Transport.UDP, nodes,
-                new Hosts(LOOPBACK, 5477, _ -> List.of()), 5477, 0, Duration.ofSeconds(10), key));
+        var group = JGroupsGroup.prepare(new GroupSettings(multicast, node,
+                NetworkInterface.getByInetAddress(LOOPBACK), LOOPBACK, LOOPBACK, InetAddress.ofLiteral(multicast),
+                Transport.UDP, nodes, new Hosts(LOOPBACK, 5477, _ -> List.of()), 5477, 0, Duration.ofSeconds(10),
+                key));
         open.add(group);
         var heard = new Heard(group, new CopyOnWriteArrayList<>());
         group.connect(event -> {

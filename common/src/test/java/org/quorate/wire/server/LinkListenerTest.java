@@ -9,16 +9,17 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.testing.Loopback;
 
 class LinkListenerTest {
-    private static final InetAddress ONE = InetAddress.ofLiteral("127.0.0.41");
-    private static final InetAddress TWO = InetAddress.ofLiteral("127.0.0.42");
+    private static final Loopback NETWORK = Loopback.claim();
+    private static final InetAddress ONE = NETWORK.address(1);
+    private static final InetAddress TWO = NETWORK.address(2);
 
     @Test
     void waitsForATakenPortAndFreesItOnAMove() throws Exception {
-        var other = new ServerSocket(0, 1, ONE);
-        int port = other.getLocalPort();
-        LinkListener.Opener opener = address -> new ServerSocket(port, 1, address);
+        LinkListener.Opener opener = address -> new ServerSocket(Loopback.PORT, 1, address);
+        var other = opener.open(ONE);
         try (var listener = new LinkListener(opener)) {
             try (other) {
                 assertThatThrownBy(() -> LinkListener.required(ONE, opener)).isInstanceOf(BindException.class);

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.demo.site.BladeCenter;
 import org.quorate.demo.site.TwoBlades;
+import org.quorate.testing.Loopback;
 
 class FenceBladecenterTest {
     private final TwoBlades chassis = new TwoBlades();
@@ -94,14 +95,14 @@ class FenceBladecenterTest {
 
     @Test
     void aModuleThatIsNotThereOrSilentIsAFailure() throws IOException {
-        String who = "action=off plug=1 ip=127.0.0.1 login=U passwd=P login_timeout=1 ipport=";
-        int port;
-        try (ServerSocket silent = new ServerSocket(0)) {
-            port = silent.getLocalPort();
-            assertThat(run(who + port)).isEqualTo(1);
+        var address = Loopback.claim().address(1);
+        String request = "action=off plug=1 login=U passwd=P login_timeout=1 ip=" + address.getHostAddress()
+                + " ipport=" + Loopback.PORT;
+        try (var _ = new ServerSocket(Loopback.PORT, 1, address)) {
+            assertThat(run(request)).isEqualTo(1);
             assertThat(text(err)).contains("no answer from the module within 1 s");
         }
-        assertThat(run(who + port)).isEqualTo(1);
+        assertThat(run(request)).isEqualTo(1);
         assertThat(text(err)).contains("cannot call");
     }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.quorate.dlm.FreePort;
+import org.quorate.testing.Loopback;
 import org.quorate.wire.Connection;
 import org.quorate.wire.Frame;
 import org.quorate.wire.Greeting;
@@ -30,7 +30,7 @@ class KeyedChannelsTest {
         var next = ClusterKey.of(ClusterKey.generate());
         var keys = new Keyring(new HeldKeys(old, next, true));
         var stale = PeerSockets.keyed(old);
-        var address = new InetSocketAddress("127.0.0.33", FreePort.find());
+        var address = Loopback.claim().socket(1);
         try (var reactor = new Reactor("test", Transport.available());
                 var _ = reactor.listen(address, PeerSockets.keyed(keys), () -> new Recorder(reactor));
                 var _ = greet(stale, address, "stale");

@@ -7,7 +7,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -38,13 +37,13 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.config.host.LinkAddresses;
-import org.quorate.dlm.FreePort;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LinkState;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.net.Reactor;
 import org.quorate.dlm.net.Transport;
+import org.quorate.testing.Loopback;
 import org.quorate.wire.Greeting;
 import org.quorate.wire.Hello;
 import org.quorate.wire.peer.ClusterKey;
@@ -54,7 +53,10 @@ import org.quorate.wire.peer.PeerSockets;
 class PeersTest {
     private static final NodeId ONE = new NodeId(1);
     private static final NodeId TWO = new NodeId(2);
+    /** The port of a receiver that is reached through a {@link BreakingLine} at the usual one. */
+    private static final int BEHIND_LINE = Loopback.PORT + 1;
 
+    private final Loopback network = Loopback.claim();
     private final Reactor reactor = new Reactor("test", Transport.available());
     private final BlockingQueue<LinkState> states = new LinkedBlockingQueue<>();
 
@@ -68,9 +70,9 @@ class PeersTest {
         return new Peers(reactor, sockets, local, self, receiver, changed -> states.add(changed.state()));
     }
 
-    private static Member member(NodeId id, String address) {
+    private Member member(NodeId id, int host) {
         return new Member(id, new NodeName("node" + id), 1, 1, 1, new TreeMap<>(Map.of(EpochMembers.GROUP, 1L)),
-                List.of(address), 0);
+                List.of(network.text(host)), 0);
     }
 
     private static Epoch epoch(long number, Member... members) {
@@ -140,17 +142,13 @@ class PeersTest {
 
     @Test
     void aLineThatBreaksAgainAndAgainLosesAndDoublesNothing() throws Exception {
-        int lineAt = FreePort.find();
-        int realAt = FreePort.find();
         var heard = new LinkedBlockingQueue<LockEvent.Heard>();
         var sockets = PeerSockets.open();
-        var one = member(ONE, "127.0.0.31");
-        var two = member(TWO, "127.0.0.32");
-        var far = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.32"), realAt);
-        try (var receiver = peers(sockets, far, node(TWO), heard::add);
-                var line = new BreakingLine(new InetSocketAddress(far.getAddress(), lineAt), far, 3000);
-                var sender = peers(sockets, new InetSocketAddress(InetAddress.ofLiteral("127.0.0.31"), lineAt),
-                        node(ONE), never -> { })) {
+        var one = member(ONE, 1);
+        var two = member(TWO, 2);
+        try (var receiver = peers(sockets, behindLine(2), node(TWO), heard::add);
+                var line = line(2, 3000);
+                var sender = peers(sockets, network.socket(1), node(ONE), never -> { })) {
             reactor.executeAndWait(() -> receiver.enter(epoch(7, one, two)));
             reactor.executeAndWait(() -> sender.enter(epoch(7, one, two)));
             for (int i = 0; i < 1000; i++) {
@@ -171,17 +169,13 @@ class PeersTest {
 
     @Test
     void twoLinesThatBreakInTurnLoseAndDoubleNothing() throws Exception {
-        int lineAt = FreePort.find();
-        int realAt = FreePort.find();
         var heard = new LinkedBlockingQueue<LockEvent.Heard>();
-        var both = epoch(7, member(ONE, "127.0.0.31"), member(TWO, "127.0.0.32"));
-        var links = new LinkAddresses(new TreeMap<>(Map.of("node1", at("127.0.0.33"), "node2", at("127.0.0.34"))));
-        try (var receiver = peers(PeerSockets.open(), new InetSocketAddress("127.0.0.32", realAt), node(TWO),
-                        heard::add);
-                var first = line("127.0.0.32", lineAt, realAt, 3000);
-                var second = line("127.0.0.34", lineAt, realAt, 5000);
-                var sender = peers(PeerSockets.open(), new InetSocketAddress("127.0.0.31", lineAt), node(ONE),
-                        _ -> { })) {
+        var both = epoch(7, member(ONE, 1), member(TWO, 2));
+        var links = new LinkAddresses(new TreeMap<>(Map.of("node1", at(3), "node2", at(4))));
+        try (var receiver = peers(PeerSockets.open(), behindLine(2), node(TWO), heard::add);
+                var first = line(2, 3000);
+                var second = line(4, 5000);
+                var sender = peers(PeerSockets.open(), network.socket(1), node(ONE), _ -> { })) {
             for (var peers : List.of(receiver, sender)) {
                 peers.useToken(Duration.ofSeconds(1));
                 peers.use(links);
@@ -199,24 +193,25 @@ class PeersTest {
         }
     }
 
-    private static BreakingLine line(String address, int port, int realPort, int bytes) throws IOException {
-        return new BreakingLine(new InetSocketAddress(address, port), new InetSocketAddress(address, realPort), bytes);
+    private BreakingLine line(int host, int bytes) throws IOException {
+        return new BreakingLine(network.socket(host), behindLine(host), bytes);
     }
 
-    private static LinkAddresses.Node at(String second) {
-        return new LinkAddresses.Node(second, Optional.empty(), Optional.of(InetAddress.ofLiteral(second)), "");
+    private InetSocketAddress behindLine(int host) {
+        return new InetSocketAddress(network.address(host), BEHIND_LINE);
+    }
+
+    private LinkAddresses.Node at(int second) {
+        return new LinkAddresses.Node(network.text(second), Optional.empty(), Optional.of(network.address(second)), "");
     }
 
     @Test
     void ignoresANodeUntilItIsAMember() throws Exception {
-        int port = FreePort.find();
         var heard = new LinkedBlockingQueue<LockEvent.Heard>();
-        var one = member(ONE, "127.0.0.31");
-        var two = member(TWO, "127.0.0.32");
-        try (var receiver = peers(PeerSockets.open(), new InetSocketAddress(two.addresses().getFirst(), port),
-                node(TWO), heard::add);
-                var sender = peers(PeerSockets.open(), new InetSocketAddress(one.addresses().getFirst(), port),
-                        node(ONE), never -> { })) {
+        var one = member(ONE, 1);
+        var two = member(TWO, 2);
+        try (var receiver = peers(PeerSockets.open(), network.socket(2), node(TWO), heard::add);
+                var sender = peers(PeerSockets.open(), network.socket(1), node(ONE), never -> { })) {
             reactor.executeAndWait(() -> receiver.enter(epoch(1, two)));
             reactor.executeAndWait(() -> sender.enter(epoch(2, one, two)));
             reactor.executeAndWait(() -> sender.send(TWO, 2, new PeerMessage.Ready()));
@@ -224,7 +219,7 @@ class PeersTest {
             reactor.executeAndWait(() -> receiver.enter(epoch(2, one, two)));
             assertThat(heard.poll(10, TimeUnit.SECONDS)).isNotNull();
             // A member's name from an address that is not its own.
-            reactor.executeAndWait(() -> receiver.enter(epoch(3, member(ONE, "127.0.0.99"), two)));
+            reactor.executeAndWait(() -> receiver.enter(epoch(3, member(ONE, 99), two)));
             reactor.executeAndWait(() -> sender.send(TWO, 3, new PeerMessage.Ready()));
             assertThat(heard.poll(200, TimeUnit.MILLISECONDS)).isNull();
         }
@@ -234,7 +229,7 @@ class PeersTest {
     @CsvSource({"nobody, REFUSED", "full queue, NO_ANSWER", "mute, HANDSHAKING", "other key, HANDSHAKING CLOSED",
         "same key, HANDSHAKING CONNECTED"})
     void reportsHowFarAConnectionComes(String listener, String expected, @TempDir Path directory) throws Exception {
-        var far = new InetSocketAddress("127.0.0.32", FreePort.find());
+        var far = network.socket(2);
         var ours = keyed(directory.resolve("ours"));
         try (Closeable _ = switch (listener) {
                     case "nobody" -> () -> { };
@@ -243,8 +238,8 @@ class PeersTest {
                     case "other key" -> peers(keyed(directory.resolve("other")), far, node(TWO), _ -> { });
                     default -> peers(ours, far, node(TWO), _ -> { });
                 };
-                var sender = peers(ours, new InetSocketAddress("127.0.0.31", far.getPort()), node(ONE), _ -> { })) {
-            reactor.executeAndWait(() -> sender.enter(epoch(1, member(ONE, "127.0.0.31"), member(TWO, "127.0.0.32"))));
+                var sender = peers(ours, network.socket(1), node(ONE), _ -> { })) {
+            reactor.executeAndWait(() -> sender.enter(epoch(1, member(ONE, 1), member(TWO, 2))));
             reactor.executeAndWait(() -> sender.send(TWO, 1, new PeerMessage.Ready()));
             for (var state : expected.split(" ")) {
                 assertThat(states.take()).isEqualTo(LinkState.valueOf(state));
@@ -263,7 +258,7 @@ class PeersTest {
     @Test
     void acceptsOnlyPeersWithTheClusterKey(@TempDir Path directory) throws Exception {
         var ours = keyed(directory.resolve("ours"));
-        var address = new InetSocketAddress("127.0.0.32", FreePort.find());
+        var address = network.socket(2);
         try (var _ = peers(ours, address, node(TWO), _ -> { })) {
             assertThat(greet(ours, address)).isEqualTo(node(TWO));
             for (var stranger : List.of(keyed(directory.resolve("other")), PeerSockets.open())) {

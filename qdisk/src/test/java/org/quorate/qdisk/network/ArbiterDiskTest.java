@@ -3,6 +3,7 @@ package org.quorate.qdisk.network;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.quorate.testing.Loopback.PORT;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,32 +33,29 @@ import org.quorate.qdisk.core.QdiskEvent;
 import org.quorate.qdisk.core.RecordArea;
 import org.quorate.qdisk.core.StatusBlock;
 import org.quorate.system.Paths;
+import org.quorate.testing.Loopback;
 import org.quorate.time.Moment;
 import org.quorate.wire.arbiter.ArbiterKey;
 
 /** Cycles on arbiters that are processes of their own, each at a loopback address. */
 class ArbiterDiskTest {
-    /** No other test uses these addresses, so a port that is free on one is free on both, and stays free. */
-    private static final String FIRST = "127.0.54.1";
-    private static final String SECOND = "127.0.54.2";
     private static final NodeId ONE = new NodeId(1);
     private static final NodeId LAST = new NodeId(16);
     private static final RecordArea AREA = new RecordArea(0, 1, List.of(), PackedText.of("records").orElseThrow());
 
+    private final Loopback network = Loopback.claim();
+    private final String first = network.text(1);
+    private final String second = network.text(2);
     @TempDir
     private Path folder;
     private final List<Process> processes = new ArrayList<>();
     /** What the arbiter's name resolves to. */
-    private List<String> addresses = List.of(FIRST);
-    private int port;
+    private List<String> addresses = List.of(first);
     private ArbiterKey key;
 
     @BeforeEach
     void enrol() throws IOException {
-        try (var free = new ServerSocket(0, 1, InetAddress.ofLiteral(FIRST))) {
-            port = free.getLocalPort();
-        }
-        key = enrolAt(FIRST);
+        key = enrolAt(first);
     }
 
     @AfterEach
@@ -67,11 +65,11 @@ class ArbiterDiskTest {
 
     @Test
     void blocksAndRecordsOutlastAKilledArbiterWithoutAFailedCycle() throws IOException {
-        serve(FIRST);
+        serve(first);
         var disk = disk(ONE);
         write(disk, ONE, 1);
         killAll();
-        serve(FIRST);
+        serve(first);
         addresses = List.of();
 
         var read = disk.cycle(Optional.empty(), RecordArea.EMPTY, Moment.START);
@@ -79,15 +77,15 @@ class ArbiterDiskTest {
                 .containsEntry(LAST, StatusBlock.unused(LAST));
         assertThat(read.areas()).containsEntry(ONE, List.of(AREA, AREA))
                 .containsEntry(LAST, List.of(RecordArea.EMPTY, RecordArea.EMPTY));
-        addresses = List.of(FIRST);
+        addresses = List.of(first);
         assertThat(write(disk(LAST), LAST, 7).blocks()).containsValues(block(ONE, 1), block(LAST, 7));
     }
 
     @Test
     void anUnreachableArbiterGetsOneLine() throws IOException {
-        assertFails(disk(ONE), "arbiter third:" + port + " (127.0.54.1) is unreachable (Connection refused); start"
-                + " quorate-arbiter there, and open TCP port " + port + " to it");
-        try (var _ = new ServerSocket(port, 1, InetAddress.ofLiteral(FIRST))) {
+        assertFails(disk(ONE), "arbiter third:" + PORT + " (" + first + ") is unreachable (Connection refused);"
+                + " start quorate-arbiter there, and open TCP port " + PORT + " to it");
+        try (var _ = new ServerSocket(PORT, 1, network.address(1))) {
             assertFails(disk(ONE, Duration.ofMillis(50)), "is unreachable (no answer within 50 ms)");
         }
         addresses = List.of();
@@ -96,31 +94,31 @@ class ArbiterDiskTest {
 
     @Test
     void ofTwoArbitersBehindOneNameOnlyTheEnrolledOneCounts() throws IOException {
-        var first = serve(FIRST);
-        serve(SECOND);
-        addresses = List.of(SECOND, FIRST);
+        var enrolled = serve(first);
+        serve(second);
+        addresses = List.of(second, first);
         var disk = disk(ONE);
         write(disk, ONE, 1);
 
-        first.destroyForcibly().onExit().join();
-        assertFails(disk, "(127.0.54.2) does not know cluster shop; if two arbiters answer to this name, give each");
-        enrolAt(SECOND);
-        assertFails(disk, "(127.0.54.2) has another key than this node's arbiter.key; if two arbiters answer");
-        serve(FIRST);
+        enrolled.destroyForcibly().onExit().join();
+        assertFails(disk, second + ") does not know cluster shop; if two arbiters answer to this name, give each");
+        enrolAt(second);
+        assertFails(disk, second + ") has another key than this node's arbiter.key; if two arbiters answer");
+        serve(first);
         assertThat(write(disk, ONE, 2).blocks()).containsValue(block(ONE, 2));
     }
 
     @Test
     void anOlderSnapshotCountsForNoNode() throws IOException {
-        var store = folder.resolve(FIRST).resolve("var/lib/quorate-arbiter/shop.store");
-        serve(FIRST);
+        var store = folder.resolve(first).resolve("var/lib/quorate-arbiter/shop.store");
+        serve(first);
         var disk = disk(ONE);
         write(disk, ONE, 1);
         var snapshot = Files.readAllBytes(store);
         write(disk, ONE, 2);
         killAll();
         Files.write(store, snapshot);
-        serve(FIRST);
+        serve(first);
 
         assertFails(disk, "has only a copy or an old snapshot of this cluster's store");
         assertFails(disk(LAST), "has only a copy or an old snapshot of this cluster's store");
@@ -144,7 +142,7 @@ class ArbiterDiskTest {
     }
 
     private ArbiterDisk disk(NodeId node, Duration limit) {
-        return new ArbiterDisk(new ArbiterLink(new ArbiterAddress("third", port), key, node, limit, host -> {
+        return new ArbiterDisk(new ArbiterLink(new ArbiterAddress("third", PORT), key, node, limit, host -> {
             if (addresses.isEmpty()) {
                 throw new UnknownHostException(host);
             }
@@ -161,7 +159,7 @@ class ArbiterDiskTest {
     private Process serve(String address) throws IOException {
         var process = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1",
                 "-D" + Paths.PROPERTY + "=" + folder.resolve(address), "-cp", System.getProperty("java.class.path"),
-                Arbiter.class.getName(), "serve", "-b", address, "-p", Integer.toString(port)).start();
+                Arbiter.class.getName(), "serve", "-b", address, "-p", Integer.toString(PORT)).start();
         processes.add(process);
         assertThat(process.errorReader().readLine()).contains(" serves ");
         return process;

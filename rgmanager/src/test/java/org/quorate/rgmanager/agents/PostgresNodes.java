@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +20,7 @@ import org.quorate.rgmanager.agents.Program.Outcome;
 import org.quorate.rgmanager.crm.ClusterAccess;
 import org.quorate.rgmanager.crm.CrmServer;
 import org.quorate.rgmanager.crm.Snapshot;
+import org.quorate.testing.Loopback;
 
 /**
  * Real PostgreSQL servers on loopback addresses, for a test that calls their agent in rgmanager's place. It can thus
@@ -34,7 +33,7 @@ final class PostgresNodes implements AutoCloseable {
 
     private final Path folder;
     private final String synchronous;
-    private final int port;
+    private final Loopback network = Loopback.claim();
     private final List<Node> nodes = new ArrayList<>();
     private final Map<Key, String> attributes = new ConcurrentHashMap<>();
 
@@ -45,9 +44,6 @@ final class PostgresNodes implements AutoCloseable {
         Program.needs(BIN + "/postgres");
         this.folder = folder;
         this.synchronous = synchronous;
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
         Files.writeString(folder.resolve("secret"), "shared by all nodes");
         sh("chmod 755 . && mkdir bin && for name in attribute node; do cp "
                 + Program.AGENTS.resolveSibling("crm/client") + " bin/crm_$name; done");
@@ -139,7 +135,7 @@ final class PostgresNodes implements AutoCloseable {
 
         private Node(int id) throws IOException {
             this.id = id;
-            name = "127.0.0.1" + id;
+            name = network.text(id);
             root = folder.resolve(name);
             data = root.resolve("data");
             sh("install -d -o postgres " + root + " " + data);
@@ -151,7 +147,7 @@ final class PostgresNodes implements AutoCloseable {
                     dynamic_shared_memory_type = mmap
                     wal_keep_size = 8MB
                     min_wal_size = 2MB
-                    """.formatted(name, port, root));
+                    """.formatted(name, Loopback.PORT, root));
             server = CrmServer.start(root, this);
         }
 
@@ -187,7 +183,7 @@ final class PostgresNodes implements AutoCloseable {
         Outcome sql(String statement, int seconds) {
             return Program.run(List.of("setpriv", "--reuid", "postgres", "timeout", "--preserve-status",
                     String.valueOf(seconds), "env", "-C", "/", "psql", "-XqAt", "-h", root.toString(),
-                    "-p", String.valueOf(port), "-c", statement), PATH);
+                    "-p", String.valueOf(Loopback.PORT), "-c", statement), PATH);
         }
 
         String sql(String statement) {

@@ -7,9 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +23,7 @@ import org.quorate.arbiter.Arbiter;
 import org.quorate.system.Paths;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Needs;
+import org.quorate.testing.Loopback;
 import org.quorate.wire.arbiter.ArbiterKey;
 import org.quorate.wire.arbiter.Messages;
 import org.quorate.wire.arbiter.NodeEnd;
@@ -47,10 +46,10 @@ class ArbiterMemoryTest {
     @Test
     void servesAHundredClustersInThePublishedMemory() throws Exception {
         Needs.tree();
-        var address = freeAddress();
+        var address = Loopback.claim().socket(1);
         var log = root.resolve("log");
-        var builder = new ProcessBuilder(Build.TREE + "/usr/sbin/quorate-arbiter", "serve", "-b", "127.0.0.1", "-p",
-                Integer.toString(address.getPort())).redirectError(log.toFile());
+        var builder = new ProcessBuilder(Build.TREE + "/usr/sbin/quorate-arbiter", "serve", "-b",
+                address.getHostString(), "-p", Integer.toString(address.getPort())).redirectError(log.toFile());
         builder.environment().put(Paths.ENVIRONMENT, root.toString());
         var server = builder.start();
         try {
@@ -99,11 +98,5 @@ class ArbiterMemoryTest {
             }
         }
         return sum;
-    }
-
-    private static InetSocketAddress freeAddress() throws IOException {
-        try (var free = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-            return (InetSocketAddress) free.getLocalSocketAddress();
-        }
     }
 }
