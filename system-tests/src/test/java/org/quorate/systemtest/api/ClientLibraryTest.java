@@ -1,0 +1,70 @@
+package org.quorate.systemtest.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.systemtest.kit.Build;
+import org.quorate.systemtest.kit.Releases;
+
+/** Programs that were written for the last release's quorate-client.jar link and compile with today's. */
+@Tag("system")
+@Tag("api")
+class ClientLibraryTest {
+    private static final String SOURCES = "client/src/main/java";
+    private static final List<Path> DEPENDENCIES = Stream.of(JsonFactory.class, CBORFactory.class)
+            .map(type -> Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString())))
+            .toList();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void breaksNoProgramOfTheLastRelease() throws Exception {
+        var breaks = LibraryBreaks.between(released(Releases.LAST), compile(Build.HOME.resolve(SOURCES), "today"));
+
+        assertThat(breaks).withFailMessage("""
+                The client library breaks programs that were written for the last release (%s):
+                %s
+                Keep what was there, and add a method or type beside it. A new message or field between Quorate's own
+                programs belongs in org.quorate.wire.internal: see "Add a message to a daemon" in docs/extending.md.""",
+                Releases.LAST, String.join("\n", breaks)).isEmpty();
+    }
+
+    @Test
+    void hasNoInternalPackage() throws IOException {
+        try (var files = Files.walk(Build.HOME.resolve(SOURCES))) {
+            assertThat(files).as("all of the module client is promised, and in its Javadoc; move this to common")
+                    .noneMatch(file -> file.endsWith("internal"));
+        }
+    }
+
+    /** The library was a part of the module common in 0.2.0. */
+    @Test
+    void wouldHaveCaughtTheBreaksOfTheThirdRelease() throws Exception {
+        Path sources = ReleasedFiles.extract(Releases.SECOND, "common/src/main/java", folder.resolve("second"));
+        var second = Library.compile(sources, sources.resolve("org/quorate/api/cman"), DEPENDENCIES,
+                folder.resolve("second"));
+
+        assertThat(LibraryBreaks.between(second, released(Releases.THIRD)))
+                .anyMatch(line -> line.startsWith("org.quorate.api.cman.CmanReply$Status: its components"))
+                .anyMatch(line -> line.startsWith("org.quorate.api.cman.CmanRequest: its permitted subtypes"));
+    }
+
+    private Library released(String commit) throws Exception {
+        return compile(ReleasedFiles.extract(commit, SOURCES, folder.resolve(commit)), commit);
+    }
+
+    private Library compile(Path sources, String name) throws IOException {
+        return Library.compile(sources, sources, DEPENDENCIES, folder.resolve(name));
+    }
+}
