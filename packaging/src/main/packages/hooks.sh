@@ -2,6 +2,7 @@
 # $format is deb or rpm. A failing before_* hook cancels the operation.
 
 before_install() { :; }
+before_upgrade() { refuse_beside_old_daemons; }
 after_install() { :; }
 after_upgrade() { :; }
 after_trigger() { :; }
@@ -22,6 +23,20 @@ running() {
         if grep -qs org.quorate "/proc/$pid/cmdline"; then return 0; fi
     done
     return 1
+}
+
+# A daemon that crashed would come back as this release, among others that it cannot work with. The running daemons
+# count, not the installed version: an earlier upgrade may have restarted nothing. 0.2.0 has no quorate-client.jar.
+refuse_beside_old_daemons() {
+    for name in rgmanager fenced dlmd qdiskd cmand ccsd; do
+        running $name || continue
+        jar=$(tr '\0' '\n' < "/proc/$pid/cmdline" | grep -m 1 '/quorate-dist\.jar$') || continue
+        if [ -e "$jar" ] && [ ! -e "${jar%/*}/quorate-client.jar" ]; then
+            echo "quorate: daemons of 0.2.0 are running; upgrade all nodes to 0.3.0 and restart them first," \
+                "or stop the cluster on all nodes, then install again" >&2
+            exit 1
+        fi
+    done
 }
 
 disable_scripts() {

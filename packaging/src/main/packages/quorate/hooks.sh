@@ -10,6 +10,7 @@ before_install() {
         echo "quorate: daemons of 0.1.0 are running; stop the cluster on this node, then install again" >&2
         exit 1
     fi
+    refuse_beside_old_daemons
     [ ! -e $lib/launch ] || set_tree_aside
     [ $format != deb ] || divert --add
 }

@@ -69,6 +69,19 @@ cache_is_intact() {
     [ "$verify_caches" = no ] || (cd "$lib" && sum=$(cksum "${1#"$lib"/}") && grep -qsxF "$sum" contents)
 }
 
+# Whether a daemon still runs from a copy of 0.2.0, which has no quorate-client.jar. Packages refuse to be installed
+# then, but an archive cannot. Without such a copy, this starts no process.
+old_daemon_runs() {
+    for copy in "$copies"/*; do
+        if [ -e "$copy/quorate-dist.jar" ] && [ ! -e "$copy/quorate-client.jar" ]; then
+            for daemon in rgmanager fenced dlmd qdiskd cmand ccsd; do
+                read -r pid < "$tree/run/cluster/$daemon.pid" && grep -qF "$copy/" "/proc/$pid/cmdline" && return
+            done
+        fi
+    done
+    return 1
+} 2>/dev/null
+
 # choose_files make|find: sets files to the directory with the jars and caches.
 choose_files() {
     files=$lib verify_caches=no
