@@ -33,7 +33,6 @@ import org.quorate.cman.core.state.MembershipEffect.Multicast;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.MembershipEvent.Received;
 import org.quorate.cman.core.state.MembershipEvent.ViewInstalled;
-import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.time.Moment;
 import org.quorate.wire.Cbor;
@@ -74,7 +73,7 @@ public class EpochBenchmark {
         for (var node : configured) {
             var peer = new Peer("peer" + node.id());
             nodes.put(peer, new Membership(new LocalIdentity(peer, node.id(), node.name(), 1, "large", 7,
-                    List.of("192.0.2." + node.id()), List.of("239.192.0.7"), 0, StoredCounters.NOTHING,
+                    List.of("192.0.2." + node.id()), List.of("239.192.0.7"), 0, 0L,
                     VotingHistory.BLANK, NodeReport.RULES), settings));
         }
         install();

@@ -20,7 +20,6 @@ import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.LocalIdentity;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
-import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.group.GroupSettings;
 import org.quorate.cman.group.Hosts;
@@ -61,7 +60,7 @@ public final class MemberProcess {
                 Duration.ofSeconds(5), token, Settings.EXCHANGE_RETRY);
         core = new Membership(new LocalIdentity(group.self(), new NodeId(id), new NodeName("node" + id),
                 System.currentTimeMillis(), "many", 1, List.of(own.getHostAddress()),
-                List.of(GROUP.getHostAddress()), 0, StoredCounters.NOTHING, VotingHistory.BLANK, NodeReport.RULES),
+                List.of(GROUP.getHostAddress()), 0, 0L, VotingHistory.BLANK, NodeReport.RULES),
                 settings);
         loop = new CoreLoop<>("member" + id, (event, now) -> {
             var effects = core.on(event, now);

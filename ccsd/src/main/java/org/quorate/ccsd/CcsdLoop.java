@@ -116,7 +116,7 @@ final class CcsdLoop implements Closeable {
         this.loop = new CoreLoop<>("ccsd", this::decide, this::carryOut, Clock.MONOTONIC);
         this.cman = new CmanLink(paths, () -> active.document().config().nodes().size(), loop::tell);
         this.programs = new LocalRequests(this, name, store, history, peers, new RingInUse(paths),
-                List.of(new LinkRemoval(paths), new NewSettings(paths)));
+                List.of(new LinkRemoval(paths)));
         this.status = new StatusQueries(paths, name, () -> active.document(), programs::state, peers::call);
         this.keys = new NodeKeys(paths);
         this.keyChange = new KeyChange(name, keys, peers, () -> view.epoch(), () -> active.document().config());

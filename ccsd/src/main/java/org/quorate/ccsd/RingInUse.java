@@ -3,7 +3,6 @@ package org.quorate.ccsd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +11,6 @@ import org.quorate.ccsd.file.ConfigStore;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.file.Document.UnusableException;
 import org.quorate.ccsd.peer.PeerClient.Held;
-import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
@@ -59,10 +57,10 @@ final class RingInUse {
      * @throws RefusedException when this node cannot join before all have been stopped
      */
     synchronized Document toJoin(Document inForce, String node) throws RefusedException {
-        var with = ofMembers.filter(ring -> !differences(ring.config(), inForce.config()).isEmpty());
+        var with = ofMembers.filter(ring -> !RingSettings.differences(ring.config(), inForce.config()).isEmpty());
         if (with.isPresent()) {
             var ring = with.get().config();
-            var changed = String.join(", ", differences(ring, inForce.config()));
+            var changed = String.join(", ", RingSettings.differences(ring, inForce.config()));
             if (!ring.node(node).map(NodeConfig::id).equals(inForce.config().node(node).map(NodeConfig::id))) {
                 throw new RefusedException(new Refused("EAGAIN", "the members still use the settings of version "
                         + ring.version() + " (" + changed + "), which does not have this node",
@@ -80,15 +78,6 @@ final class RingInUse {
             LOG.warn("cannot write {}", ConfigStore.why(failed));
         }
         return document;
-    }
-
-    /** A member of 0.2.0 keeps its token timeout, so cmand must know it. It follows the active one after joining. */
-    private static List<String> differences(ClusterConfig ring, ClusterConfig inForce) {
-        var names = new ArrayList<>(RingSettings.differences(ring, inForce));
-        if (!ring.totem().token().equals(inForce.totem().token())) {
-            names.add("token");
-        }
-        return names;
     }
 
     /** All bytes of what this node's cmand joined with, where nodes would not hear each other by what is in force. */

@@ -86,18 +86,18 @@ class KeyChangeTest {
     @Test
     void aRerunOnAnotherNodeFinishesAnInterruptedChange() throws Exception {
         startMembers(3);
-        var oldDaemon = new ArrayList<Closeable>();
+        var keylessDaemon = new ArrayList<Closeable>();
         keyrings.get("cmand3").follow(keys -> {
-            if (keys.all().size() == 2 && oldDaemon.isEmpty()) {
-                oldDaemon.add(listenWithoutKeySocket(3));
+            if (keys.all().size() == 2 && keylessDaemon.isEmpty()) {
+                keylessDaemon.add(listenWithoutKeySocket(3));
             }
         });
 
-        assertThatThrownBy(() -> rekey(1)).hasMessageStartingWith("n3: dlmd runs release 0.2.0")
+        assertThatThrownBy(() -> rekey(1)).hasMessageStartingWith("n3: dlmd was started with secauth off")
                 .hasMessageEndingWith("run 'ccs_tool rekey' again");
         var begun = stored(1).newest();
         assertThat(stored(2)).isEqualTo(new HeldKeys(OLD.oldest(), begun, false));
-        oldDaemon.getFirst().close();
+        keylessDaemon.getFirst().close();
 
         assertThat(rekey(2)).isEqualTo(new CcsReply.KeyChanged(begun.id(), true, List.of("n1", "n2", "n3"), List.of()));
         assertAllHaveOnlyTheNewKey(3);
@@ -122,7 +122,7 @@ class KeyChangeTest {
         startMembers(2);
         running.add(listenWithoutKeySocket(2));
 
-        assertThatThrownBy(() -> rekey(1)).hasMessageStartingWith("n2: dlmd runs release 0.2.0");
+        assertThatThrownBy(() -> rekey(1)).hasMessageStartingWith("n2: dlmd was started with secauth off");
         assertThat(List.of(stored(1), stored(2))).containsOnly(OLD);
     }
 

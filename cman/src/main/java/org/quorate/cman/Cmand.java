@@ -39,6 +39,7 @@ import org.quorate.daemon.ThisNode;
 import org.quorate.system.MemoryLock;
 import org.quorate.system.Paths;
 import org.quorate.system.Priority;
+import org.quorate.system.RefusalNote;
 import org.quorate.wire.Hello;
 import org.quorate.wire.server.ReadOnlyServer;
 import org.slf4j.Logger;
@@ -65,6 +66,7 @@ public final class Cmand {
     }
 
     private static Closeable start(Context context, JoinOverrides overrides) throws StartFailure, IOException {
+        new RefusalNote(context.paths()).remove();
         var config = configuration(context.paths());
         Logs.use(config.logging().of("cmand"));
         UnusedSettings.line(config.root(), "cmand").ifPresent(LOG::info);

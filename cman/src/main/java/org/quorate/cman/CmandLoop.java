@@ -15,7 +15,6 @@ import org.quorate.api.cman.CmanRequest;
 import org.quorate.cman.core.Membership;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
-import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingText;
 import org.quorate.cman.disk.CounterFile;
@@ -27,6 +26,7 @@ import org.quorate.cman.watchdog.WatchdogDevice;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.ExitStatus;
+import org.quorate.system.RefusalNote;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
@@ -157,6 +157,7 @@ final class CmandLoop implements Closeable {
                 }
                 context.halt(ExitStatus.NOT_IN_CLUSTER, why);
             }
+            case MembershipEffect.NoteRefusal(var why) -> noteRefusal(why);
             case MembershipEffect.LeaveNow(var why) -> {
                 group.close();
                 context.stop(ExitStatus.OK, why);
@@ -178,7 +179,7 @@ final class CmandLoop implements Closeable {
             case MembershipEffect.WakeAt(var when, var then) -> loop.wakeAt(when, new Input.Happened(then));
             case MembershipEffect.MarkState(var held) -> markState(held);
             case MembershipEffect.OfWatchdog operation -> watchdog.carryOut(operation);
-            case MembershipEffect.RememberEpoch(var numbers) -> remember(numbers);
+            case MembershipEffect.RememberEpoch(var epoch) -> remember(epoch);
             case MembershipEffect.StoreRecords(var history, var ticket) -> {
                 records = history;
                 votes.store(history, () -> tell(new MembershipEvent.RecordsStored(ticket)));
@@ -194,9 +195,9 @@ final class CmandLoop implements Closeable {
      * Holds back the epoch until its number is stored. A disk that hangs delays it for a moment only: what safety
      * rests on is in the voting record, for which the core has waited.
      */
-    private void remember(StoredCounters numbers) {
+    private void remember(long epoch) {
         var ticket = new Input.Remembered(told.hold());
-        memory.remember(numbers, () -> loop.tell(ticket));
+        memory.remember(epoch, () -> loop.tell(ticket));
         loop.wakeAt(Clock.MONOTONIC.now().plus(LONGEST_MEMORY), ticket);
     }
 
@@ -214,6 +215,14 @@ final class CmandLoop implements Closeable {
         } catch (IOException failed) {
             context.halt(ExitStatus.FAILED, "cannot record that this node holds locks, so a restart of cmand would be"
                     + " unsafe: " + failed.getMessage());
+        }
+    }
+
+    private void noteRefusal(String why) {
+        try {
+            new RefusalNote(context.paths()).write(why);
+        } catch (IOException failed) {
+            LOG.warn("cannot tell the commands why cmand ends: {}", failed.getMessage());
         }
     }
 

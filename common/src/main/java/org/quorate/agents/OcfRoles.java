@@ -23,11 +23,6 @@ public enum OcfRoles {
     private static final Set<String> NEEDED_BY = Set.of("Stateful", "conntrackd", "drbd", "galera", "mariadb",
             "mpathpersist", "pgsqlms", "rabbitmq-server-ha", "redis", "sg_persist");
 
-    /** Whether this agent can promote, and is known to work without. */
-    public static boolean areOptionalIn(OcfName agent) {
-        return OPTIONAL_IN.contains(agent.type());
-    }
-
     /** Judges by the name in the agent's metadata, and by whether that has the action {@code promote}. */
     static OcfRoles of(String name, boolean promotes) {
         if (!promotes || OPTIONAL_IN.contains(name)) {

@@ -106,8 +106,8 @@ public final class KeySocket {
         var socket = path(paths, daemon);
         if (!listens(socket)) {
             if (runs) {
-                throw new RefusedException(new Refused(UNSUPPORTED, daemon + " runs release 0.2.0, or was started with"
-                        + " secauth off", "upgrade the node and restart its cluster software first"));
+                throw new RefusedException(new Refused(UNSUPPORTED, daemon + " was started with secauth off",
+                        "restart the cluster software of that node first"));
             }
             return new Reloaded(false);
         }

@@ -2,6 +2,7 @@ package org.quorate.health;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The cluster as the daemons of one node see it.
@@ -14,8 +15,13 @@ public record ClusterStatus(String cluster, String node, int configVersion, Quor
         boolean servicesKnown, boolean locked, List<Service> services, List<Instance> instances, Evidence evidence) {
     /** The status of a node that is not a member, and whose cluster.conf has these nodes. */
     public static ClusterStatus stopped(List<String> configured) {
+        return stopped(configured, Optional.empty());
+    }
+
+    /** The same with the reason that cmand gave for staying out. */
+    public static ClusterStatus stopped(List<String> configured, Optional<String> why) {
         return new ClusterStatus("", "", 0, new Quorum(0, false, 0, 0, 0, 0), List.of(), false, false, List.of(),
-                List.of(), new Evidence(configured, Map.of(), List.of()));
+                List.of(), new Evidence(configured, why.map(text -> Map.of("", text)).orElse(Map.of()), List.of()));
     }
 
     /** The votes of an epoch. */

@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.Decision;
 
-/** The decisions of rgmanager that the judgement depends on. They travel as text, also from nodes with 0.2.0. */
+/** The decisions of rgmanager that the judgement depends on. They travel as text. */
 public enum DecisionKind {
     START("start.*", ""),
     RECOVERY(".* to recover", ""),

@@ -20,8 +20,10 @@ record MembershipProblems(Survey survey) {
         if (unasked.isEmpty() && !survey.answers().isEmpty()) {
             return ProblemKind.STOPPED.ofCluster();
         }
+        String refusal = survey.best().evidence().causeOf("");
+        String local = refusal.isEmpty() ? "this node is not a member of a running cluster" : refusal;
         return ProblemKind.NO_MEMBER.ofCluster(unasked.isEmpty() ? "the other nodes" : String.join(", ", unasked))
-                .because(survey.remote() ? whySilent(unasked) : "this node is not a member of a running cluster");
+                .because(survey.remote() ? whySilent(unasked) : local);
     }
 
     Stream<HealthProblem> withoutQuorum() {

@@ -2,12 +2,9 @@ package org.quorate.fenced;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.SocketTimeoutException;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.quorate.api.cman.CmanClient;
-import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.fence.FenceProtocol;
 import org.quorate.config.ClusterConfig;
@@ -50,7 +47,7 @@ public final class Fenced {
             loop.set(new FencedLoop(new NodeId(cman.status().nodeId()), options, source, config,
                     AgentCatalogue.of(context.paths()),
                     new DomainMark(context.paths()), new FenceMemory(context.paths()))
-                    .start(cman, confirmsEpochs(context)));
+                    .start(cman));
             cman.subscribe(true);
             // What came into force after the first reading and before we listened was told to nobody here.
             loop.get().readConfiguration();
@@ -72,31 +69,6 @@ public final class Fenced {
             ending.set(true);
             throw new StartFailure(ExitStatus.FAILED, failed.getMessage());
         }
-    }
-
-    /**
-     * Asks on a connection of its own, because a cmand of release 0.1.0 closes it on an unknown request.
-     *
-     * @throws IOException if cmand is exiting or does not answer, which says nothing about its release
-     */
-    private static boolean confirmsEpochs(Context context) throws IOException, RefusedException {
-        try (var probe = CmanClient.connect(context.paths(), "fenced")) {
-            probe.ask(new CmanRequest.SendConfirmed("", 0, new byte[0]));
-            return true;
-        } catch (RefusedException understood) {
-            return true;
-        } catch (IOException failed) {
-            if (failed instanceof SocketTimeoutException || failed.getCause() instanceof TimeoutException) {
-                throw failed;
-            }
-        }
-        try (var again = CmanClient.connect(context.paths(), "fenced")) {
-            again.status();
-        } catch (IOException gone) {
-            throw new IOException("lost the connection to cmand: " + gone.getMessage(), gone);
-        }
-        LOG.info("cmand is older than fenced; restart cman to complete the upgrade");
-        return false;
     }
 
     private static ClusterConfig read(ConfigurationSource source) throws StartFailure {

@@ -63,8 +63,6 @@ final class FencedLoop implements Closeable {
     private final DomainMark mark;
     private final FenceMemory memory;
     private GroupClient<FenceMessage> cman;
-    /** Whether {@link #cman} understands confirmed messages; set with it. */
-    private boolean confirming;
     /** Whether this node is in the fence domain, or about to be; set by the loop's thread alone. */
     private volatile boolean inDomain;
     /** The epoch that the core is in; touched by the loop's thread alone. */
@@ -88,8 +86,7 @@ final class FencedLoop implements Closeable {
     }
 
     /** Begins to decide; what is decided goes to this cmand. */
-    FencedLoop start(CmanClient link, boolean confirmsEpochs) {
-        confirming = confirmsEpochs;
+    FencedLoop start(CmanClient link) {
         cman = new GroupClient<>(link, DomainView.GROUP, GroupWire.ALL);
         loop.start();
         loop.tell(memory.recall());
@@ -185,8 +182,7 @@ final class FencedLoop implements Closeable {
             case StopMethod stop -> agents.stop(stop.attempt());
             case ReportOff(var node) -> cman.tell(new CmanRequest.ReportOff(node.name()));
             case ReportFenced done -> cman.ask(new CmanRequest.ReportFenced(done.node(), done.through(), done.how()));
-            case FenceEffect.SayConfirmed(var message) when confirming -> cman.broadcastConfirmed(epoch, message);
-            case FenceEffect.SayConfirmed(var message) -> cman.broadcast(epoch, message);
+            case FenceEffect.SayConfirmed(var message) -> cman.broadcastConfirmed(epoch, message);
             case Say(var message) -> cman.broadcast(epoch, message);
             case WakeAt(var when) -> loop.wakeAt(when, new FenceEvent.TimePassed());
             case JoinGroup() -> {

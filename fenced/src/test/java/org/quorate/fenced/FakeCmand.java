@@ -38,8 +38,6 @@ final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, Cma
     private Runnable beforeSubscribing = () -> { };
     private Consumer<String> whenQuiet = node -> { };
     private long epoch = 1;
-    private boolean exitsWhenProbed;
-    private boolean exiting;
 
     FakeCmand(Paths paths) throws IOException {
         server = FrameServer.open(
@@ -48,10 +46,6 @@ final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, Cma
 
     @Override
     public synchronized void received(Session<CmanReply, CmanEvent> session, long id, CmanRequest request) {
-        if (exiting) {
-            session.close();
-            return;
-        }
         switch (request) {
             case CmanRequest.StatusQuery() -> session.reply(id, new CmanReply.Status("Cluster-Member", 1, "test", 1,
                     epoch, 2, -1, 1, List.of(), 1, List.of(0), "node1", 1, List.of(), List.of(), epoch(List.of())));
@@ -76,11 +70,8 @@ final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, Cma
                     tell(new CmanEvent.Delivered(group, epoch, new NodeId(1), payload));
                 }
             }
-            // As release 0.1.0 does; the tests on real nodes cover today's cmand.
-            case CmanRequest.SendConfirmed _ -> {
-                exiting = exitsWhenProbed;
-                session.close();
-            }
+            case CmanRequest.SendConfirmed(var group, var inEpoch, var payload) ->
+                received(session, id, new CmanRequest.Send(group, inEpoch, 0, payload));
             case CmanRequest.ReportFenced(var node, var through, var how) -> {
                 session.reply(id, new CmanReply.Done());
                 asked.add(request);
@@ -95,11 +86,6 @@ final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, Cma
             case CmanRequest.AwaitQuiet _ -> whenQuiet = node -> session.reply(id, new CmanReply.Quiet(node));
             default -> asked.add(request);
         }
-    }
-
-    /** From fenced's question about its release on, it closes every connection that asks something. */
-    synchronized void exitWhenProbed() {
-        exitsWhenProbed = true;
     }
 
     /** Node 2 is not heard for a while. */

@@ -247,13 +247,6 @@ class FencedTest {
     }
 
     @Test
-    void anExitingCmandIsNotTakenForAnOldOne() {
-        cmand.exitWhenProbed();
-        assertThatThrownBy(() -> start()).isInstanceOf(StartFailure.class)
-                .hasMessageStartingWith("lost the connection to cmand");
-    }
-
-    @Test
     void doesNotFenceOutsideTheDomain() throws Exception {
         start();
         cmand.fail();

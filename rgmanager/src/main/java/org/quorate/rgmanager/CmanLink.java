@@ -19,8 +19,6 @@ import org.quorate.wire.RefusedException;
 final class CmanLink implements Closeable {
     private final GroupClient<GroupMessage> cman;
     private final AtomicBoolean closing;
-    /** Whether cmand has said that it counts services; an older one would close the connection. */
-    private volatile boolean countsServices;
     /** The number of services that cmand was told last; -1 before the first. */
     private int reported = -1;
 
@@ -74,14 +72,12 @@ final class CmanLink implements Closeable {
 
     /** Which node this is, and of which cluster. */
     CmanReply.Status status() throws IOException, RefusedException {
-        var status = cman.client().status();
-        countsServices = status.countsServices();
-        return status;
+        return cman.client().status();
     }
 
     /** Tells cmand how many services run here, if that has changed. */
     void running(int services) {
-        if (countsServices && services != reported) {
+        if (services != reported) {
             reported = services;
             cman.tell(new CmanRequest.ReportServices(services));
         }

@@ -2,12 +2,8 @@ package org.quorate.rgmanager;
 
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.function.BiConsumer;
-import org.quorate.api.cman.Epoch;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
-import org.quorate.rgmanager.core.agreement.ManagerMembers;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 
@@ -15,8 +11,7 @@ import org.quorate.time.Moment;
  * Messages on their way to the other managers. A busy manager sends them in batches, because every delivery wakes
  * several threads on every node. Their order stays, and an idle manager sends each at once.
  *
- * <p>Release 0.2.0 reads only one message of a delivery, so an epoch has batches only after all managers' reports have
- * allowed them. Only the loop's thread may call.
+ * <p>Only the loop's thread may call.
  */
 final class GroupOutbox {
     /** The longest that a message waits for others, not counting the event in hand. */
@@ -27,9 +22,7 @@ final class GroupOutbox {
     private final BiConsumer<Long, byte[]> sender;
     private final Clock clock;
     private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
-    /** The managers of {@link #epoch} that are not known to read batches. */
-    private final Set<Integer> unconfirmed = new HashSet<>();
-    /** The number of the current epoch, which is that of {@link #batch}. */
+    /** The epoch of all messages in {@link #batch}. */
     private long epoch;
     /** When the first message of {@link #batch} was added. */
     private Moment begun;
@@ -40,26 +33,11 @@ final class GroupOutbox {
         this.clock = clock;
     }
 
-    void installed(Epoch next) {
-        flush();
-        epoch = next.number();
-        unconfirmed.clear();
-        next.members().stream().filter(member -> member.isIn(ManagerMembers.GROUP))
-                .forEach(member -> unconfirmed.add(member.id().number()));
-    }
-
-    void reported(long inEpoch, int from, GroupMessage.Report report) {
-        if (inEpoch == epoch && report.rules() >= GroupMessage.Report.BATCHES) {
-            unconfirmed.remove(from);
-        }
-    }
-
     void add(long inEpoch, GroupMessage message) {
         byte[] packed = GroupWire.ALL.pack(message);
-        if (inEpoch != epoch || !unconfirmed.isEmpty() || packed.length >= FULL_BYTES) {
+        if (inEpoch != epoch || packed.length >= FULL_BYTES) {
             flush();
-            sender.accept(inEpoch, packed);
-            return;
+            epoch = inEpoch;
         }
         if (batch.size() == 0) {
             begun = clock.now();

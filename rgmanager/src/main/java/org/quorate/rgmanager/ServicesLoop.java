@@ -77,7 +77,7 @@ final class ServicesLoop implements Closeable {
     ServicesLoop(int self, ServiceConfiguration configuration, LocalRequests.Reading reading) {
         var clock = Clock.MONOTONIC;
         var core = new Services(self, configuration, clock.now(), System.currentTimeMillis() / MILLIS);
-        loop = new CoreLoop<>("services", (event, now) -> core.on(noted(event), now), this::carryOut, clock);
+        loop = new CoreLoop<>("services", core::on, this::carryOut, clock);
         loop.afterEachEvent(() -> outbox.eventHandled(loop.hasBacklog()));
         localRequests = new LocalRequests(this::tell, reading, checks);
     }
@@ -104,15 +104,6 @@ final class ServicesLoop implements Closeable {
     /** Whether nothing is written down as running here. */
     boolean isEmpty() {
         return running == 0;
-    }
-
-    private ServicesEvent noted(ServicesEvent event) {
-        if (event instanceof ServicesEvent.EpochInstalled(var epoch)) {
-            outbox.installed(epoch);
-        } else if (event instanceof ServicesEvent.Told(long epoch, int from, GroupMessage.Report report)) {
-            outbox.reported(epoch, from, report);
-        }
-        return event;
     }
 
     private void send(long epoch, byte[] packed) {

@@ -137,13 +137,16 @@ public final class Scenario {
     }
 
     /**
-     * Nodes change between the rules of release 0.2.0 and today's whenever they restart. There is no quorum disk and no
-     * override, as the former rules are not safe with them.
+     * The cluster starts from the files of release 0.2.0, and its nodes change between the rules of 0.3.0 and today's
+     * whenever they restart.
      */
     public static Simulation upgrading(long seed) {
         var chance = Chance.of(~seed);
-        return complete(seed, " --upgrading", Simulation.text(largerFixture(seed)))
-                .with(site -> site.nodes().forEach(node -> node.installs(chance.permille(700))))
+        return complete(seed, " --upgrading", conf(seed))
+                .with(site -> site.nodes().forEach(node -> {
+                    node.installs(chance.permille(700));
+                    node.hasFilesWithoutRecords(chance.oneOf(List.of(1L, 40L, 43L, 900L)));
+                }))
                 .with(site -> site.world().watch(event -> {
                     if (event instanceof WorldEvent.PoweredOn(var node, var boot) && boot > 1) {
                         site.node(node).installs(chance.permille(150));

@@ -11,6 +11,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.cli.CommandLine;
 import org.quorate.system.Paths;
+import org.quorate.system.RefusalNote;
 import org.quorate.system.Version;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Errno;
@@ -187,6 +188,7 @@ public final class Clustat {
             if (!quorumOnly || Errno.isDenied(missing)) {
                 err.println("Could not connect to CMAN: "
                         + (Errno.isDenied(missing) ? Errno.EACCES : Errno.ENOENT).words());
+                new RefusalNote(paths).read().ifPresent(why -> err.println("clustat: " + why));
             }
             return 1;
         }

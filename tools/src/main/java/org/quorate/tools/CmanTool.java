@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.system.Paths;
+import org.quorate.system.RefusalNote;
 import org.quorate.system.Version;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Program;
@@ -111,12 +112,16 @@ public final class CmanTool {
             }
             return 0;
         } catch (Failure failure) {
-            err.println(failure.line(NAME));
-            return failure.status();
+            return report(failure);
         } catch (IOException gone) {
-            err.println(CmanDaemon.unreachable(gone).line(NAME));
-            return 1;
+            return report(CmanDaemon.unreachable(gone));
         }
+    }
+
+    private int report(Failure failure) {
+        err.println(failure.line(NAME));
+        new RefusalNote(paths).read().ifPresent(why -> err.println(NAME + ": " + why));
+        return failure.status();
     }
 
     private void perform(CmanToolOptions options) throws Failure, IOException {

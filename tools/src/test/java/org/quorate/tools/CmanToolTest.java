@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Takeover;
+import org.quorate.system.RefusalNote;
 import org.quorate.wire.Refused;
 import org.quorate.wire.internal.Exclusion;
 
@@ -84,16 +85,13 @@ class CmanToolTest {
     }
 
     @Test
-    void warnsWhenLowerExpectedVotesRestoreQuorum() throws Exception {
-        terminal.epoch = CmanTerminal.epoch(false, 1);
-        terminal.next = CmanTerminal.epoch(true, 1);
-        terminal.nodes = List.of(CmanTerminal.node(1, "amcluster1", "Member", 8, 0),
-                CmanTerminal.node(2, "amcluster2", "Dead", 12, 0));
-        terminal.cmand();
-        assertThat(terminal.run("expected", "-e", "1")).isZero();
-        assertThat(terminal.out()).isEmpty();
-        assertThat(terminal.err()).isEqualTo("The cluster is quorate without amcluster2. Make sure that the absent "
-                + "nodes are off or inquorate; otherwise two clusters will run.\n");
+    void saysWhyCmandStaysOut() throws Exception {
+        Files.createDirectories(terminal.paths.runFolder());
+        new RefusalNote(terminal.paths).write("node2 runs release 0.2.0");
+
+        assertThat(terminal.run("status")).isEqualTo(1);
+        assertThat(terminal.err()).isEqualTo("cman_tool: Cannot open connection to cman, is it running ?\n"
+                + "cman_tool: node2 runs release 0.2.0\n");
     }
 
     @ParameterizedTest(name = "{0}, stay off: {1}")

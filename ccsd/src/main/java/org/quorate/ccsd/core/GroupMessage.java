@@ -9,13 +9,11 @@ public sealed interface GroupMessage {
      *
      * @param agreed  whether a quorate cluster agreed on it, as far as the sender knows
      * @param trouble why it is not on the sender's disk; empty when it is
-     * @param epoch   see {@link Basis#epoch}; {@link #NOT_KNOWN} in place of 0, which 0.2.0 takes for an older ccsd
+     * @param epoch   see {@link Basis#epoch}; release 0.3.0 sends -1 in place of 0
      * @param settled whether a quorate cluster agreed on something with the sender since that was started
      */
     record Announce(int version, String digest, boolean agreed, String trouble, long epoch, boolean settled)
             implements GroupMessage {
-        static final long NOT_KNOWN = -1;
-
         public Announce {
             trouble = Objects.requireNonNullElse(trouble, "");
         }

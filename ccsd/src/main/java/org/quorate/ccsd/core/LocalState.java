@@ -146,8 +146,7 @@ final class LocalState {
     }
 
     Announce announcement() {
-        return new Announce(active.version(), active.digest(), isAgreed(), trouble,
-                basis.epoch() > 0 ? basis.epoch() : Announce.NOT_KNOWN, hasAgreed);
+        return new Announce(active.version(), active.digest(), isAgreed(), trouble, basis.epoch(), hasAgreed);
     }
 
     /** The members whose ccsd takes part, in the order of their ids. */

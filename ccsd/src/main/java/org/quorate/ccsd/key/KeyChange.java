@@ -3,10 +3,8 @@ package org.quorate.ccsd.key;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -25,7 +23,6 @@ import org.quorate.ccsd.core.key.KeyPlan;
 import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
-import org.quorate.daemon.KeySocket;
 import org.quorate.time.Clock;
 import org.quorate.wire.Refused;
 import org.quorate.wire.RefusedException;
@@ -38,7 +35,6 @@ public final class KeyChange {
     private static final Logger LOG = LoggerFactory.getLogger(KeyChange.class);
     /** No round begins later; the command waits longer. */
     private static final Duration LIMIT = Duration.ofSeconds(50);
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
     /** Before a step is repeated, which waits for a member's next heartbeat. */
     private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -75,14 +71,12 @@ public final class KeyChange {
 
     private CcsReply.KeyChanged run(List<KeyPlan> taken) throws RefusedException {
         var deadline = Clock.MONOTONIC.now().plus(LIMIT);
-        var capable = new HashSet<>(Set.of(self));
         while (Clock.MONOTONIC.now().isBefore(deadline)) {
             var asked = epoch.get();
             var obstacle = KeyPlan.obstacle(asked, config.get());
             if (obstacle.isPresent()) {
                 throw new RefusedException(obstacle.get());
             }
-            requireCapable(asked, capable);
             var members = onAll(names(asked), new CcsPeerRequest.ChangeKey(KeyStep.CHECK));
             var plan = KeyPlan.next(members, taken.isEmpty());
             if (plan.isPresent()) {
@@ -104,22 +98,6 @@ public final class KeyChange {
 
     private static List<String> names(Epoch epoch) {
         return epoch.names().stream().map(NodeName::name).toList();
-    }
-
-    /** Asks in a way that 0.2.0 understands: it would close the connection on an unknown request. */
-    private void requireCapable(Epoch asked, Set<String> capable) throws RefusedException {
-        var unknown = config.get().nodes().stream()
-                .filter(node -> names(asked).contains(node.name()) && !capable.contains(node.name())).toList();
-        for (var state : peers.states(unknown, CONNECT_LIMIT)) {
-            if (!state.answered()) {
-                throw new RefusedException(on(state.node(), silent(state.silence())));
-            }
-            if (state.keys().equals(KeyState.NONE)) {
-                throw new RefusedException(new Refused(KeySocket.UNSUPPORTED, state.node() + " runs release 0.2.0, or"
-                        + " has no key", "upgrade all members first"));
-            }
-            capable.add(state.node());
-        }
     }
 
     /** Takes a step on this node. A key is only ever sent to the addresses of members, never given to who asks. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.quorate.api.ccs.CcsPeerReply;
@@ -90,16 +91,14 @@ public final class StatusQueries {
         var answers = new LinkedHashMap<String, Future<CcsPeerReply.State>>();
         members.forEach(node -> answers.put(node, round.start(
                 () -> node.equals(self) ? answer(query) : (CcsPeerReply.State) peers.call(node, query))));
-        var all = members.stream().map(node -> round.result(answers.get(node)).map(one -> readinessIn(node, one))
+        var all = members.stream().map(node -> round.result(answers.get(node)).flatMap(this::readinessIn)
                 .orElseGet(() -> NodeReadiness.unknown(node, "its ccsd does not answer"))).toList();
         answers.values().forEach(answer -> answer.cancel(true));
         return new CcsReply.Readiness(all);
     }
 
-    private NodeReadiness readinessIn(String node, CcsPeerReply.State answer) {
-        return answer.readiness().stream().findFirst()
-                .orElseGet(() -> NodeReadiness.unknown(node, "it runs release 0.2.0, which cannot tell"))
-                .withFile(fileRemark(answer.state()));
+    private Optional<NodeReadiness> readinessIn(CcsPeerReply.State answer) {
+        return answer.readiness().stream().findFirst().map(own -> own.withFile(fileRemark(answer.state())));
     }
 
     /** Without the digests, by which a user could test guesses of a password. */

@@ -21,17 +21,11 @@ import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.ccs.NodeState;
 import org.quorate.ccsd.file.Document;
 import org.quorate.system.Paths;
-import org.quorate.wire.Cbor;
 
 class StatusQueriesTest {
     private final AtomicInteger calls = new AtomicInteger();
     private Document active;
     private StatusQueries queries;
-
-    /** The query and its answer in release 0.2.0. */
-    record OldQuery() {}
-
-    record OldAnswer(NodeState state) {}
 
     @BeforeEach
     void start(@TempDir Path root) throws Exception {
@@ -52,17 +46,12 @@ class StatusQueriesTest {
         while (node.equals("hung") && !Thread.currentThread().isInterrupted()) {
             LockSupport.park();
         }
-        if (node.equals("old")) {
-            Cbor.read(Cbor.write(request), OldQuery.class);
-            return Cbor.read(Cbor.write(new OldAnswer(state(node))), CcsPeerReply.State.class);
-        }
         return new CcsPeerReply.State(state(node), List.of(NodeReadiness.unknown(node, "")));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             a      | 30000 | ''
-            old    | 30000 | it runs release 0.2.0, which cannot tell
             hung   | -1    | its ccsd does not answer
             edited | 30000 | the file differs from the active version 1
             behind | 30000 | ''

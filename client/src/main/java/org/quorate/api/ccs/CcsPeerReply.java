@@ -49,7 +49,7 @@ public sealed interface CcsPeerReply {
     /**
      * What its node has.
      *
-     * @param readiness one if it was asked for; release 0.2.0 sends none
+     * @param readiness one if it was asked for
      */
     record State(NodeState state, List<NodeReadiness> readiness) implements CcsPeerReply {
         public State {

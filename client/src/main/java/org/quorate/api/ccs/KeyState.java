@@ -10,7 +10,7 @@ import java.util.Objects;
  * @param switched whether {@code newest} is the one in {@code authkey}
  */
 public record KeyState(String oldest, String newest, boolean switched) {
-    /** The state of a node that has no key, or runs 0.2.0 and does not tell. */
+    /** The state of a node that has no key. */
     public static final KeyState NONE = of("");
 
     public KeyState {

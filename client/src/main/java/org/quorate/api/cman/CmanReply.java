@@ -29,10 +29,10 @@ public sealed interface CmanReply {
      * @param waitsFor        what is missing until this node is admitted, its epoch quorate, or it may take or recover
      *                        locks by the watchdog's rules, in words; empty when nothing is
      * @param warning         the consequences of a quorum disk that is configured and gives no votes; else empty
-     * @param countsServices  whether this cmand knows {@link CmanRequest.ReportServices}
+     * @param countsServices  always true: cmand knows {@link CmanRequest.ReportServices}
      * @param overrideFences  the nodes that are switched off if an administrator makes this epoch quorate; empty if it
-     *                        is quorate, or a member runs 0.2.0. The epoch's takeover says whether they stay off
-     * @param formerRules     whether the epoch was decided by the rules of release 0.2.0, as while a member runs that
+     *                        is quorate. The epoch's takeover says whether they stay off
+     * @param formerRules     always false: no member of this release decides by other rules than voting records
      */
     record Status(
             String state,
@@ -62,7 +62,7 @@ public sealed interface CmanReply {
             overrideFences = overrideFences == null ? List.of() : List.copyOf(overrideFences);
         }
 
-        /** The status of a node whose members all run this release. */
+        /** The status as cmand gives it. */
         public Status(String state, int configVersion, String clusterName, int clusterId, long epoch,
                 int expectedVotes, int deviceVotes, int nodeVotes, List<String> flags, int subsystems,
                 List<Integer> ports, String nodeName, int nodeId, List<String> multicast, List<String> addresses,

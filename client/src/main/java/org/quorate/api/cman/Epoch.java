@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param left     nodes of the receiver's last epoch that are gone or have started anew
  * @param victims  nodes that may hold locks and are not fenced yet; the same nodes for all members of a quorate epoch
  * @param met      nodes that have been members together with the receiver since its cmand started, in the order of
- *                 their ids; an older cmand does not tell
+ *                 their ids
  * @param takeover {@link Takeover#NONE} unless the members have to switch off all other nodes first
  */
 public record Epoch(

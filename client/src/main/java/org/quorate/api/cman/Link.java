@@ -17,7 +17,7 @@ public record Link(int number, String name, String address, String state, long s
     public static final String UP = "up";
     /** Heartbeats are lost in at least one direction. */
     public static final String DOWN = "down";
-    /** The node uses no second link: it runs 0.2.0, or has an older cluster.conf. */
+    /** The node uses no second link: it has an older cluster.conf. */
     public static final String UNUSED = "unused";
     /** The node is no member, or has only just joined. */
     public static final String UNKNOWN = "unknown";

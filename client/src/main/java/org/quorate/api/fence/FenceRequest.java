@@ -41,6 +41,6 @@ public sealed interface FenceRequest {
     /** Asks for the last decisions and their reasons ({@code fence_tool dump}). */
     record Dump() implements FenceRequest {}
 
-    /** Asks for {@link FenceReply.Failures}. Release 0.2.0 does not know it. */
+    /** Asks for {@link FenceReply.Failures}. */
     record FailuresQuery() implements FenceRequest {}
 }

@@ -76,7 +76,7 @@ public final class RgClient implements Closeable {
      * The services, once the managers have finished exchanging their states; none if this one does not take part.
      *
      * @throws IOException      when rgmanager is gone
-     * @throws RefusedException when the exchange takes too long, or rgmanager is of release 0.2.0 or older
+     * @throws RefusedException when the exchange takes too long
      */
     public List<ServiceRecord> agreedServices() throws IOException, RefusedException {
         return switch (client.call(new RgRequest.AgreedQuery(), ANSWER_LIMIT)) {

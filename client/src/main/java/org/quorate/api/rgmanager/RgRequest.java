@@ -14,10 +14,10 @@ public sealed interface RgRequest {
     /** Asks for {@link RgReply.Managers}. */
     record ManagersQuery() implements RgRequest {}
 
-    /** Asks for {@link RgReply.Instances}. Release 0.2.0 does not know it. */
+    /** Asks for {@link RgReply.Instances}. */
     record InstancesQuery() implements RgRequest {}
 
-    /** Asks for {@link RgReply.Snapshot}; {@link RgReply.Ended} if the managers do not agree. Not in release 0.2.0. */
+    /** Asks for {@link RgReply.Snapshot}; {@link RgReply.Ended} if the managers do not agree. */
     record SnapshotQuery() implements RgRequest {}
 
     /** Asks for {@link RgReply.Locked}. */

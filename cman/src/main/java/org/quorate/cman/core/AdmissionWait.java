@@ -30,10 +30,6 @@ final class AdmissionWait {
         return refusal;
     }
 
-    boolean awaitsFencing() {
-        return refusal.filter(r -> r.remedy() == Remedy.FENCING).isPresent();
-    }
-
     void admitted() {
         refusal = Optional.empty();
     }

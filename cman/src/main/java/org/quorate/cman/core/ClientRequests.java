@@ -13,11 +13,9 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
-import org.quorate.cman.core.decision.RecordAgreement;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Complaint;
 import org.quorate.cman.core.message.ConfiguredNode;
-import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEffect.Multicast;
@@ -127,35 +125,21 @@ final class ClientRequests {
 
     /** An epoch without a record, as in a takeover, would only be followed by another such epoch. */
     private void askFor(Keepers keepers) {
-        if (me.agreement().orElse(null) instanceof RecordAgreement recorded && recorded.record().isPresent()) {
+        if (me.hasRecord()) {
             me.voting().askFor(keepers);
             me.hasNews();
         }
     }
 
     List<MembershipEffect> reportFenced(ClientAsked asked, CmanRequest.ReportFenced report, Moment now) {
-        var name = nameOf(report.node());
-        if (name.isEmpty()) {
+        if (nameOf(report.node()).isEmpty()) {
             return refuse(asked, "ENOENT", "node " + report.node() + " is unknown");
         }
-        if (!me.followsFormerRules()) {
-            // Rule 6: this is news for the next record, and settles nothing before that has formed.
-            if (me.voting().fenced(report, me.self().id(), asked.wallMillis(), now)) {
-                me.hasNews();
-            }
-            return List.of(done(asked));
+        // Rule 6: this is news for the next record, and settles nothing before that has formed.
+        if (me.voting().fenced(report, me.self().id(), asked.wallMillis(), now)) {
+            me.hasNews();
         }
-        // Only what is known here to have happened: another partition may have counted fewer epochs, and lost the
-        // node again in one of a number that has come and gone here.
-        long through =
-                Math.min(report.through(), me.knowledge().of(name.get()).map(FailureRecord::failedAt).orElse(0L));
-        var standing = FailureRecord.unknown(report.node(), name.get())
-                .settle(through, report.how(), me.self().id().number(), asked.wallMillis());
-        // Known here at once: should the epoch end before the others hear it, the next exchange tells them.
-        var effects = new ArrayList<>(me.learn(standing));
-        effects.add(new Multicast(new CmanMessage.Settled(ordering.epoch(), standing)));
-        effects.add(done(asked));
-        return effects;
+        return List.of(done(asked));
     }
 
     /** An administrator's order is carried out; what a program says for a reason is judged by all members. */

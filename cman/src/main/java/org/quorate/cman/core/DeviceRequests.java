@@ -2,7 +2,6 @@ package org.quorate.cman.core;
 
 import java.util.List;
 import org.quorate.api.cman.CmanRequest;
-import org.quorate.cman.core.message.VoteChange;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEffect.WakeAt;
@@ -35,11 +34,6 @@ final class DeviceRequests {
         if (name.isEmpty() || votes < 0 || votes > VoteCommands.MOST_VOTES) {
             return ClientRequests.refuse(asked, "EINVAL", "a quorum device has a name and 0 to "
                     + VoteCommands.MOST_VOTES + " votes");
-        }
-        if (device.registered() && me.followsFormerRules()) {
-            // Its own votes as they are: a change that changes nothing, but lets quorum sink.
-            var own = me.former().votes();
-            own.change(VoteChange.device(me.epoch().number(), me.self().id(), own.counted()));
         }
         device.register(name, votes);
         me.hasNews();

@@ -2,7 +2,7 @@ package org.quorate.cman.core;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.cman.core.quorum.Agreement;
+import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;

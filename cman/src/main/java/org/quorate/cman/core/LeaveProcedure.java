@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import org.quorate.api.cman.CmanEvent;
+import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.message.Peer;
-import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEffect.LeaveNow;
@@ -26,7 +26,7 @@ import org.quorate.time.Moment;
  */
 final class LeaveProcedure {
     /** After which it goes even if not all have heard it; who has not takes it for failed, which is safe. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final LocalMember me;
     private final ClientRequests requests;
@@ -151,15 +151,13 @@ final class LeaveProcedure {
         if (from.equals(me.self().peer())) {
             return List.of();
         }
-        var effects = new ArrayList<>(me.learn(goodbye));
-        if (!formsRecord() || !ordering.isMember(from)) {
-            effects.add(new SendTo(from, new CmanMessage.LeaveHeard(goodbye.left())));
-        }
-        return effects;
+        me.learn(goodbye);
+        return formsRecord() && ordering.isMember(from) ? List.of()
+                : List.of(new SendTo(from, new CmanMessage.LeaveHeard(goodbye.left())));
     }
 
     private boolean formsRecord() {
-        return me.epoch().quorate() && !me.followsFormerRules();
+        return me.epoch().quorate();
     }
 
     /** Lets the members go whose goodbye this epoch has taken in. */
@@ -184,8 +182,6 @@ final class LeaveProcedure {
             return List.of();
         }
         gone = true;
-        var effects = new ArrayList<>(me.beforeLeaving());
-        effects.add(new LeaveNow("leaving the cluster"));
-        return effects;
+        return List.of(new LeaveNow("leaving the cluster"));
     }
 }

@@ -7,15 +7,13 @@ import java.util.function.Supplier;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
-import org.quorate.cman.core.decision.RecordAgreement;
+import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.CmanMessage.Info;
 import org.quorate.cman.core.message.CmanMessage.Ordered;
 import org.quorate.cman.core.message.Complaint;
 import org.quorate.cman.core.message.EpochId;
 import org.quorate.cman.core.message.Peer;
-import org.quorate.cman.core.message.VoteChange;
-import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.LocalIdentity;
 import org.quorate.cman.core.state.LocalMember;
@@ -57,6 +55,7 @@ public final class Membership {
 
     private final LocalMember me;
     private final AdmissionWait waiting = new AdmissionWait();
+    private final Withdrawal withdrawal;
     private final Confirmations confirmations;
     private final MembershipLease lease;
     private final WatchdogGuard watchdog;
@@ -88,7 +87,8 @@ public final class Membership {
         disk = new DiskLease(me, mastery);
         diskWait = new DiskWait(me);
         mergeWait = new MergeWait(me);
-        rounds = new Rounds(me, waiting, disk);
+        withdrawal = new Withdrawal(me);
+        rounds = new Rounds(me, waiting, withdrawal, disk);
         storage = new RecordStorage(me, rounds, disk, confirmations);
         confirmation = new EpochConfirmation(me, ordering);
         requests = new ClientRequests(me, ordering, complaints, watchdog);
@@ -104,7 +104,7 @@ public final class Membership {
 
     /** The nodes that an override has left out, and those that one would leave out now. */
     public List<Exclusion> exclusions() {
-        return me.agreement().orElse(null) instanceof RecordAgreement recorded ? recorded.exclusions() : List.of();
+        return me.agreement().map(Agreement::exclusions).orElse(List.of());
     }
 
     /** Takes what happened and gives what is to be done about it, in order. */
@@ -112,6 +112,12 @@ public final class Membership {
         if (dead) {
             return List.of();
         }
+        var effects = withdrawal.isUnderWay() ? withdrawal.on(event) : decide(event, now);
+        dead = dies(effects);
+        return effects;
+    }
+
+    private List<MembershipEffect> decide(MembershipEvent event, Moment now) {
         confirmations.timeIs(now);
         confirmation.timeIs(now);
         var effects = new ArrayList<>(switch (event) {
@@ -158,13 +164,12 @@ public final class Membership {
             follow(effects, confirmation::release);
         }
         follow(effects, disk::reportPartition);
-        dead = dies(effects);
         return effects;
     }
 
     /** Takes a further step, unless this node is out: an exchange without it may have no members left. */
-    private static void follow(List<MembershipEffect> effects, Supplier<List<MembershipEffect>> step) {
-        if (!dies(effects)) {
+    private void follow(List<MembershipEffect> effects, Supplier<List<MembershipEffect>> step) {
+        if (!dies(effects) && !withdrawal.isUnderWay()) {
             effects.addAll(step.get());
         }
     }
@@ -206,9 +211,6 @@ public final class Membership {
                     : List.of();
             case CmanMessage.Leaving(var standing) -> departing.hear(from, standing);
             case CmanMessage.LeaveHeard(var incarnation) -> departing.heardBy(from, incarnation);
-            case CmanMessage.Settled settled -> ordering.isOfMember(from, settled) && me.followsFormerRules()
-                    ? me.learn(settled.standing())
-                    : List.of();
             case CmanMessage.Kill(var node, var by, var why) when ordering.isMember(from)
                     && node.equals(me.self().id()) ->
                 List.of(new Die("killed by node " + by + (why.isEmpty() ? " by cman_tool kill or another program"
@@ -218,10 +220,6 @@ public final class Membership {
                     .<List<MembershipEffect>>map(peer -> List.of(new WakeAt(now.plus(KILLED_BY),
                             new MembershipEvent.KillOverdue(peer, "killed by node " + by + ", but did not exit"))))
                     .orElse(List.of());
-            case CmanMessage.ExpectedChanged(var epoch, var by, var expected) ->
-                change(from, VoteChange.expected(epoch, by, expected));
-            case CmanMessage.VotesChanged(var epoch, var by, var node, var votes) ->
-                change(from, VoteChange.votes(epoch, by, node, votes));
             case CmanMessage.Activate(var version) -> ordering.isMember(from) && version > me.settings().version()
                     ? List.of(new ReadConfiguration(version))
                     : List.of();
@@ -240,20 +238,11 @@ public final class Membership {
         return switch (message) {
             case Info info -> rounds.hear(from, info, now);
             case CmanMessage.AskInfo(var view, var round) -> rounds.tellAgain(from, view, round, now);
-            case CmanMessage.Settled _ when waiting.awaitsFencing() -> rounds.next(now);
             case CmanMessage.Leaving(var standing) -> departing.hear(from, standing);
-            case CmanMessage.Settled _, CmanMessage.Submit _, Ordered _, CmanMessage.LeaveHeard _, CmanMessage.Kill _,
-                    CmanMessage.ExpectedChanged _, CmanMessage.VotesChanged _, CmanMessage.Activate _,
+            case CmanMessage.Submit _, Ordered _, CmanMessage.LeaveHeard _, CmanMessage.Kill _, CmanMessage.Activate _,
                     CmanMessage.Stored _, CmanMessage.AskStored _, CmanMessage.AskConfirmation _,
                     CmanMessage.Confirmed _ -> List.of();
         };
-    }
-
-    private List<MembershipEffect> change(Peer from, VoteChange change) {
-        if (ordering.isMember(from) && change.epoch() == me.epoch().number() && me.followsFormerRules()) {
-            me.former().votes().change(change);
-        }
-        return List.of();
     }
 
     /** Takes an agreement as far as it can go now: to its record being stored, and from there to its epoch. */

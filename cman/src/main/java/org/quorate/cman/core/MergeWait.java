@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cli.ShortList;
-import org.quorate.cman.core.decision.RecordAgreement;
+import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.NodeReport;
-import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
@@ -45,11 +44,11 @@ final class MergeWait {
 
     /** The members of the last formed record that would be fenced. */
     private static List<String> awaited(Agreement agreement) {
-        if (!(agreement instanceof RecordAgreement recorded) || recorded.record().isEmpty()) {
+        if (agreement.record().isEmpty()) {
             return List.of();
         }
-        return recorded.history().formed().stream().flatMap(record -> record.members().stream()).map(Start::name)
-                .filter(name -> recorded.victims().stream().anyMatch(victim -> victim.name().equals(name)))
+        return agreement.history().formed().stream().flatMap(record -> record.members().stream()).map(Start::name)
+                .filter(name -> agreement.victims().stream().anyMatch(victim -> victim.name().equals(name)))
                 .map(NodeName::name).distinct().toList();
     }
 

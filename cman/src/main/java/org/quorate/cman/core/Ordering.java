@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.CmanMessage.Ordered;
-import org.quorate.cman.core.message.CmanMessage.Settled;
 import org.quorate.cman.core.message.CmanMessage.Submit;
 import org.quorate.cman.core.message.EpochId;
 import org.quorate.cman.core.message.NodeReport;
@@ -63,11 +62,6 @@ final class Ordering {
     /** Whether a message is next in the order of the present epoch. */
     boolean isNext(Peer from, Ordered ordered) {
         return !isEarly(from, ordered.epoch(), ordered) && ordered.epoch().equals(epoch) && from.equals(orderer);
-    }
-
-    /** Whether a member of this epoch, or of one before it, says that a failure is settled. */
-    boolean isOfMember(Peer from, Settled settled) {
-        return !isEarly(from, settled.epoch(), settled) && members.containsKey(from);
     }
 
     EpochId epoch() {

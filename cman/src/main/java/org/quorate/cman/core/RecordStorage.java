@@ -6,8 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.cman.core.decision.RecordAgreement;
-import org.quorate.cman.core.former.FormerAgreement;
+import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.CmanMessage.Stored;
 import org.quorate.cman.core.message.Complaint;
@@ -16,7 +15,6 @@ import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.message.QuietTimes;
 import org.quorate.cman.core.message.ViewId;
-import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
@@ -90,10 +88,10 @@ final class RecordStorage {
         var round = rounds.epochOf(agreement);
         awaited.clear();
         ticket++;
-        if (agreement instanceof RecordAgreement recorded && recorded.proposal().isPresent()) {
-            var history = recorded.history().with(recorded.proposal().get());
-            boolean onDisk = recorded.diskStore().filter(me.self().peer()::equals).isPresent();
-            var begun = new Attempt(agreement, round, recorded.proposal(), onDisk);
+        if (agreement.proposal().isPresent()) {
+            var history = agreement.history().with(agreement.proposal().get());
+            boolean onDisk = agreement.diskStore().filter(me.self().peer()::equals).isPresent();
+            var begun = new Attempt(agreement, round, agreement.proposal(), onDisk);
             attempt = Optional.of(begun);
             disk.store(onDisk ? history : VotingHistory.BLANK);
             var peers = new TreeSet<>(agreement.nodes().stream().map(NodeReport::peer).toList());
@@ -108,9 +106,8 @@ final class RecordStorage {
         }
         attempt = Optional.of(new Attempt(agreement, round, Optional.empty(), false));
         quiet.clear();
-        // The former rules admit holders that no record lists, so nobody may go on from these records again.
-        written = !(agreement instanceof FormerAgreement && agreement.quorate()) || me.voting().history().isBlank();
-        return written ? List.of() : List.of(write(VotingHistory.BLANK));
+        written = true;
+        return List.of();
     }
 
     private MembershipEffect write(VotingHistory history) {
@@ -155,7 +152,7 @@ final class RecordStorage {
         var one = attempt.orElseThrow();
         if (one.onDisk()) {
             var record = one.record().orElseThrow();
-            var known = VotingHistory.merge(List.of(((RecordAgreement) one.agreement()).history(),
+            var known = VotingHistory.merge(List.of(one.agreement().history(),
                     new VotingHistory(List.of(), List.of(record))));
             var found = me.device().records().orElse(VotingHistory.BLANK);
             if (!known.knowsAllOf(found)) {

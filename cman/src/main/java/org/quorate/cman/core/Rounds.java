@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.decision.Decision;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.CmanMessage.Info;
@@ -14,7 +15,6 @@ import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.message.ViewId;
 import org.quorate.cman.core.quorum.Admission;
-import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.quorum.RejectedPeer;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
@@ -35,15 +35,17 @@ final class Rounds {
     private final Exchange exchange = new Exchange();
     private final Reminders reminders = new Reminders();
     private final AdmissionWait waiting;
+    private final Withdrawal withdrawal;
     private final DiskLease disk;
     /** Warnings given before: a view that lasts is exchanged about more than once. */
     private final TreeMap<Peer, String> warned = new TreeMap<>();
     /** What the last complete exchange came to, until somebody takes it. */
     private Optional<Agreement> agreed = Optional.empty();
 
-    Rounds(LocalMember me, AdmissionWait waiting, DiskLease disk) {
+    Rounds(LocalMember me, AdmissionWait waiting, Withdrawal withdrawal, DiskLease disk) {
         this.me = me;
         this.waiting = waiting;
+        this.withdrawal = withdrawal;
         this.disk = disk;
     }
 
@@ -131,11 +133,11 @@ final class Rounds {
         }
         // The reports may be older than the record that they led to.
         var admission = Admission.of(nodes.stream().map(node ->
-                node.peer().equals(me.self().peer()) && !me.followsFormerRules() ? me.describe(now) : node).toList());
+                node.peer().equals(me.self().peer()) ? me.describe(now) : node).toList());
         if (admission.admitted().stream().noneMatch(n -> n.peer().equals(me.self().peer()))) {
             return false;
         }
-        var agreement = Decision.of(admission, me.settings());
+        var agreement = Decision.of(admission);
         // Only the disk's master reports its votes. They pass to a node that stands by once the master is gone.
         return agreement.quorate() || me.epoch().quorate() && agreement.tally().needsDisk();
     }
@@ -212,15 +214,12 @@ final class Rounds {
     private List<MembershipEffect> judge(Admission admission, Moment now) {
         var refusal = admission.refused().get(me.self().peer());
         if (refusal != null) {
-            return waiting.refused(refusal, now, me.settings().silence());
-        }
-        var tooOld = admission.refused().values().stream().map(RejectedPeer::node)
-                .filter(node -> node.rules() == 0 && node.quorate()).findFirst();
-        if (tooOld.isPresent() && !me.epoch().quorate()) {
-            return List.of(new Die("this node cannot join " + tooOld.get().name() + ": " + Admission.TOO_OLD, false));
+            return refusal.remedy() == RejectedPeer.Remedy.WITHDRAWAL
+                    ? withdrawal.begin(refusal.why(), exchange.counting(), now)
+                    : waiting.refused(refusal, now, me.settings().silence());
         }
         waiting.admitted();
-        var agreement = Decision.of(admission, me.settings());
+        var agreement = Decision.of(admission);
         if (agreement.survivors().mustDie().stream().anyMatch(n -> n.peer().equals(me.self().peer()))) {
             return List.of(new Die("killed by node " + agreement.survivors().judge().id()
                     + " because it has rejoined the cluster with existing state"));
@@ -238,9 +237,8 @@ final class Rounds {
         });
         agreement.admission().refused().forEach((peer, refusal) -> {
             warn(effects, peer, refusal.line());
-            // It does not know that it is refused.
-            if (refusal.node().rules() == 0) {
-                effects.add(new SendTo(peer, new CmanMessage.Kill(refusal.node().id(), me.self().id(), "")));
+            if (refusal.remedy() == RejectedPeer.Remedy.UPGRADE) {
+                effects.add(new SendTo(peer, new CmanMessage.Kill(refusal.node().id(), me.self().id(), refusal.why())));
             }
         });
         agreement.survivors().mustDie().forEach(node -> warn(effects, node.peer(),

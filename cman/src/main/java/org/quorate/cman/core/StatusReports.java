@@ -11,7 +11,6 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cli.ShortList;
-import org.quorate.cman.core.decision.RecordAgreement;
 import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.quorum.QuorumWait;
@@ -59,11 +58,8 @@ final class StatusReports {
                 me.epoch().number(), me.expected(), me.agreement().map(one -> one.tally().device()).orElse(-1),
                 me.votes(), flags, subscribers + 1, ports,
                 self.name().name(), self.id().number(), self.multicast(), self.addresses(),
-                me.epoch().withVictims(me.victims()),
-                String.join("; ", waits), diskWarning(me),
-                true, me.agreement().filter(RecordAgreement.class::isInstance).map(RecordAgreement.class::cast).stream()
-                        .flatMap(one -> one.overrideFences().stream()).map(NodeName::name).toList(),
-                me.followsFormerRules());
+                me.epoch(), String.join("; ", waits), diskWarning(me), true,
+                me.agreement().stream().flatMap(one -> one.overrideFences().stream()).map(NodeName::name).toList());
     }
 
     /** What it means for a survivor that the configured quorum disk gives no votes here; empty while it does. */
@@ -98,11 +94,9 @@ final class StatusReports {
         String missing = switch (me.agreement().map(one -> one.tally().waits()).orElse(QuorumWait.NONE)) {
             case NONE -> votes(Math.max(1, epoch.quorum() - epoch.votes())) + " more";
             case ALL_NODES -> "all nodes to be here once (wait_for_all)";
-            case COMMANDED_VOTES -> "the nodes that had a majority by a cman_tool command (if they are off, run"
-                    + " 'cman_tool expected -e " + epoch.votes() + "')";
             case ABSENT_NODES -> "the absent nodes to join or to be off, as they may be running the cluster";
         };
-        var blank = me.agreement().filter(RecordAgreement.class::isInstance).stream()
+        var blank = me.agreement().stream()
                 .flatMap(one -> one.nodes().stream().filter(node -> !node.voter().remembers()
                         && one.tally().members().get(node.id()) < node.voting().settings().own()))
                 .map(node -> node.name().name()).toList();
@@ -144,7 +138,7 @@ final class StatusReports {
         return new CmanReply.Node(id.number(), name.name(), state(me, member),
                 me.since(name),
                 member.map(Member::votes).orElse(configuredVotes),
-                heard == null ? 0 : heard.expected(),
+                member.isPresent() ? me.expected() : heard == null ? 0 : heard.expected(),
                 member.map(Member::joinedAtMillis).orElse(0L),
                 heard == null ? List.of() : heard.addresses(),
                 fenced ? standing.atMillis() : 0,

@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Member;
-import org.quorate.cman.core.former.FormerAgreement;
-import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.VoteChange;
-import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.quorum.Quorum;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
@@ -39,8 +37,7 @@ final class VoteCommands {
         var waiting = List.copyOf(awaited);
         awaited.clear();
         var own = me.lastHeard(me.self().name());
-        boolean lost = agreement instanceof FormerAgreement former ? former.votes().lost()
-                : !me.epoch().left().isEmpty();
+        boolean lost = !me.epoch().left().isEmpty();
         var effects = new ArrayList<MembershipEffect>();
         for (var one : waiting) {
             var asked = one.asked();
@@ -50,7 +47,7 @@ final class VoteCommands {
                 // What was said before that loss was known must not make up for it.
                 effects.addAll(ClientRequests.refuse(asked, "LOST", "more members failed during the command, and the"
                         + " rest are not quorate; check 'cman_tool nodes' and repeat the command if it still applies"));
-            } else if (!lost && !me.followsFormerRules() && own.voting().orders().contains(one.change())) {
+            } else if (!lost && own.voting().orders().contains(one.change())) {
                 effects.addAll(ClientRequests.refuse(asked, "EINVAL", "the members would have no majority then"));
             } else if (asked.what() instanceof CmanRequest.SetVotes(var node, var votes)) {
                 effects.addAll(setVotes(asked, node, votes));
@@ -70,9 +67,7 @@ final class VoteCommands {
             return ClientRequests.refuse(asked, "EINVAL", "expecting " + wanted + " votes makes the quorum "
                     + quorum.needed() + ", but " + quorum.present() + " are present");
         }
-        long epoch = me.epoch().number();
-        return order(asked, VoteChange.expected(epoch, me.self().id(), wanted),
-                new CmanMessage.ExpectedChanged(epoch, me.self().id(), wanted));
+        return order(asked, VoteChange.expected(me.epoch().number(), me.self().id(), wanted));
     }
 
     List<MembershipEffect> setVotes(ClientAsked asked, String node, int wanted) {
@@ -90,9 +85,7 @@ final class VoteCommands {
             return ClientRequests.refuse(asked, "EINVAL", wanted + " votes for that node make the quorum "
                     + quorum.needed() + ", but " + quorum.present() + " would be present");
         }
-        long epoch = me.epoch().number();
-        return order(asked, VoteChange.votes(epoch, me.self().id(), id.get(), wanted),
-                new CmanMessage.VotesChanged(epoch, me.self().id(), id.get(), wanted));
+        return order(asked, VoteChange.votes(me.epoch().number(), me.self().id(), id.get(), wanted));
     }
 
     private Quorum quorum(int expected, int present) {
@@ -105,15 +98,12 @@ final class VoteCommands {
 
     /** An override gives the members that have no vote by the records their configured ones. */
     private int votesOf(Member member) {
-        return member.votes() > 0 || me.epoch().quorate() || me.followsFormerRules() ? member.votes()
+        return member.votes() > 0 || me.epoch().quorate() ? member.votes()
                 : me.lastHeard(member.name()).voting().settings().own();
     }
 
-    private List<MembershipEffect> order(ClientAsked asked, VoteChange change, CmanMessage byFormerRules) {
+    private List<MembershipEffect> order(ClientAsked asked, VoteChange change) {
         awaited.add(new Awaited(change, asked, me.epoch().quorate()));
-        if (me.followsFormerRules()) {
-            return List.of(new MembershipEffect.Multicast(byFormerRules));
-        }
         me.voting().order(change);
         me.hasNews();
         return List.of();

@@ -6,10 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.quorate.cman.core.message.CommandedVotes;
-import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
 import org.quorate.system.WriteQueue;
@@ -20,19 +17,18 @@ import org.slf4j.LoggerFactory;
  * Numbers that must not come twice: they outlive a reboot. A node that has lost the file is no danger, as the others
  * know larger numbers.
  *
- * <p>Format 1 is the line {@code EPOCH QUORATE START}. While there are {@link CommandedVotes}, format 2 appends
- * {@code 2 VERSION QUORUM} and {@code ID VOTES} for each node. Readers of format 1 ignore these words.
+ * <p>The file is the line {@code EPOCH 0 START} (format 1). Releases up to 0.3.0 have the last quorate epoch in place
+ * of the 0, and may append votes that a command set (format 2). Neither is read here.
  */
 public final class CounterFile implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(CounterFile.class);
-    private static final String WITH_VOTES = "2";
 
     private final Path file;
     private final WriteQueue disk;
     private final long incarnation;
-    private StoredCounters remembered;
+    private long remembered;
 
-    private CounterFile(Path file, WriteQueue disk, StoredCounters remembered, long incarnation) {
+    private CounterFile(Path file, WriteQueue disk, long remembered, long incarnation) {
         this.file = file;
         this.disk = disk;
         this.remembered = remembered;
@@ -49,11 +45,11 @@ public final class CounterFile implements Closeable {
     public static CounterFile begin(Paths paths, long wallMillis, Consumer<String> hangs) throws IOException {
         var file = paths.stateFolder().resolve("cmand.memory");
         Files.createDirectories(file.getParent());
-        var remembered = StoredCounters.NOTHING;
+        long remembered = 0;
         long last = 0;
         try {
             var numbers = Files.readString(file, StandardCharsets.ISO_8859_1).strip().split(" ");
-            remembered = new StoredCounters(Long.parseLong(numbers[0]), Long.parseLong(numbers[1]), votes(numbers));
+            remembered = Long.parseLong(numbers[0]);
             last = Long.parseLong(numbers[2]);
         } catch (NoSuchFileException first) {
             LOG.debug("no {}: the first start on this node", file);
@@ -70,48 +66,27 @@ public final class CounterFile implements Closeable {
         return memory;
     }
 
-    private static CommandedVotes votes(String[] words) {
-        if (words.length <= 3 || !words[3].equals(WITH_VOTES)) {
-            return CommandedVotes.NONE;
-        }
-        var votes = new TreeMap<Integer, Integer>();
-        for (int i = 6; i < words.length; i += 2) {
-            votes.put(Integer.parseInt(words[i]), Integer.parseInt(words[i + 1]));
-        }
-        return new CommandedVotes(Integer.parseInt(words[4]), Integer.parseInt(words[5]), votes);
-    }
-
-    private static String words(CommandedVotes commanded) {
-        if (commanded.votes().isEmpty()) {
-            return "";
-        }
-        var words = new StringBuilder(" " + WITH_VOTES + " " + commanded.version() + " " + commanded.quorum());
-        commanded.votes().forEach((id, votes) -> words.append(' ').append(id).append(' ').append(votes));
-        return words.toString();
-    }
-
     /** Number of this start; greater than that of any earlier one. */
     public long incarnation() {
         return incarnation;
     }
 
-    /** What earlier starts and this one have seen. */
-    public StoredCounters remembered() {
+    /** The highest epoch number that earlier starts and this one have seen; 0 for none. */
+    public long remembered() {
         return remembered;
     }
 
     /**
-     * Remembers the numbers of an epoch.
+     * Remembers the number of an epoch.
      *
-     * @param ended is called when they are on the disk, or the disk has refused them
+     * @param ended is called when it is on the disk, or the disk has refused it
      */
-    public void remember(StoredCounters numbers, Runnable ended) {
-        remembered = new StoredCounters(Math.max(remembered.epoch(), numbers.epoch()),
-                Math.max(remembered.quorate(), numbers.quorate()), numbers.votes());
-        var now = remembered;
+    public void remember(long epoch, Runnable ended) {
+        remembered = Math.max(remembered, epoch);
+        long now = remembered;
         disk.write(file, () -> write(now), failure -> {
             failure.ifPresent(why -> {
-                LOG.warn("{}: cannot store epoch {}: {}", file, numbers.epoch(), why.getMessage());
+                LOG.warn("{}: cannot store epoch {}: {}", file, epoch, why.getMessage());
                 forget();
             });
             ended.run();
@@ -127,8 +102,8 @@ public final class CounterFile implements Closeable {
         }
     }
 
-    private void write(StoredCounters numbers) throws IOException {
-        String line = numbers.epoch() + " " + numbers.quorate() + " " + incarnation + words(numbers.votes()) + "\n";
+    private void write(long epoch) throws IOException {
+        String line = epoch + " 0 " + incarnation + "\n";
         AtomicFile.write(file, line.getBytes(StandardCharsets.US_ASCII), 0600);
     }
 

@@ -3,7 +3,7 @@ package org.quorate.cman.group;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.wire.Messages;
 
-/** The numbers of the messages between cmands. */
+/** The numbers of the messages between cmands. 7, 9 and 10 are retired, and must not be used again. */
 final class GroupWire {
     static final Messages<CmanMessage> MESSAGES = new Messages<CmanMessage>()
             .with(1, CmanMessage.Info.class)
@@ -12,10 +12,7 @@ final class GroupWire {
             .with(4, CmanMessage.Ordered.class)
             .with(5, CmanMessage.Leaving.class)
             .with(6, CmanMessage.LeaveHeard.class)
-            .with(7, CmanMessage.Settled.class)
             .with(8, CmanMessage.Kill.class)
-            .with(9, CmanMessage.ExpectedChanged.class)
-            .with(10, CmanMessage.VotesChanged.class)
             .with(11, CmanMessage.Activate.class)
             .with(12, CmanMessage.Stored.class)
             .with(13, CmanMessage.AskStored.class)

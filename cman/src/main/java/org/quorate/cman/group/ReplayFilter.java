@@ -58,7 +58,8 @@ final class ReplayFilter {
     /**
      * Whether this message was not heard before.
      *
-     * @param number 0 for one without, as older versions send: taken unless its sender is known to give numbers
+     * @param number 0 for one without, as from 0.1.0, which must be heard to be refused; taken unless its sender
+     *               is known to give numbers
      */
     synchronized boolean isNew(Address sender, long number) {
         if (number <= 0) {

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * key ends here, and so does what claims another sender than its maker, or is heard a second time. JGroups' own
  * SYM_ENCRYPT encrypts without authenticating, and not discovery.
  *
- * <p>Behind the message its number is sealed; members of older versions give none, and pass over it. While the
+ * <p>Behind the message its number is sealed; a node of 0.1.0 gives none, and passes over it. While the
  * cluster key is being changed, each message is sent under both keys with one number, so it is delivered once.
  */
 public final class Seal extends Protocol {

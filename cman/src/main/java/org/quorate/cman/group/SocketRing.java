@@ -4,8 +4,6 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,8 +47,6 @@ final class SocketRing extends FD_SOCK2 {
     /** Of ccsd and dlmd. */
     private static final List<Integer> OTHER_PORTS = List.of(50006, 21064);
 
-    /** Of the message in hand. */
-    private static final ScopedValue<Address> SENDER = ScopedValue.newInstance();
 
     private final int port;
     private final Heartbeats heartbeats;
@@ -117,7 +113,7 @@ final class SocketRing extends FD_SOCK2 {
         }
     }
 
-    /** Members of older versions have any port, and probe a few more above it. */
+    /** A node of 0.1.0 has any port. It must not seem dead before it has said which release it runs. */
     @Override
     protected int[] computeBindPorts(int udpPort) {
         return udpPort == port ? new int[] {port + PORTS_ABOVE} : super.computeBindPorts(udpPort);
@@ -173,31 +169,6 @@ final class SocketRing extends FD_SOCK2 {
     protected void broadcastSuspectMessage(List<Address> suspects) {
         if (suspects != null) {
             List.copyOf(suspects).forEach(this::check);
-        }
-    }
-
-    @Override
-    protected Object handle(FdHeader header, Address sender) {
-        return ScopedValue.where(SENDER, sender).call(() -> super.handle(header, sender));
-    }
-
-    /** Members of older versions suspect whoever does not answer within a second: what they say is looked into. */
-    @Override
-    protected void suspect(Collection<Address> suspects) {
-        var sender = SENDER.isBound() ? physical(SENDER.get()) : null;
-        if (suspects == null || sender == null || sender.getPort() == port) {
-            super.suspect(suspects);
-            return;
-        }
-        for (var suspect : List.copyOf(suspects)) {
-            Thread.ofVirtual().name("check-" + suspect).start(() -> {
-                var at = physical(suspect);
-                if (at == null || ask(suspect, at) == ProcessCheck.DEAD) {
-                    super.suspect(new HashSet<>(Set.of(suspect)));
-                } else {
-                    broadcastUnuspectMessage(suspect);
-                }
-            });
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.stream.LongStream;
  * @param <M> a member
  */
 final class TokenTimeouts<M> {
-    /** Of a member that announces none, as those of 0.2.0. It may use any that this node has used. */
+    /** The timeout of a member whose first heartbeat has not come. It may use any that this node has used. */
     static final int UNKNOWN = 0;
 
     private final Map<M, Long> announced = new HashMap<>();

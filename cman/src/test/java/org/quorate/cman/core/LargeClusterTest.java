@@ -11,9 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.decision.Decision;
-import org.quorate.cman.core.decision.RecordAgreement;
 import org.quorate.cman.core.message.CmanMessage;
-import org.quorate.cman.core.message.CommandedVotes;
 import org.quorate.cman.core.message.EpochId;
 import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.message.NodeReport;
@@ -43,10 +41,8 @@ class LargeClusterTest {
         groups.put("dlm", 2L);
         groups.put("rgmanager", 3L);
         return new NodeReport(new Peer("peer" + id), new NodeId(id), new NodeName("node" + id), 1000 + id, "AMHA",
-                7, 7, 1, NODES, false, -1, 65, List.of(), true, true, true, 40, 40, 40, 40, last,
-                last.stream().map(_ -> 39L).toList(), 3, groups, List.of("192.168.110." + id), 1, standings(),
-                NodeReport.RULES, true, false, 1, last.stream().map(_ -> 1).toList(),
-                List.of(), CommandedVotes.NONE, new VotingReport(VotingHistory.of(record(last)), false,
+                7, NODES, false, -1, true, true, true, 40, 40, last, 3, groups, List.of("192.168.110." + id), 1,
+                standings(), NodeReport.RULES, false, new VotingReport(VotingHistory.of(record(last)), false,
                         VotingHistory.BLANK, SETTINGS.forVoting(), List.of(), List.of(), TakeoverState.NONE, List.of(),
                         40, 0, 2, SelfFencing.NONE));
     }
@@ -77,12 +73,12 @@ class LargeClusterTest {
     @Test
     void anAgreementIsComputedInNoTime() {
         var nodes = allBut(NODES);
-        Decision.of(Admission.of(nodes), SETTINGS);
+        Decision.of(Admission.of(nodes));
         long began = System.nanoTime();
-        var agreement = Decision.of(Admission.of(nodes), SETTINGS);
+        var agreement = Decision.of(Admission.of(nodes));
         var took = Duration.ofNanos(System.nanoTime() - began);
         assertThat(agreement.tally().quorum()).isEqualTo(new Quorum(65, NODES - 1));
-        assertThat(((RecordAgreement) agreement).victims()).hasSize(1);
+        assertThat(agreement.victims()).hasSize(1);
         assertThat(took).isLessThan(Duration.ofMillis(500));
     }
 
@@ -100,7 +96,7 @@ class LargeClusterTest {
                 new byte[] {1, 2, 3});
         var read = Cbor.read(Cbor.write(ordered), CmanMessage.Ordered.class);
         assertThat(read).usingRecursiveComparison().isEqualTo(ordered);
-        var settled = new CmanMessage.Settled(EpochId.NONE, standings().getFirst());
-        assertThat(Cbor.read(Cbor.write(settled), CmanMessage.Settled.class)).isEqualTo(settled);
+        var leaving = new CmanMessage.Leaving(standings().getFirst());
+        assertThat(Cbor.read(Cbor.write(leaving), CmanMessage.Leaving.class)).isEqualTo(leaving);
     }
 }

@@ -21,7 +21,6 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.cman.core.state.MembershipEffect;
-import org.quorate.cman.core.state.StoredCounters;
 
 /** Invariants under random faults: crashes, restarts, partitions, merges, lost messages, stopped nodes, by seed. */
 class MembershipPropertiesTest {
@@ -29,7 +28,7 @@ class MembershipPropertiesTest {
     private static final int STEPS = 120;
 
     private final SimulatedCluster cluster = new SimulatedCluster();
-    private final Map<Integer, StoredCounters> remembered = new HashMap<>();
+    private final Map<Integer, Long> remembered = new HashMap<>();
     private final Map<Long, List<Installed>> installed = new HashMap<>();
     /** The incarnations that have installed a record, and so may hold locks. */
     private final Set<Long> recorded = new HashSet<>();
@@ -117,7 +116,7 @@ class MembershipPropertiesTest {
 
     private void start(int number) {
         var settings = SimulatedCluster.settings(1, NODES, s -> s);
-        cluster.start(number, number, "AMHA", settings, remembered.getOrDefault(number, StoredCounters.NOTHING));
+        cluster.start(number, number, "AMHA", settings, remembered.getOrDefault(number, 0L));
     }
 
     private void doSomething(Random random) {

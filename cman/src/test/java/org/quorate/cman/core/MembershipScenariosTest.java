@@ -29,7 +29,6 @@ import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
-import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.cman.core.voting.VotingText;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.time.Moment;
@@ -37,7 +36,7 @@ import org.quorate.time.Moment;
 /**
  * Courses of events as plain files: at the margin what is fed in, indented what must come out, with the numbers of the
  * nodes that say it in front. With {@code -Dscenarios.rewrite=true} the files are rewritten with what does come out,
- * for a person to read. Those in {@code former} run by the rules of release 0.2.0, and must not change.
+ * for a person to read.
  */
 class MembershipScenariosTest {
     private static final Path FOLDER = Path.of("src/test/resources/org/quorate/cman/core/scenarios");
@@ -62,7 +61,7 @@ class MembershipScenariosTest {
             "there is no quorum device", "the quorum device is alive", "taking over, as no member knows",
             "taking over as one of the last two", "taking over by order", "and the absent nodes off",
             "has not stored the voting record", "no voting record, so no vote", "an override fences",
-            "arming the watchdog", "this node holds no lock", "its settings have changed", "an older release",
+            "arming the watchdog", "this node holds no lock", "its settings have changed", "is too old for",
             "for the watchdog of", "ran without a watchdog", "no majority has confirmed", "confirms this node again",
             "this node runs no service", "cannot be recovered by its watchdog", "cannot take locks again",
             " is fenced (watchdog, by node ", "it goes on alone", "has not confirmed the membership");
@@ -78,7 +77,7 @@ class MembershipScenariosTest {
     @MethodSource("scenarios")
     void aCourseOfEventsComesOutAsWritten(String file) throws IOException {
         var expected = Files.readString(FOLDER.resolve(file));
-        var actual = new Player(file.startsWith("former/") ? 1 : NodeReport.RULES).play(expected);
+        var actual = new Player().play(expected);
         if (Boolean.getBoolean("scenarios.rewrite")) {
             Files.writeString(FOLDER.resolve(file), actual);
         }
@@ -98,7 +97,7 @@ class MembershipScenariosTest {
     private static final class Player {
         private final SimulatedCluster cluster = new SimulatedCluster();
         private final TreeMap<String, String> given = new TreeMap<>();
-        private final TreeMap<Integer, StoredCounters> remembered = new TreeMap<>();
+        private final TreeMap<Integer, Long> remembered = new TreeMap<>();
 
         /** The texts in the status blocks of the quorum disk, by node. */
         private final TreeMap<Integer, String> blocks = new TreeMap<>();
@@ -107,10 +106,6 @@ class MembershipScenariosTest {
         /** What each node's cmand last asked its qdiskd to store. */
         private final TreeMap<Integer, String> toStore = new TreeMap<>();
         private final List<SimulatedCluster.Told> told = new ArrayList<>();
-
-        Player(int rules) {
-            given.put("rules", Integer.toString(rules));
-        }
 
         String play(String scenario) {
             var out = new StringBuilder();
@@ -213,9 +208,14 @@ class MembershipScenariosTest {
             how.forEach(w -> with.put(key(w), value(w)));
             var keep = new TreeMap<>(given);
             given.putAll(with);
-            cluster.start(n, Integer.parseInt(with.getOrDefault("id", "" + n)), with.getOrDefault("cluster", "AMHA"),
-                    settings(), remembered.getOrDefault(n, StoredCounters.NOTHING),
-                    Integer.parseInt(with.getOrDefault("behind", "0")), Integer.parseInt(with.get("rules")));
+            var node = cluster.start(n, Integer.parseInt(with.getOrDefault("id", "" + n)),
+                    with.getOrDefault("cluster", "AMHA"), settings(),
+                    remembered.getOrDefault(n, Long.parseLong(with.getOrDefault("seen", "0"))),
+                    Integer.parseInt(with.getOrDefault("behind", "0")),
+                    Integer.parseInt(with.getOrDefault("rules", "" + NodeReport.RULES)));
+            if (with.containsKey("stand_in")) {
+                node.standIn(with.get("stand_in").equals("running"));
+            }
             leases.remove(n);
             given.clear();
             given.putAll(keep);
@@ -294,8 +294,8 @@ class MembershipScenariosTest {
         private List<String> results() {
             var byLine = new LinkedHashMap<String, TreeSet<Integer>>();
             for (var one : told) {
-                if (one.effect() instanceof MembershipEffect.RememberEpoch(var numbers)) {
-                    remembered.put(one.node(), numbers);
+                if (one.effect() instanceof MembershipEffect.RememberEpoch(var epoch)) {
+                    remembered.put(one.node(), epoch);
                 }
                 String line = given.containsKey("answers_shown")
                         && one.effect() instanceof MembershipEffect.Reply(var client, _, CmanReply.Done _)

@@ -18,7 +18,6 @@ import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
 import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.MembershipEffect;
-import org.quorate.cman.core.state.StoredCounters;
 
 /**
  * Two partitions never act under records at once, whatever administrators say and whenever: the network falls apart,
@@ -29,7 +28,7 @@ class OneQuorumPropertiesTest {
     private static final int STEPS = 60;
 
     private final SimulatedCluster cluster = new SimulatedCluster();
-    private final Map<Integer, StoredCounters> remembered = new HashMap<>();
+    private final Map<Integer, Long> remembered = new HashMap<>();
     /** Which part of the network each node is in. */
     private final TreeMap<Integer, Integer> parts = new TreeMap<>();
     private final List<String> course = new ArrayList<>();
@@ -72,7 +71,7 @@ class OneQuorumPropertiesTest {
     private void start(int number) {
         int version = this.version;
         var settings = SimulatedCluster.settings(version, NODES, s -> with(s, version, expected));
-        cluster.start(number, number, "AMHA", settings, remembered.getOrDefault(number, StoredCounters.NOTHING));
+        cluster.start(number, number, "AMHA", settings, remembered.getOrDefault(number, 0L));
         parts.putIfAbsent(number, 0);
         for (int other : parts.keySet()) {
             connect(number, other);
@@ -142,8 +141,8 @@ class OneQuorumPropertiesTest {
             if (!told.effect().line().isEmpty()) {
                 course.add(told.node() + ": " + told.effect().line());
             }
-            if (told.effect() instanceof MembershipEffect.RememberEpoch(var numbers)) {
-                remembered.put(told.node(), numbers);
+            if (told.effect() instanceof MembershipEffect.RememberEpoch(var epoch)) {
+                remembered.put(told.node(), epoch);
             }
         }
         List<Epoch> quorate = cluster.nodes().values().stream()

@@ -18,7 +18,6 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.cman.core.decision.SupposedClusters;
 import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.MembershipEffect;
-import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.cman.core.voting.VotingText;
 import org.quorate.config.ClusterConfig;
 import org.quorate.time.Chance;
@@ -38,7 +37,7 @@ class PredictedQuorumTest {
         var chance = Chance.of(seed);
         var config = config(chance);
         config.nodes().forEach(node ->
-                cluster.start(node.id(), node.id(), "c", Settings.of(config, node), StoredCounters.NOTHING));
+                cluster.start(node.id(), node.id(), "c", Settings.of(config, node), 0L));
         notice();
         assertThat(new SupposedClusters().started(config).votes()).isEqualTo(votes());
         while (votes().quorate() && members().size() > 1) {

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
@@ -23,7 +24,6 @@ import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.LocalIdentity;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
-import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.time.Moment;
@@ -63,21 +63,32 @@ final class SimulatedCluster {
         final ArrayDeque<MembershipEvent> eventQueue = new ArrayDeque<>();
         List<Peer> view = List.of();
         boolean dead;
+        private final LocalIdentity self;
+        /** What decides for it: its membership, or a stand-in. */
+        private BiFunction<MembershipEvent, Moment, List<MembershipEffect>> core;
 
         private Node(int number, LocalIdentity self, Settings settings) {
             this.number = number;
             this.peer = self.peer();
             this.settings = settings;
+            this.self = self;
             this.membership = new Membership(self, settings);
+            core = membership::on;
+        }
+
+        /** Puts an {@link OldNode} in the place of its membership. */
+        void standIn(boolean running) {
+            var old = new OldNode(self, settings, running);
+            core = (event, _) -> old.on(event);
         }
     }
 
-    Node start(int number, int id, String cluster, Settings settings, StoredCounters remembered) {
+    Node start(int number, int id, String cluster, Settings settings, long remembered) {
         return start(number, id, cluster, settings, remembered, 0, NodeReport.RULES);
     }
 
     /** Starts a node whose clock is so many starts behind. */
-    Node start(int number, int id, String cluster, Settings settings, StoredCounters remembered, int behind,
+    Node start(int number, int id, String cluster, Settings settings, long remembered, int behind,
             int rules) {
         incarnations++;
         var self = new LocalIdentity(new Peer(number + "#" + incarnations), new NodeId(id),
@@ -252,7 +263,7 @@ final class SimulatedCluster {
         if (event instanceof MembershipEvent.ViewInstalled(var _, var members)) {
             node.view = members;
         }
-        for (var effect : node.membership.on(event, time.now())) {
+        for (var effect : node.core.apply(event, time.now())) {
             told.add(new Told(node.number, effect));
             switch (effect) {
                 case MembershipEffect.Multicast(var message) ->

@@ -8,14 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.cman.core.message.CommandedVotes;
-import org.quorate.cman.core.state.StoredCounters;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.system.Paths;
 
 class CounterFileTest {
@@ -30,34 +28,32 @@ class CounterFileTest {
     }
 
     @Test
-    void theLargestNumbersAreRemembered() throws Exception {
+    void remembersTheHighestEpoch() throws Exception {
         var memory = begin(1);
-        assertThat(memory.remembered()).isEqualTo(StoredCounters.NOTHING);
-        remember(memory, new StoredCounters(7, 5));
-        remember(memory, new StoredCounters(6, 6));
-        assertThat(begin(2).remembered()).isEqualTo(new StoredCounters(7, 6));
+        assertThat(memory.remembered()).isZero();
+        remember(memory, 7);
+        remember(memory, 6);
+        assertThat(begin(2).remembered()).isEqualTo(7);
     }
 
-    @Test
-    void readsFormatOneAndAppendsCommandedVotesToIt() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"7 5 100", "7 5 100 2 12 4 1 5 3 1"})
+    void readsBothFormatsAndWritesTheFirst(String line) throws Exception {
         var file = Files.createDirectories(new Paths(root).stateFolder()).resolve("cmand.memory");
-        Files.writeString(file, "7 5 100\n");
-        var memory = begin(1);
-        assertThat(memory.remembered()).isEqualTo(new StoredCounters(7, 5));
-        var commanded = new StoredCounters(9, 8, new CommandedVotes(12, 4, new TreeMap<>(Map.of(1, 5, 3, 1))));
-        remember(memory, commanded);
-        assertThat(file).hasContent("9 8 101 2 12 4 1 5 3 1");
-        assertThat(begin(2).remembered()).isEqualTo(commanded);
+        Files.writeString(file, line + "\n");
+
+        assertThat(begin(1).remembered()).isEqualTo(7);
+        assertThat(file).hasContent("7 0 101");
     }
 
     @Test
     void prefersNoCountersToStaleOnes() throws Exception {
         var paths = new Paths(root);
         var memory = begin(1);
-        remember(memory, new StoredCounters(7, 5));
+        remember(memory, 7);
         putFolderInPlaceOf(paths.stateFolder().resolve("cmand.memory"));
-        remember(memory, new StoredCounters(9, 9));
-        assertThat(begin(2).remembered()).isEqualTo(StoredCounters.NOTHING);
+        remember(memory, 9);
+        assertThat(begin(2).remembered()).isZero();
     }
 
     @Test
@@ -81,7 +77,7 @@ class CounterFileTest {
         Files.createDirectories(paths.stateFolder());
         for (byte[] damaged : List.of("what?".getBytes(StandardCharsets.US_ASCII), new byte[0], new byte[] {0, -1})) {
             Files.write(paths.stateFolder().resolve("cmand.memory"), damaged);
-            assertThat(begin(3).remembered()).isEqualTo(StoredCounters.NOTHING);
+            assertThat(begin(3).remembered()).isZero();
         }
     }
 
@@ -102,9 +98,9 @@ class CounterFileTest {
         return CounterFile.begin(new Paths(root), wallMillis, why -> { });
     }
 
-    private static void remember(CounterFile memory, StoredCounters numbers) throws InterruptedException {
+    private static void remember(CounterFile memory, long epoch) throws InterruptedException {
         var ended = new CountDownLatch(1);
-        memory.remember(numbers, ended::countDown);
+        memory.remember(epoch, ended::countDown);
         assertThat(ended.await(60, TimeUnit.SECONDS)).isTrue();
     }
 }

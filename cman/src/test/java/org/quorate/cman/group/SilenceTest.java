@@ -46,7 +46,7 @@ class SilenceTest {
 
     @Test
     void smallMessagesDoNotReplaceLargeHeartbeats() {
-        assertThat(silence.counts(false, true)).as("a beat of an older version").isTrue();
+        assertThat(silence.counts(false, true)).as("no large beat has come yet").isTrue();
         assertThat(silence.counts(true, true)).isTrue();
         assertThat(silence.counts(false, false)).isFalse();
         assertThat(silence.counts(true, false)).isTrue();

@@ -18,8 +18,8 @@ class TokenTimeoutsTest {
           10    | 10   | 30     | 10       | 30      | the member is ahead
           10    | 3    | 3      | 3        | 3       | all have the shorter one
           10    | 30   | 30     | 30       | 30      | all have the longer one
-          10    | 3    | 0      | 3        | 10      | an older release may beat slowly
-          10    | 30   | 0      | 10       | 30      | an older release may wait briefly
+          10    | 3    | 0      | 3        | 10      | a member not yet heard may beat slowly
+          10    | 30   | 0      | 10       | 30      | a member not yet heard may wait briefly
         """)
     void beatsForTheShortestAndWaitsForTheLongest(long first, long then, long member, long shortest, long longest,
             String because) {

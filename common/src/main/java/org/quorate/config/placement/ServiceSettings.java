@@ -20,8 +20,6 @@ import org.quorate.config.xml.Element;
 public record ServiceSettings(String name, Element use, Element definition) {
     /** The element whose content runs on one node of a service with instances. */
     public static final String PRIMARY = "primary";
-    /** The attributes that release 0.2.0 ignores. */
-    private static final List<String> NEW = List.of("instances", "with", "apart", "require", "needs");
     private static final Pattern BLANKS = Pattern.compile("[\\s\\h]+");
 
     /** All services and VMs by name, in document order; of two with one name, the first. */
@@ -93,11 +91,6 @@ public record ServiceSettings(String name, Element use, Element definition) {
     /** How much of its node's capacity it takes. */
     public Amounts needs() {
         return Amounts.parse(definition.attribute("needs", ""));
-    }
-
-    /** Whether it has instances, or a rule that release 0.2.0 ignores. */
-    public boolean usesNewSettings() {
-        return NEW.stream().anyMatch(attribute -> !definition.attribute(attribute, "").isBlank());
     }
 
     /** All elements of its instances: those outside {@code primary}, at any depth. */

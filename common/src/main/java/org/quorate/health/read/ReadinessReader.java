@@ -88,10 +88,9 @@ final class ReadinessReader {
             // That is a problem of its own.
             return List.of();
         }
-        var unknown = List.of(NodeReadiness.unknown(status.nodeName(),
-                "its ccsd does not answer, or is of release 0.2.0"));
+        var unknown = List.of(NodeReadiness.unknown(status.nodeName(), "its ccsd does not answer"));
         try (ccsd) {
-            return ccsd.askUnlessOlder(new CcsRequest.ReadinessQuery(limit.toMillis()), CcsReply.Readiness.class)
+            return ccsd.ask(new CcsRequest.ReadinessQuery(limit.toMillis()), CcsReply.Readiness.class)
                     .map(CcsReply.Readiness::nodes).orElse(unknown);
         } catch (IOException failed) {
             return unknown;

@@ -37,6 +37,7 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.DaemonAnswers;
 import org.quorate.system.Paths;
+import org.quorate.system.RefusalNote;
 import org.quorate.wire.internal.InternalProtocol;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
@@ -103,12 +104,13 @@ public final class StatusReader implements Closeable {
         status.ifPresent(readiness::begin);
         readFile();
         if (nodes.isEmpty()) {
-            return ClusterStatus.stopped(onDisk.map(file -> List.copyOf(file.nodeNames())).orElse(List.of()));
+            return ClusterStatus.stopped(onDisk.map(file -> List.copyOf(file.nodeNames())).orElse(List.of()),
+                    new RefusalNote(paths).read());
         }
         active = onDisk.filter(file -> file.version() == status.get().configVersion()).or(() -> active);
         var resources = resources();
         var explanations = explanations(resources.services(), nowMs);
-        var fencing = fenced.askUnlessOlder(new FenceRequest.FailuresQuery(), FenceReply.Failures.class);
+        var fencing = fenced.ask(new FenceRequest.FailuresQuery(), FenceReply.Failures.class);
         var hung = Stream.of(fenced.hangs() ? "fenced" : "", rgmanager.hangs() ? "rgmanager" : "")
                 .filter(name -> !name.isEmpty()).toList();
         return new DaemonAnswers(status.get(), nodes, exclusions, resources, explanations,
@@ -141,7 +143,7 @@ public final class StatusReader implements Closeable {
     private void readFile() throws IOException {
         if (!Files.isReadable(paths.clusterConf())) {
             modified = Optional.empty();
-            onDisk = ccsd.askUnlessOlder(new CcsRequest.OutlineQuery(), CcsReply.Document.class)
+            onDisk = ccsd.ask(new CcsRequest.OutlineQuery(), CcsReply.Document.class)
                     .flatMap(outline -> ClusterFile.parse(outline.document()).root()).map(ClusterConfig::despiteErrors);
             return;
         }
@@ -163,7 +165,7 @@ public final class StatusReader implements Closeable {
             return DaemonAnswers.Resources.NONE;
         }
         return new DaemonAnswers.Resources(services.get(), managers.get(), locked.get().locked(),
-                rgmanager.askUnlessOlder(new RgRequest.InstancesQuery(), RgReply.Instances.class)
+                rgmanager.ask(new RgRequest.InstancesQuery(), RgReply.Instances.class)
                         .orElse(DaemonAnswers.Resources.NONE.instances()));
     }
 

@@ -64,7 +64,7 @@ final class Identities extends X509ExtendedKeyManager {
                 Arrays.equals(one.certificate().getPublicKey().getEncoded(), other.getPublicKey().getEncoded()));
     }
 
-    /** Null if the keys have none of these types, as the JDK expects. Release 0.2.0 negotiates nothing. */
+    /** Null if the keys have none of these types, as the JDK expects. */
     private String alias(String negotiated, String... types) {
         String alias = byAlias.containsKey(negotiated) ? negotiated : current;
         return List.of(types).contains(getPrivateKey(alias).getAlgorithm()) ? alias : null;

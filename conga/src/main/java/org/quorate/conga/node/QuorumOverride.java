@@ -62,10 +62,6 @@ public record QuorumOverride(long epoch, int votes, List<String> switchedOff, bo
         if (epoch.quorate() || epoch.members().isEmpty()) {
             throw outdated();
         }
-        if (status.formerRules()) {
-            throw ApiException.conflict("a member runs 0.2.0, which would not fence all absent nodes;"
-                    + " switch them off, then run cman_tool expected");
-        }
         // Asked after the status: should this be of a later epoch, an order for the status's epoch is refused.
         var exclusions = new InternalClient(paths.socket("cmand"), "ricci").exclusions();
         var risk = exclusions.of(Exclusion.Stage.PLANNED).map(planned -> switch (planned.harm()) {

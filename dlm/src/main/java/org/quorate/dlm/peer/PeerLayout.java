@@ -52,7 +52,7 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
                 putBasis(out, m.opened());
                 putBasis(out, m.prepared());
                 out.writeBoolean(m.holding());
-                // Without this byte, release 0.2.0 sends no Extension messages and moves no masters.
+                // Release 0.3.0 refuses a Here without this byte.
                 out.writeBoolean(true);
             }
             case PeerMessage.Report m -> {
@@ -237,7 +237,7 @@ final class PeerLayout implements Messages.Layout<SequencedMessage> {
 
     private static PeerMessage here(FieldReader in) {
         var here = new PeerMessage.Here(basis(in), basis(in), in.readBoolean());
-        // Refuses release 0.1.0, which lacks this byte and could not follow a master that moves.
+        // The last byte is always 1.
         in.readBoolean();
         return here;
     }

@@ -139,8 +139,7 @@ final class Route {
 
     private void logOnce(LinkState fault) {
         if (logged.add(fault)) {
-            LOG.warn("cannot reach dlmd of {}: {}{}", target(), fault.text(),
-                    link == 2 && fault == LinkState.REFUSED ? ", unless that node runs 0.2.0" : "");
+            LOG.warn("cannot reach dlmd of {}: {}", target(), fault.text());
         }
     }
 

@@ -112,7 +112,7 @@ final class DiskRecords {
         });
         var texts = known.values().stream().map(Version::text).filter(text -> !text.isEmpty()).toList();
         var next = new Report(damaged.isEmpty() ? texts : List.of(), NodeSet.of(damaged));
-        // The blocks of release 0.2.0 count as lost too. That is no news on a disk that has never had a text.
+        // Blocks that release 0.2.0 left behind count as lost too. That is no news on a disk that has never had a text.
         boolean matters = !unread.isEmpty() || !damaged.isEmpty() && !texts.isEmpty();
         if (matters && report.filter(last -> last.damaged().equals(next.damaged())).isEmpty()) {
             effects.add(new QdiskEffect.Warn("The blocks of nodes " + next.damaged() + " may have lost voting records;"

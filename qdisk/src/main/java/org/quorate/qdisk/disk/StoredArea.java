@@ -16,7 +16,7 @@ public final class StoredArea {
     public static final int OFFSET = 512;
     private static final int BYTES = DiskLayout.BLOCK_BYTES - OFFSET;
     private static final int FORMAT = 1;
-    /** Release 0.2.0 writes zeros. */
+    /** Release 0.2.0 left zeros here. */
     private static final int NO_FORMAT = 0;
 
     private StoredArea() {}

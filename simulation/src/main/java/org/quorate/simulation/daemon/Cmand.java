@@ -23,7 +23,6 @@ import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.LocalIdentity;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
-import org.quorate.cman.core.state.StoredCounters;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.network.GroupMember;
@@ -39,11 +38,12 @@ import org.quorate.time.Moment;
 public final class Cmand implements GroupMember.Listener {
     /** File that says that this node held state; only a reboot removes it when cmand ends uncleanly. */
     static final String STATE = "cmand.state";
+    /** The file with the number of the last epoch. */
+    static final String EPOCH = "epoch";
     /** The file of the voting records. */
     public static final String VOTES = "cmand.votes";
 
     private static final Duration SLOWEST_WRITE = Duration.ofMillis(15);
-    private static final String EPOCH = "epoch";
     /** Many times the rounds that faults cause within one view. */
     private static final int MOST_ROUNDS = 2000;
 
@@ -81,7 +81,7 @@ public final class Cmand implements GroupMember.Listener {
         long incarnation = node.now().nanos() + 1;
         var peer = new Peer(machine + "/" + incarnation);
         var config = node.config();
-        var seen = (StoredCounters) machine.disk().getOrDefault(EPOCH, StoredCounters.NOTHING);
+        var seen = (Long) machine.disk().getOrDefault(EPOCH, 0L);
         core = new Membership(new LocalIdentity(peer, machine.id(), machine.name(), incarnation, config.name(),
                 config.cman().clusterId().value(), List.of(), List.of(), node.wallMillis(), seen,
                 recordsOf(machine), node.rules()), settings(config));
@@ -103,8 +103,7 @@ public final class Cmand implements GroupMember.Listener {
     }
 
     /**
-     * The votes of the latest record in the files of these members. Without one, a takeover counts by cluster.conf, and
-     * the rules of 0.2.0 by what each node shows.
+     * The votes of the latest record in the files of these members. Without one, a takeover counts by cluster.conf.
      */
     public static ToIntFunction<Member> storedVotes(World world, ClusterConfig config, Epoch epoch) {
         var last = VotingHistory.merge(epoch.members().stream().map(member -> recordsOf(world.machine(member.id())))
@@ -237,7 +236,7 @@ public final class Cmand implements GroupMember.Listener {
                     one.connection.toClient(() -> answer.accept(reply));
                 }
             }
-            case MembershipEffect.Refuse _ -> { }
+            case MembershipEffect.Refuse _, MembershipEffect.NoteRefusal _ -> { }
             case MembershipEffect.WakeAt(var when, var then) -> process.at(inRealTime(when), () -> on(then));
             case MembershipEffect.Die(_, var rejoins) -> end(rejoins);
             case MembershipEffect.LeaveNow _ -> end(false);
@@ -248,7 +247,7 @@ public final class Cmand implements GroupMember.Listener {
                     node.machine().runDirectory().remove(STATE);
                 }
             }
-            case MembershipEffect.RememberEpoch(var numbers) -> node.machine().disk().put(EPOCH, numbers);
+            case MembershipEffect.RememberEpoch(var epoch) -> node.machine().disk().put(EPOCH, epoch);
             case MembershipEffect.StoreRecords(var history, var ticket) -> store(history, ticket);
             case MembershipEffect.ReadConfiguration _ -> {
                 node.searchConfiguration();

@@ -81,9 +81,15 @@ public final class SimulatedNode {
         usesLocks = false;
     }
 
-    /** From its next start on, cmand decides as that of release 0.2.0 does, or as this one. */
-    public void installs(boolean formerRelease) {
-        rules = formerRelease ? 1 : NodeReport.RULES;
+    /** From its next start on, cmand announces the rules of release 0.3.0, or those of this one. */
+    public void installs(boolean lastRelease) {
+        rules = lastRelease ? NodeReport.FIRST_WITH_RECORDS : NodeReport.RULES;
+    }
+
+    /** Gives cmand the files that release 0.2.0 leaves behind: the number of its last epoch, and no voting record. */
+    public void hasFilesWithoutRecords(long lastEpoch) {
+        machine().disk().put(Cmand.EPOCH, lastEpoch);
+        machine().disk().remove(Cmand.VOTES);
     }
 
     int rules() {
@@ -318,7 +324,9 @@ public final class SimulatedNode {
         machine.process("init").ifPresent(init -> {
             waitFor(init, () -> rgmanager().isEmpty(), () -> {
                 fenced().ifPresent(Fenced::leaveAndEnd);
-                waitFor(init, () -> machine.process("fenced").isEmpty(), () -> {
+                // Real init scripts are slower than the last unlocks of rgmanager, which a recovery may hold up.
+                var patience = now().plus(Duration.ofSeconds(1));
+                waitFor(init, () -> !running("fenced") && !(holdsState() && now().isBefore(patience)), () -> {
                     machine.process("dlmd").ifPresent(SimulatedProcess::end);
                     qdiskd.filter(_ -> running("qdiskd")).ifPresent(Qdiskd::stop);
                     waitFor(init, () -> !running("qdiskd"), () -> cmand().ifPresent(Cmand::leave));

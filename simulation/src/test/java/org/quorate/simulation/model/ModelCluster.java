@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.decision.Decision;
-import org.quorate.cman.core.decision.RecordAgreement;
-import org.quorate.cman.core.message.CommandedVotes;
 import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.Fencing;
 import org.quorate.cman.core.message.NodeReport;
@@ -75,12 +74,12 @@ final class ModelCluster {
     }
 
     /** An exchange among these participants. The owners of the lock have state. */
-    RecordAgreement meet(int met, int owners) {
+    Agreement meet(int met, int owners) {
         return decide(met, owners, List.of(), TakeoverState.NONE, news(met));
     }
 
     /** The same after {@code cman_tool expected}, with the takeover so far and the reports of its fencing. */
-    RecordAgreement order(int met, int owners, TakeoverState takeover, List<Fencing> off) {
+    Agreement order(int met, int owners, TakeoverState takeover, List<Fencing> off) {
         return decide(met, owners, List.of(VoteChange.expected(1, nodes(met).getFirst().id(), 1)), takeover, off);
     }
 
@@ -96,7 +95,7 @@ final class ModelCluster {
         return new Fencing(entry, "agent", entry.id(), 0, ageMillis);
     }
 
-    private RecordAgreement decide(int met, int owners, List<VoteChange> orders, TakeoverState takeover,
+    private Agreement decide(int met, int owners, List<VoteChange> orders, TakeoverState takeover,
             List<Fencing> fencings) {
         epoch++;
         var members = nodes(met);
@@ -106,7 +105,7 @@ final class ModelCluster {
                     master ? witness.history() : VotingHistory.BLANK, settings(), fencings, orders, takeover,
                     List.of(), node.hasInstalled() ? 1 : 0, 0, 0, SelfFencing.NONE));
         }).toList();
-        return (RecordAgreement) Decision.of(Admission.of(reports), null);
+        return Decision.of(Admission.of(reports));
     }
 
     private VoteSettings settings() {
@@ -118,9 +117,8 @@ final class ModelCluster {
     /** Every node claims to have met a quorate one, which is the worst case for {@code wait_for_all}. */
     private NodeReport report(ModelNode node, List<ModelNode> members, boolean stateful, VotingReport voting) {
         return new NodeReport(new Peer(node.name().name()), node.id(), node.name(), node.start().incarnation(), "model",
-                1, 1, 1, voting.settings().expected(), false, voting.diskStores() ? diskVotes() : -1, 0, List.of(),
-                true, stateful, false, epoch, 0, 0, 1, members.stream().map(ModelNode::start).toList(), List.of(), 1,
-                new TreeMap<>(), List.of(), 0, nodes.stream().map(ModelNode::goodbyes).toList(), NodeReport.RULES,
-                false, has("WAIT_FOR_ALL"), 1, List.of(), List.of(), CommandedVotes.NONE, voting);
+                1, voting.settings().expected(), false, voting.diskStores() ? diskVotes() : -1, true, stateful, false,
+                epoch, 1, members.stream().map(ModelNode::start).toList(), 1, new TreeMap<>(), List.of(), 0,
+                nodes.stream().map(ModelNode::goodbyes).toList(), NodeReport.RULES, has("WAIT_FOR_ALL"), voting);
     }
 }

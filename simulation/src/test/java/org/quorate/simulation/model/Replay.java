@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Takeover;
-import org.quorate.cman.core.decision.RecordAgreement;
+import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.TakeoverState;
 import org.quorate.cman.core.voting.Holder;
@@ -41,7 +41,7 @@ final class Replay {
     /** The participants of the present exchange, the owners of the lock, and what the code has made of that. */
     private int met;
     private int owners;
-    private RecordAgreement agreement;
+    private Agreement agreement;
     /** The record that the present exchange has proposed or kept. */
     private VotingRecord next;
 

@@ -28,8 +28,8 @@ class MessageBurstTest {
 
     @Test
     @Tag("nightly")
-    void aNodeOfTheSecondReleaseMissesNoMessage() throws Exception {
-        addServicesBeside(Releases.tree(Releases.SECOND), "mixed");
+    void aNodeOfTheLastReleaseMissesNoMessage() throws Exception {
+        addServicesBeside(Releases.tree(Releases.LAST), "mixed");
     }
 
     private void addServicesBeside(Path neighbour, String name) throws Exception {

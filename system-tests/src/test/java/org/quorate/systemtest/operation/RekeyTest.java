@@ -15,7 +15,6 @@ import org.quorate.demo.site.Blade;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Machines;
 import org.quorate.systemtest.kit.Needs;
-import org.quorate.systemtest.kit.Releases;
 import org.quorate.wire.peer.ClusterKey;
 import org.quorate.wire.peer.HeldKeys;
 import org.quorate.wire.peer.KeyFiles;
@@ -138,28 +137,6 @@ class RekeyTest {
         assertThat(last.run("ccs_tool", "rekey").err()).contains("amcluster2: /etc/cluster/authkey is not the key");
         machines.settle();
         assertThat(machines.switched()).isEmpty();
-    }
-
-    @Test
-    @Tag("nightly")
-    void isRefusedWhileAMemberRunsTheSecondRelease() throws Exception {
-        var former = Releases.tree(Releases.SECOND);
-        Needs.packagedFenceAgent();
-        machines = Machines.boot(folder, 2);
-        var upgraded = machines.machine(1);
-        machines.install(Build.TREE, upgraded);
-        machines.install(former, machines.machine(2));
-        machines.configure();
-        machines.everywhere("for s in ccsd cman fenced rgmanager; do /etc/init.d/$s start || exit; done");
-        machines.owner();
-        awaitOutput(upgraded, "cman_tool status", "Nodes: 2");
-
-        var refused = upgraded.run("ccs_tool", "rekey");
-
-        assertThat(refused.status()).isEqualTo(1);
-        assertThat(refused.err()).contains("amcluster2 runs release 0.2.0");
-        machines.everywhere("[ ! -e /etc/cluster/authkey-change ]");
-        assertThat(key(upgraded)).isEqualTo(key(machines.machine(2)));
     }
 
     private void boot(int count) throws Exception {

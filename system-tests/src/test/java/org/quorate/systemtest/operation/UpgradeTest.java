@@ -18,7 +18,6 @@ import org.quorate.systemtest.kit.Releases;
 
 /** Three nodes of an earlier release are brought to this one, by docs/upgrade.md. */
 @Tag("installed")
-@Tag("nightly")
 class UpgradeTest {
     @TempDir
     private Path folder;
@@ -34,11 +33,44 @@ class UpgradeTest {
     }
 
     @Test
+    void upgradesTheLastReleaseNodeByNode() throws Exception {
+        start(Releases.tree(Releases.LAST));
+        Blade owner = machines.owner();
+        List<Blade> order = new ArrayList<>(machines.all());
+        order.remove(owner);
+        order.add(owner);
+
+        for (Blade machine : order) {
+            upgrade(machine, "");
+            machines.await(machine + " sees three managers", () -> managers(machine) == 3);
+            assertThat(machines.owner().equals(owner)).as("it moves only when its node is upgraded: %s", machine)
+                    .isEqualTo(!machine.equals(owner));
+            if (machine.equals(order.getFirst())) {
+                workTogether(machine, owner);
+            }
+        }
+
+        assertThat(machines.twice()).as("never on two nodes").isEmpty();
+        assertThat(machines.switched()).as("nobody was fenced").isEmpty();
+    }
+
+    @Test
+    @Tag("nightly")
+    void upgradesTheSecondReleaseWithAStop() throws Exception {
+        upgradeWithAStop(Releases.SECOND, "0.2.0");
+    }
+
+    @Test
+    @Tag("nightly")
     void upgradesTheFirstReleaseWithAStop() throws Exception {
-        start(Releases.tree(Releases.FIRST));
+        upgradeWithAStop(Releases.FIRST, "0.1.0");
+    }
+
+    private void upgradeWithAStop(String commit, String release) throws Exception {
+        start(Releases.tree(commit));
 
         assertThat(machines.sh(machines.owner(), "! dpkg --unpack /usr/src/quorate/quorate_*.deb 2>&1"))
-                .contains("daemons of 0.1.0 are running");
+                .contains("daemons of " + release + " are running");
         for (String script : List.of("rgmanager", "fenced", "cman", "ccsd")) {
             machines.everywhere("/etc/init.d/" + script + " stop");
         }
@@ -47,16 +79,9 @@ class UpgradeTest {
         }
         machines.everywhere("service cman start && service rgmanager start");
         machines.await("all manage services", () -> managers(machines.owner()) == 3);
+        machines.everywhere("grep -q '^member .* amcluster3$' /var/lib/cluster/cmand.votes");
+        assertThat(machines.switched()).as("nobody was fenced").isEmpty();
         assertThat(machines.twice()).as("never on two nodes").isEmpty();
-    }
-
-    @Test
-    void upgradesTheSecondReleaseNodeByNode() throws Exception {
-        start(Releases.tree(Releases.SECOND));
-        // Its tree stands in for its packages, so dpkg would ask about these files.
-        machines.everywhere("rm /etc/init.d/luci /etc/init.d/ricci");
-
-        upgradeAll();
     }
 
     private void start(Path before) throws Exception {
@@ -64,6 +89,8 @@ class UpgradeTest {
         for (Blade machine : machines.all()) {
             machines.install(before, machine);
             machines.deliver(Packages.BUILT, machine);
+            // The tree stands in for its packages, so dpkg would ask about these files.
+            machines.sh(machine, "rm -f /etc/init.d/luci /etc/init.d/ricci");
             machines.sh(machine, Packages.UNPACK_JAVA + " && echo STARTUP_CACHES=no >> /etc/sysconfig/cluster");
         }
         machines.configure();
@@ -72,35 +99,14 @@ class UpgradeTest {
         machines.await("all manage services", () -> managers(owner) == 3);
     }
 
-    /** The service moves only when its node is upgraded, and nobody is fenced. */
-    private void upgradeAll() throws Exception {
-        Blade owner = machines.owner();
-        List<Blade> order = new ArrayList<>(machines.all());
-        order.remove(owner);
-        order.add(owner);
-        for (Blade machine : order) {
-            Blade at = machines.owner();
-            upgrade(machine, "");
-            for (Blade any : machines.all()) {
-                machines.await(any + " sees three managers", () -> managers(any) == 3);
-            }
-            assertThat(machines.owner().equals(at)).as("it moves only when its node is upgraded: %s", machine)
-                    .isEqualTo(!machine.equals(at));
-            if (machine.equals(order.getFirst())) {
-                // From an old node to a new one, and back.
-                for (Blade target : List.of(machine, owner)) {
-                    machines.sh(target, "clusvcadm -r web -m amcluster" + target.number());
-                    assertThat(machines.owner()).isEqualTo(target);
-                }
-            }
-            // Old and new nodes accept an update, even with an empty line before <?xml, which old ones cannot parse.
-            machines.sh(machine, "cd /etc/cluster && version=$(sed -n 's/.*config_version=\"\\([0-9]*\\)\".*/\\1/p'"
-                    + " cluster.conf) && sed s/config_version=.$version./config_version=\\\"$((version + 1))\\\"/"
-                    + " cluster.conf | sed '1{/^<?xml/!s/^/\\n<?xml version=\"1.0\"?>/}' > /tmp/next"
-                    + " && ccs_tool update /tmp/next");
+    /** The service moves from an old node to a new one and back, and both accept an update. */
+    private void workTogether(Blade upgraded, Blade old) {
+        for (Blade target : List.of(upgraded, old)) {
+            machines.sh(target, "clusvcadm -r web -m amcluster" + target.number());
+            assertThat(machines.owner()).isEqualTo(target);
         }
-        assertThat(machines.twice()).as("never on two nodes").isEmpty();
-        assertThat(machines.switched()).as("nobody was fenced").isEmpty();
+        machines.sh(upgraded, "sed 's/config_version=\"1\"/config_version=\"2\"/' /etc/cluster/cluster.conf > /tmp/next"
+                + " && ccs_tool update /tmp/next");
     }
 
     /** Runs the page's commands that begin so. */

@@ -106,7 +106,8 @@ record DiskCluster(Path folder, List<Host> hosts) {
             if (Files.readString(host.conf()).contains("<quorumd")) {
                 until("a master", () -> status(host).matches("(?s).*state: (Running|Master).*Master Node ID: \\d.*"));
             }
-            until("the service", () -> host.run("clustat").out().matches("(?s).*Local, rgmanager.*started.*"));
+            var clustat = host.root().resolve("usr/sbin/clustat").toString();
+            until("the service", () -> host.run(clustat).out().matches("(?s).*Local, rgmanager.*started.*"));
         }
     }
 

@@ -16,7 +16,6 @@ import org.quorate.systemtest.kit.Ended;
 import org.quorate.systemtest.kit.LoopDevice;
 import org.quorate.systemtest.kit.NamespaceHosts;
 import org.quorate.systemtest.kit.Needs;
-import org.quorate.systemtest.kit.Releases;
 
 /** Updates add and remove a quorum disk or an arbiter while the service runs, under the init scripts. */
 @Tag("installed")
@@ -97,19 +96,6 @@ class QuorumDiskUpdateTest {
             assertThat(refused.status()).isNotZero();
             assertThat(refused.out() + refused.err()).contains("need the quorum disk's votes", "start 10.77.0.2");
             assertThat(inquorateEpochs()).isEqualTo(lostQuorum);
-        }
-    }
-
-    @Test
-    void anArbiterIsRefusedWhileAMemberRunsTheFormerRelease() throws Exception {
-        DiskCluster.use(network.b(), Releases.tree(Releases.SECOND));
-        cluster.boot(cluster.hosts());
-
-        var refused = update(ArbiterHost.QUORUMD);
-        assertThat(refused.status()).as("%s", refused).isNotZero();
-        assertThat(refused.out() + refused.err()).contains("a member runs 0.2.0");
-        for (var host : cluster.hosts()) {
-            assertThat(host.conf()).content().contains("two_node");
         }
     }
 

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.systemtest.kit.Host;
-import org.quorate.systemtest.kit.Releases;
 import org.quorate.systemtest.kit.SwitchPort;
 import org.quorate.systemtest.kit.SwitchPort.Fault;
 
@@ -176,35 +175,5 @@ class SecondLinkTest {
         any.run("sh", "-ec", "mount --bind $0 /etc/hosts; mount --bind $1 /etc/nsswitch.conf", names.toString(),
                 order.toString()).well();
         return names;
-    }
-
-    @Tag("nightly")
-    @Test
-    void aNeighbourOfTheFormerReleaseStaysOnTheFirstLink() throws Exception {
-        String former = Releases.tree(Releases.SECOND) + "/usr/sbin/";
-        try (var cluster = new TwoLinkCluster(folder, 2, TOTEM + PAIR)) {
-            var a = cluster.hosts.getFirst();
-            var old = cluster.hosts.get(1);
-            cluster.write(WITHOUT_ALTNAMES);
-            TwoLinkCluster.join(a, "");
-            TwoLinkCluster.join(old, former);
-            cluster.awaitMembers(2);
-            a.run("dlmd").well();
-            old.run(former + "dlmd").well();
-            var load = new LockLoad(a);
-            var members = cluster.members();
-
-            cluster.update(a, identity());
-            awaitLinks(a, 2, "up,unused");
-            new SwitchPort(old, 2).set(Fault.BOTH);
-            cluster.update(old, identity());
-            await().during(TOKEN.multipliedBy(2)).atMost(TOKEN.multipliedBy(4))
-                    .until(() -> cluster.members().equals(members));
-
-            assertThat(load.longestWait()).isLessThan(TOKEN.dividedBy(3));
-            assertThat(a.run("clustat").err()).doesNotContain("Warning");
-            assertThat(old.logs()).contains("cmand 0.2.0 started", "dlmd 0.2.0 started", "ccsd 0.2.0 started");
-            old.logsArePlain();
-        }
     }
 }

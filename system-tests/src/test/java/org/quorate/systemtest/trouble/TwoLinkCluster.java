@@ -63,7 +63,7 @@ final class TwoLinkCluster implements AutoCloseable {
     /** Starts ccsd, cmand and dlmd on all hosts. */
     void start() throws Exception {
         for (var host : hosts) {
-            join(host, "");
+            join(host);
         }
         awaitMembers(hosts.size());
         for (var host : hosts) {
@@ -71,10 +71,10 @@ final class TwoLinkCluster implements AutoCloseable {
         }
     }
 
-    /** Starts ccsd and cmand from a folder of programs; from this build if that is empty. */
-    static void join(Host host, String sbin) throws Exception {
+    /** Starts ccsd and cmand. */
+    static void join(Host host) throws Exception {
         for (var command : List.of("ccsd", "cman_tool join -w -t 50")) {
-            var ended = host.run("sh", "-c", (sbin.isEmpty() ? "" : "PATH=" + sbin + ":$PATH; ") + command).plain();
+            var ended = host.run("sh", "-c", command).plain();
             assertThat(ended.status()).as("%s", ended).isZero();
         }
     }

@@ -42,7 +42,7 @@ public final class Rekey {
             return fail("Unable to change the cluster key: " + refused.refused().line());
         } catch (IOException lost) {
             return fail("Unable to change the cluster key: " + Errno.inWords(lost)
-                    + "; restart ccsd if it runs release 0.2.0, and run 'ccs_tool rekey' again");
+                    + "; check that ccsd runs, and run 'ccs_tool rekey' again");
         }
     }
 

@@ -2,8 +2,6 @@ package org.quorate.tools.cman;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.util.List;
-import java.util.stream.Collectors;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.tools.cli.Errno;
@@ -49,21 +47,14 @@ public final class Changes {
     }
 
     /**
-     * Lets the cluster expect so many votes; without a number it is asked for 0, which is refused. With a 0.2.0
-     * member the absent nodes are not all fenced, so it warns that the administrator has to make sure of them.
+     * Lets the cluster expect so many votes; without a number it is asked for 0, which is refused.
      *
      * @throws Failure when it is refused
      */
     public void expected(CmanToolOptions options) throws Failure, IOException {
         try (var client = daemon.connect()) {
-            var before = client.status();
-            announceOverride(before);
+            announceOverride(client.status());
             client.ask(new CmanRequest.SetExpectedVotes(options.expected().orElse(0)));
-            if (!before.present().quorate() && before.overrideFences().isEmpty()
-                    && client.status().present().quorate()) {
-                err.println("The cluster is quorate without " + absent(client.nodes())
-                        + ". Make sure that the absent nodes are off or inquorate; otherwise two clusters will run.");
-            }
         } catch (RefusedException refused) {
             throw Failure.refused("can't set expected votes", refused);
         }
@@ -81,13 +72,6 @@ public final class Changes {
         daemon.exclusion(Exclusion.Stage.PLANNED)
                 .ifPresent(risk -> err.println(risk.warning() + " " + Exclusion.PREVENTION));
         err.flush();
-    }
-
-    private static String absent(List<CmanReply.Node> nodes) {
-        return nodes.stream()
-                .filter(n -> n.state().equals("Dead"))
-                .map(CmanReply.Node::name)
-                .collect(Collectors.joining(", "));
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.system.Paths;
+import org.quorate.system.RefusalNote;
 import org.quorate.tools.cli.Errno;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.Exclusion;
@@ -176,7 +177,7 @@ public final class Join {
     private void awaitAnswer() throws Failure {
         var deadline = Deadline.in(OptionalInt.of(START_LIMIT_SECONDS));
         while (!daemon.answers()) {
-            if (!deadline.remaining().isPositive()) {
+            if (!deadline.remaining().isPositive() || new RefusalNote(paths).read().isPresent()) {
                 throw Failure.of("cmand daemon didn't start");
             }
             CmanDaemon.pause(deadline, Duration.ofMillis(50));

@@ -101,8 +101,10 @@ public record ClusterView(CmanReply.Status status, List<Node> members, Optional<
             var services = (RgReply.Services) rgmanager.call(new RgRequest.ServicesQuery(), ANSWER);
             var managers = services.ready() ? (RgReply.Managers) rgmanager.call(new RgRequest.ManagersQuery(), ANSWER)
                     : new RgReply.Managers(List.of(), 0);
+            var instances = rgmanager.call(new RgRequest.InstancesQuery(), ANSWER) instanceof RgReply.Instances(var all)
+                    ? all : List.<Instance>of();
             return new ClusterView(status, members(status, nodes, managers),
-                    services.ready() ? Optional.of(services.services()) : Optional.empty(), instances(rgmanager),
+                    services.ready() ? Optional.of(services.services()) : Optional.empty(), instances,
                     services.ready(), false);
         } catch (IOException | RefusedException silent) {
             return withoutServices(status, nodes, true);
@@ -112,16 +114,6 @@ public record ClusterView(CmanReply.Status status, List<Node> members, Optional<
     private static ClusterView withoutServices(CmanReply.Status status, List<CmanReply.Node> nodes, boolean silent) {
         return new ClusterView(status, members(status, nodes, new RgReply.Managers(List.of(), 0)), Optional.empty(),
                 List.of(), true, silent);
-    }
-
-    /** A daemon of release 0.2.0 may still run after an upgrade. It has no instances, and refuses the question. */
-    private static List<Instance> instances(FrameClient<RgRequest, RgReply, RgEvent> rgmanager) {
-        try {
-            return rgmanager.call(new RgRequest.InstancesQuery(), ANSWER) instanceof RgReply.Instances(var all) ? all
-                    : List.of();
-        } catch (IOException | RefusedException older) {
-            return List.of();
-        }
     }
 
     private static List<Node> members(CmanReply.Status status, List<CmanReply.Node> nodes,

@@ -5,20 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.quorate.api.cman.Takeover;
-import org.quorate.cman.core.former.FormerAgreement;
-import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.message.Fencing;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.TakeoverState;
 import org.quorate.cman.core.message.VoteChange;
-import org.quorate.cman.core.message.VotingReport;
 import org.quorate.cman.core.quorum.Admission;
-import org.quorate.cman.core.quorum.Agreement;
-import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.quorum.Survivors;
 import org.quorate.cman.core.quorum.Tally;
 import org.quorate.cman.core.voting.Holder;
@@ -33,33 +27,19 @@ public final class Decision {
     private final Partition partition;
     private final VotingHistory history;
 
-    private Decision(Admission admission, Survivors survivors) {
+    private Decision(Admission admission) {
         this.admission = admission;
-        this.survivors = survivors;
+        survivors = ReturningNodes.of(admission.admitted());
         partition = new Partition(survivors.nodes());
         history = partition.history();
     }
 
-    /**
-     * The agreement of the admitted nodes, of which there is at least one.
-     *
-     * @param settings of this node; only the former rules read them
-     */
-    public static Agreement of(Admission admission, Settings settings) {
-        var nodes = admission.admitted();
-        boolean mixed = nodes.stream().anyMatch(node -> node.rules() < NodeReport.FIRST_WITH_RECORDS);
-        if (!mixed && latest(nodes, VotingReport::unrecordedIn) <= latest(nodes, VotingReport::recordedIn)) {
-            return new Decision(admission, ReturningNodes.of(nodes)).decide();
-        }
-        var former = FormerAgreement.of(admission, settings);
-        return mixed || !former.quorate() ? former : new Decision(admission, former.survivors()).firstRecord(former);
+    /** The agreement of the admitted nodes, of which there is at least one. */
+    public static Agreement of(Admission admission) {
+        return new Decision(admission).decide();
     }
 
-    private static long latest(List<NodeReport> nodes, ToLongFunction<VotingReport> epoch) {
-        return nodes.stream().map(NodeReport::voting).mapToLong(epoch).max().orElse(0);
-    }
-
-    private RecordAgreement decide() {
+    private Agreement decide() {
         if (partition.hasMajority() && (partition.isWarm() || ColdStartRule.skipsRule3(partition))) {
             long number = history.highestNumber() + 1;
             var victims = victims(number);
@@ -73,12 +53,17 @@ public final class Decision {
     private List<Holder> victims(long number) {
         var holders = new ArrayList<>(absent(partition, history.all())
                 .filter(holder -> partition.fencingOf(holder).isEmpty()).toList());
-        for (var node : survivors.mustDie()) {
+        for (var node : rivals()) {
             if (holders.stream().noneMatch(holder -> holder.is(node.name(), node.incarnation()))) {
                 holders.add(new Holder(node.id(), node.name(), node.incarnation(), number));
             }
         }
         return Absentee.of(holders, partition.members()).stream().map(absent -> absent.entryIn(number)).toList();
+    }
+
+    /** The nodes of the exchange that are no members, and may hold locks that no record accounts for. */
+    private List<NodeReport> rivals() {
+        return Stream.concat(survivors.mustDie().stream(), admission.tooOld().filter(NodeReport::stateful)).toList();
     }
 
     /** The holders whose locks a member may still keep, as long as no record has formed without them. */
@@ -94,7 +79,7 @@ public final class Decision {
     }
 
     /** Rule 4: the next record, or the formed one if nothing has changed. */
-    private RecordAgreement form(long number, NextVotes next, List<Holder> victims) {
+    private Agreement form(long number, NextVotes next, List<Holder> victims) {
         var votes = partition.isMajorityOf(next.table()) ? next.table() : history.last().orElseThrow().votes();
         assert partition.isMajorityOf(votes) : "the members have no majority of " + votes;
         var members = partition.members().stream().filter(node -> !partition.isLeaving(node)).toList();
@@ -106,7 +91,7 @@ public final class Decision {
                 && votes.isMajority(partition.names(), false);
         var kept = history.last().filter(last -> history.all().count() == 1 && history.pending().isEmpty()
                 && last.saysTheSame(record) && !blankDisk);
-        return new RecordAgreement(admission, survivors, Tallies.quorate(partition, votes), next.followed(), history,
+        return new Agreement(admission, survivors, Tallies.quorate(partition, votes), next.followed(), history,
                 Optional.of(kept.orElse(record)),
                 partition.diskMaster().filter(_ -> blankDisk || !withoutDisk).map(NodeReport::peer),
                 victims.stream().map(Absentee::of).toList(), TakeoverState.NONE, false);
@@ -117,13 +102,12 @@ public final class Decision {
         members.forEach(node -> promises.put(node.name().name(), node.voting().watchdog()));
         victims.forEach(victim -> promises.put(victim.name().name(), history.watchdogOf(victim.name())));
         // Such a node may hold locks under a promise that none of these records knows.
-        survivors.mustDie().forEach(node ->
-                promises.merge(node.name().name(), node.voting().watchdog(), SelfFencing::weaker));
+        rivals().forEach(node -> promises.merge(node.name().name(), node.voting().watchdog(), SelfFencing::weaker));
         return promises;
     }
 
     /** Rule 5: the record forms once all other nodes are off, and has no victims. */
-    private RecordAgreement takeOver(Takeover.Kind kind) {
+    private Agreement takeOver(Takeover.Kind kind) {
         var takeover = Takeovers.advance(partition, kind, admission.nextEpoch());
         var next = NextVotes.takingOver(partition, kind, takeover.orders());
         if (!partition.isMajorityOf(next.table())) {
@@ -140,25 +124,15 @@ public final class Decision {
         return withoutRecord(tally, next.followed(), takeover.victims().stream().map(Absentee::of).toList(), takeover);
     }
 
-    private RecordAgreement waitForVotes() {
+    private Agreement waitForVotes() {
         return withoutRecord(Tallies.inquorate(partition, Takeover.Kind.NONE), List.of(),
                 Absentee.of(possibleHolders(partition), partition.members()), TakeoverState.NONE);
     }
 
-    private RecordAgreement withoutRecord(Tally tally, List<VoteChange> changes, List<Absentee> victims,
+    private Agreement withoutRecord(Tally tally, List<VoteChange> changes, List<Absentee> victims,
             TakeoverState takeover) {
-        return new RecordAgreement(admission, survivors, tally, changes, history, Optional.empty(), Optional.empty(),
+        return new Agreement(admission, survivors, tally, changes, history, Optional.empty(), Optional.empty(),
                 victims, takeover, OverrideRisk.leavesOff(partition));
-    }
-
-    /** The end of an upgrade: the votes in force, and the victims as holders. Nobody is fenced for it. */
-    private Agreement firstRecord(FormerAgreement former) {
-        long number = clockNumber();
-        var failed = former.knowledge().all().stream().filter(FailureRecord::victim)
-                .map(victim -> new Holder(victim.id(), victim.name(), victim.lost(), number)).toList();
-        var victims = Absentee.of(failed, partition.members()).stream().map(one -> one.entryIn(number)).toList();
-        var next = NextVotes.inForce(partition, former, victims);
-        return partition.isMajorityOf(next.table()) ? form(number, next, victims) : former;
     }
 
     /**

@@ -6,9 +6,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Takeover;
-import org.quorate.cman.core.former.FormerAgreement;
 import org.quorate.cman.core.message.VoteChange;
-import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.VoteTable;
 import org.quorate.cman.core.voting.VotingRecord;
@@ -65,17 +63,6 @@ final class NextVotes {
         return next;
     }
 
-    /** The votes in force under the former rules. */
-    static NextVotes inForce(Partition partition, FormerAgreement former, List<Holder> victims) {
-        var next = new NextVotes(partition, configured(partition), victims);
-        former.votes().out().forEach(name -> next.nodes.remove(name.name()));
-        former.members().forEach(member -> next.nodes.put(member.name().name(), member.votes()));
-        next.expect(former.tally().expected());
-        next.followed.addAll(former.changes());
-        next.ensureMajority();
-        return next;
-    }
-
     /** The votes of cluster.conf. */
     static VoteTable configured(Partition partition) {
         var settings = partition.settings();
@@ -116,7 +103,7 @@ final class NextVotes {
 
     /** Another cluster.conf counts once all members use it. An absent node without votes gets none before it joins. */
     private void update() {
-        if (source != partition.source() && Agreement.version(partition.members()) > 0) {
+        if (source != partition.source() && partition.hasOneVersion()) {
             var voting = new TreeSet<>(nodes.keySet());
             restore(configured(partition));
             nodes.keySet().removeIf(name -> !voting.contains(name) && !isMember(name));

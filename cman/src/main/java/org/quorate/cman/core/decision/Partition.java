@@ -117,6 +117,12 @@ final class Partition {
         return members.stream().mapToInt(NodeReport::deviceVotes).max().orElse(-1);
     }
 
+    /** Whether all members use the same version of cluster.conf. */
+    boolean hasOneVersion() {
+        return newestFile.configVersion() > 0
+                && members.stream().allMatch(node -> node.configVersion() == newestFile.configVersion());
+    }
+
     /** The settings of the newest cluster.conf among the members. */
     VoteSettings settings() {
         return newestFile.voting().settings();

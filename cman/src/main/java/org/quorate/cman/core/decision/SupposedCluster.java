@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.quorum.Admission;
-import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.config.ClusterConfig;
@@ -16,8 +15,7 @@ import org.quorate.whatif.model.Voters;
 /** A supposed cluster, each of whose steps is a {@link Decision}. */
 record SupposedCluster(SupposedReports reports, Prediction.Votes votes, boolean takingOver) implements Voters {
     static SupposedCluster decided(SupposedReports reports) {
-        var agreement = (RecordAgreement) Decision.of(Admission.of(reports.all()),
-                Settings.of(reports.config(), reports.members().getFirst()));
+        var agreement = Decision.of(Admission.of(reports.all()));
         var quorum = agreement.tally().quorum();
         return new SupposedCluster(agreement.record().map(reports::keeping).orElse(reports),
                 new Prediction.Votes(agreement.quorate(), quorum.present(), quorum.needed()),

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
-import org.quorate.cman.core.message.CommandedVotes;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.message.TakeoverState;
@@ -56,9 +55,8 @@ record SupposedReports(ClusterConfig config, int version, List<NodeConfig> membe
         var voting = new VotingReport(history, disk, history, settings.forVoting(), List.of(), List.of(),
                 TakeoverState.NONE, List.of(), formed ? 1 : 0, 0, 0, SelfFencing.NONE);
         return new NodeReport(new Peer(node.name()), new NodeId(node.id()), new NodeName(node.name()), 1, config.name(),
-                version, version, node.votes(), settings.expectedVotes(), settings.twoNode(),
-                disk ? settings.disk().votes() : -1, 0, List.of(), formed, false, formed, 1, 0, 0, 1, List.of(),
-                List.of(), 1, new TreeMap<>(), List.of(), 1, List.of(), NodeReport.RULES, formed,
-                settings.waitForAll(), node.votes(), List.of(), List.of(), CommandedVotes.NONE, voting);
+                version, settings.expectedVotes(), settings.twoNode(), disk ? settings.disk().votes() : -1, formed,
+                false, formed, 1, 1, List.of(), 1, new TreeMap<>(), List.of(), 1, List.of(), NodeReport.RULES,
+                settings.waitForAll(), voting);
     }
 }

@@ -5,7 +5,8 @@
  * {@link org.quorate.cman.core.decision.NextVotes} are policy: a wrong choice there can stop services or switch off a
  * healthy node, but cannot cause two owners. Everything is computed from the members' reports alone.
  *
- * <p><b>Knows:</b> {@code core.voting}, {@code core.message}, {@code core.quorum}; {@code core.former} for the first
- * record. <b>Must not know:</b> the local member; threads, clocks, files, sockets.
+ * <p><b>Knows:</b> {@code core.voting}, {@code core.message}, {@code core.quorum}. <b>Must not know:</b> the local
+ * member; threads, clocks, files, sockets.
  */
 package org.quorate.cman.core.decision;
+

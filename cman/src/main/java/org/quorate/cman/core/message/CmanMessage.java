@@ -48,21 +48,12 @@ public sealed interface CmanMessage {
     /** The sender knows now that the node leaves. */
     record LeaveHeard(long incarnation) implements CmanMessage {}
 
-    /** By the former rules, a victim's failure is settled; it counts only from a member of the receiver's epoch. */
-    record Settled(EpochId epoch, FailureRecord standing) implements CmanMessage {}
-
-    /** A node is to end its cmand at once; without a reason, because an administrator or an older cmand said so. */
+    /** A node is to end its cmand at once; without a reason, because an administrator said so. */
     record Kill(NodeId node, NodeId by, String why) implements CmanMessage {
         public Kill {
             why = why == null ? "" : why;
         }
     }
-
-    /** {@code cman_tool expected -e} by the former rules, asked for in this epoch. */
-    record ExpectedChanged(long epoch, NodeId by, int expected) implements CmanMessage {}
-
-    /** {@code cman_tool votes -v} by the former rules, asked for in this epoch. */
-    record VotesChanged(long epoch, NodeId by, NodeId node, int votes) implements CmanMessage {}
 
     /** All members are to use this version of cluster.conf, or a newer one. */
     record Activate(int version) implements CmanMessage {}

@@ -60,11 +60,6 @@ public record FailureRecord(
                 Math.max(lost, incarnation), settled, how, by, atMillis, left, removed);
     }
 
-    /** The same victim under another id. It fails anew in that epoch, so that this id wins in a merge. */
-    public FailureRecord renumbered(NodeId as, long epoch) {
-        return new FailureRecord(as, name, Math.max(failedAt, epoch), lost, settled, how, by, atMillis, left, removed);
-    }
-
     public FailureRecord settle(long through, String newHow, int newBy, long newAtMillis) {
         return through <= settled ? this
                 : new FailureRecord(id, name, failedAt, lost, through, newHow, newBy, newAtMillis, left, removed);

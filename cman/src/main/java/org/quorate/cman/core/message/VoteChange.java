@@ -7,7 +7,7 @@ import org.quorate.wire.Positional;
  * An administrator's change of votes. It travels in the exchange, so that all members apply it in the same epoch.
  *
  * @param epoch number of the epoch in which it was asked for; it counts in the one that follows, or not at all
- * @param by    the node where it was asked for; 0 when no administrator did, but the quorum device changed
+ * @param by    the node where it was asked for
  * @param node  the node whose votes change; 0 when it is about what is expected
  * @param value votes
  */
@@ -20,10 +20,5 @@ public record VoteChange(long epoch, int by, int node, int value) implements Pos
     /** {@code cman_tool expected}. */
     public static VoteChange expected(long epoch, NodeId by, int expected) {
         return new VoteChange(epoch, by.number(), 0, expected);
-    }
-
-    /** The quorum device has other votes: nothing but that quorum may sink. */
-    public static VoteChange device(long epoch, NodeId node, int votes) {
-        return new VoteChange(epoch, 0, node.number(), votes);
     }
 }

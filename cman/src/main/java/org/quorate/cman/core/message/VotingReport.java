@@ -19,7 +19,7 @@ import org.quorate.wire.internal.Keepers;
  * @param takeover     that was under way in its last epoch
  * @param tookOverWith the members of its last quorate takeover; empty if it has installed a record since
  * @param recordedIn   the number of the last epoch that it installed with a formed record; 0 for none
- * @param unrecordedIn the number of the last quorate epoch that it knows of by the former rules; 0 for none
+ * @param unrecordedIn the last quorate epoch without records that a node of 0.3.0 knows of; 0 from this release
  * @param services     the number of services that run on it
  * @param watchdog     what it promises about its watchdog
  * @param keepers      that its rgmanager has asked for in its last epoch; {@link Keepers#NONE} if it has not
@@ -29,7 +29,7 @@ public record VotingReport(VotingHistory history, boolean diskStores, VotingHist
         long recordedIn, long unrecordedIn, int services, SelfFencing watchdog, Keepers keepers)
         implements Positional {
 
-    /** What a node of release 0.2.0 reports. */
+    /** The stand-in for a node that is too old to send one. */
     public static final VotingReport NONE = new VotingReport(VotingHistory.BLANK, false, VotingHistory.BLANK,
             new VoteSettings(List.of(), 0, 0, 0, false, false, false, false), List.of(), List.of(),
             TakeoverState.NONE, List.of(), 0, 0, 0, SelfFencing.NONE);

@@ -1,10 +1,10 @@
 package org.quorate.cman.core.quorum;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.NodeReport;
@@ -19,9 +19,6 @@ import org.quorate.cman.core.quorum.RejectedPeer.Remedy;
  * @param refused  with the reason
  */
 public record Admission(List<NodeReport> admitted, SortedMap<Peer, RejectedPeer> refused) {
-    /** Why a node of the first release cannot be a neighbour. */
-    public static final String TOO_OLD = "it runs release 0.1.0; upgrade all nodes to 0.2.0 first, or stop all of them";
-
     /** Those who have been in a quorate cluster first, then by the order in which they started. */
     private static final Comparator<NodeReport> SENIORITY = Comparator
             .comparing((NodeReport node) -> !node.formed())
@@ -32,7 +29,8 @@ public record Admission(List<NodeReport> admitted, SortedMap<Peer, RejectedPeer>
     public static Admission of(List<NodeReport> all) {
         var bySeniority = all.stream().sorted(SENIORITY).toList();
         var cluster = bySeniority.getFirst().cluster();
-        var ours = bySeniority.stream().filter(n -> n.cluster().equals(cluster) && n.rules() > 0).toList();
+        var release = new ReleaseRule(bySeniority.stream().filter(n -> n.cluster().equals(cluster)).toList());
+        var ours = release.recent();
         int version = versionOf(ours);
         var victims = victims(ours);
         var left = left(ours);
@@ -44,8 +42,8 @@ public record Admission(List<NodeReport> admitted, SortedMap<Peer, RejectedPeer>
             if (!node.cluster().equals(cluster)) {
                 refused.put(node.peer(), new RejectedPeer(node, Remedy.NONE, 0, "its cluster is " + node.cluster()
                         + ", not " + cluster + "; give one of the two another multicast address"));
-            } else if (node.rules() == 0) {
-                refused.put(node.peer(), new RejectedPeer(node, Remedy.NONE, 0, TOO_OLD));
+            } else if (ReleaseRule.isTooOld(node)) {
+                refused.put(node.peer(), ReleaseRule.refusalOf(node));
             } else if (!node.formed() && node.configVersion() != version) {
                 refused.put(node.peer(), otherVersion(node, version));
             } else if (left.getOrDefault(node.name(), 0L) > node.incarnation()) {
@@ -65,7 +63,18 @@ public record Admission(List<NodeReport> admitted, SortedMap<Peer, RejectedPeer>
                 taken.put(node.id(), node);
             }
         }
-        return new Admission(new ArrayList<>(taken.values()), refused);
+        var admitted = List.copyOf(taken.values());
+        var obstacle = release.obstacle(admitted);
+        if (obstacle.isEmpty()) {
+            return new Admission(admitted, refused);
+        }
+        ours.forEach(node -> refused.put(node.peer(), new RejectedPeer(node, Remedy.WITHDRAWAL, 0, obstacle.get())));
+        return new Admission(List.of(), refused);
+    }
+
+    /** The nodes of this cluster that are refused for their release. */
+    public Stream<NodeReport> tooOld() {
+        return refused.values().stream().filter(one -> one.remedy() == Remedy.UPGRADE).map(RejectedPeer::node);
     }
 
     /** The number of the epoch that these nodes come to. */

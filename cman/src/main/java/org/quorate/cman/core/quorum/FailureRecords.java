@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
@@ -24,7 +22,7 @@ public final class FailureRecords {
     /** One record for each node name; records are merged or advanced, never removed. */
     private final TreeMap<NodeName, FailureRecord> standings = new TreeMap<>();
 
-    public FailureRecords copy() {
+    private FailureRecords copy() {
         var copy = new FailureRecords();
         copy.standings.putAll(standings);
         return copy;
@@ -36,29 +34,14 @@ public final class FailureRecords {
         }
     }
 
-    public void change(NodeId id, NodeName name, UnaryOperator<FailureRecord> how) {
+    private void change(NodeId id, NodeName name, UnaryOperator<FailureRecord> how) {
         var known = standings.get(name);
         standings.put(name, how.apply(known == null ? FailureRecord.unknown(id, name) : known));
     }
 
     /**
-     * Gives an unused id to each victim that has the id of a member. This happens after a forced renumbering, when
-     * cluster.conf gives an absent node the id that a member still runs under. Daemons know locks and services by id,
-     * so fencing the victim would release what the member holds.
-     */
-    public void renumberVictims(List<NodeReport> members, long epoch) {
-        var ofMembers = new TreeSet<>(members.stream().map(NodeReport::id).toList());
-        for (var record : all()) {
-            if (record.victim() && ofMembers.contains(record.id())) {
-                var unused = unusedId(members);
-                change(unused, record.name(), known -> known.renumbered(unused, epoch));
-            }
-        }
-    }
-
-    /**
-     * Follows the victims that voting records give. These records then decide nothing; they are shown, and are right
-     * should a node of 0.2.0 join.
+     * Follows the victims that voting records give. These records name no victim of their own; they serve the
+     * admission and the commands.
      *
      * @param others   the members' knowledge
      * @param fencings the reports that the epoch rests on
@@ -86,13 +69,6 @@ public final class FailureRecords {
                 known.victim() && known.id().equals(victim.id()) ? known.failedAt() : epoch, victim.incarnation())));
     }
 
-    /** The lowest id that neither a member nor a victim has. */
-    public NodeId unusedId(List<NodeReport> members) {
-        return Stream.iterate(1, number -> number + 1).map(NodeId::new)
-                .filter(id -> victim(id).isEmpty() && members.stream().noneMatch(member -> member.id().equals(id)))
-                .findFirst().orElseThrow();
-    }
-
     public Optional<FailureRecord> of(NodeName name) {
         return Optional.ofNullable(standings.get(name));
     }
@@ -107,11 +83,6 @@ public final class FailureRecords {
 
     public List<FailureRecord> all() {
         return new ArrayList<>(standings.values());
-    }
-
-    /** The victim that failed under this number. */
-    public Optional<Victim> victim(NodeId id) {
-        return victims().stream().filter(v -> v.id().equals(id)).findFirst();
     }
 
     /**

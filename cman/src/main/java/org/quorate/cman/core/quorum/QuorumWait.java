@@ -5,8 +5,6 @@ public enum QuorumWait {
     NONE,
     /** wait_for_all is set, and the nodes have not all been together yet. */
     ALL_NODES,
-    /** By the former rules, absent nodes may be quorate by votes that a command gave them. */
-    COMMANDED_VOTES,
     /** Absent nodes may be running the cluster, so they have to join or to be off. */
     ABSENT_NODES
 }

@@ -20,12 +20,16 @@ public record RejectedPeer(NodeReport node, Remedy remedy, int version, String w
         /** An update that it has read before the members; its cmand ends if there is none. */
         UPDATE,
         /** A victim whose number it has is fenced. */
-        FENCING
+        FENCING,
+        /** Nothing: its release is too old. It cannot tell that, so the members have its cmand end. */
+        UPGRADE,
+        /** Nothing: older nodes take it for a member by rules that it lacks. It says goodbye to them, and ends. */
+        WITHDRAWAL
     }
 
     /** As others log it. */
     public String line() {
         return node.name() + " at " + String.join(" ", node.addresses()) + " is not admitted"
-                + (remedy == Remedy.NONE ? ": " : " yet: ") + why;
+                + (remedy == Remedy.NONE || remedy == Remedy.UPGRADE ? ": " : " yet: ") + why;
     }
 }

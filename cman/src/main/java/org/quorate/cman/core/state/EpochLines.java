@@ -20,7 +20,6 @@ final class EpochLines {
         line.append(switch (tally.waits()) {
             case NONE -> "";
             case ALL_NODES -> " and all nodes once (wait_for_all)";
-            case COMMANDED_VOTES -> " and the nodes that had a majority by a cman_tool command";
             case ABSENT_NODES -> " and the absent nodes off";
         });
         for (var departure : epoch.left()) {

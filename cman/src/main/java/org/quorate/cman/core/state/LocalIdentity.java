@@ -19,9 +19,9 @@ import org.quorate.cman.core.voting.VotingHistory;
  * @param addresses      of the node, as numbers
  * @param multicast      addresses that heartbeats go to, for display
  * @param joinedAtMillis wall-clock time of its start, for display only
- * @param remembered     what an earlier start has left on the disk
+ * @param seen           the highest epoch number that an earlier start has left on the disk; 0 for none
  * @param history        the voting records that it has left there
- * @param rules          that it announces: {@link NodeReport#RULES}, or 1 where it stands in for release 0.2.0
+ * @param rules          that it announces: {@link NodeReport#RULES}, unless a test has it stand in for 0.3.0
  */
 public record LocalIdentity(
         Peer peer,
@@ -33,7 +33,7 @@ public record LocalIdentity(
         List<String> addresses,
         List<String> multicast,
         long joinedAtMillis,
-        StoredCounters remembered,
+        long seen,
         VotingHistory history,
         int rules) {
     public LocalIdentity {

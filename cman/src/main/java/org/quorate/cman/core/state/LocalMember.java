@@ -11,17 +11,12 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Takeover;
 import org.quorate.api.cman.Victim;
-import org.quorate.cman.core.decision.RecordAgreement;
-import org.quorate.cman.core.former.FormerAgreement;
-import org.quorate.cman.core.former.FormerState;
-import org.quorate.cman.core.message.ConfiguredNode;
+import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.message.Fencing;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
-import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.quorum.FailureRecords;
 import org.quorate.cman.core.quorum.QuorumDevice;
 import org.quorate.cman.core.quorum.Settings;
@@ -40,15 +35,14 @@ public final class LocalMember {
     /** As it was when this node started: what has been quorate goes on. */
     private final boolean waitForAll;
     private final LocalVoting voting;
-    private final FormerState former;
     private final LocalGroups groups;
     private final QuorumDevice device = new QuorumDevice();
     /** Every node that was a member together with this one, as it was then. */
     private final TreeMap<NodeName, NodeReport> lastHeard = new TreeMap<>();
     /** The epoch in which each of them joined; with {@code lastHeard}. */
     private final TreeMap<NodeName, Long> since = new TreeMap<>();
-    /** All failures and leaves known here. Under the former rules it may be ahead of the victims of {@link #epoch}. */
-    private FailureRecords knowledge = new FailureRecords();
+    /** All failures and leaves known here. */
+    private final FailureRecords knowledge = new FailureRecords();
     /** The configuration in use; its version never decreases. */
     private Settings settings;
     /** The last installed epoch; its number only grows. */
@@ -73,9 +67,8 @@ public final class LocalMember {
         this.waitForAll = settings.waitForAll();
         this.settings = settings;
         groups = new LocalGroups(self.incarnation());
-        seen = self.remembered().epoch();
+        seen = self.seen();
         voting = new LocalVoting(self.history());
-        former = new FormerState(self.remembered().quorate(), self.remembered().votes(), settings);
     }
 
     public LocalIdentity self() {
@@ -88,10 +81,6 @@ public final class LocalMember {
 
     public LocalVoting voting() {
         return voting;
-    }
-
-    public FormerState former() {
-        return former;
     }
 
     public LocalGroups groups() {
@@ -115,9 +104,9 @@ public final class LocalMember {
         return agreement;
     }
 
-    /** Whether the present epoch was decided by the rules of release 0.2.0. */
-    public boolean followsFormerRules() {
-        return agreement.filter(FormerAgreement.class::isInstance).isPresent();
+    /** Whether the members of the present epoch act under a record. */
+    public boolean hasRecord() {
+        return agreement.flatMap(Agreement::record).isPresent();
     }
 
     /** The votes of the complete cluster; those of cluster.conf before the first epoch. */
@@ -127,13 +116,12 @@ public final class LocalMember {
 
     /** The votes of this node. */
     public int votes() {
-        return followsFormerRules() ? former.votes().votes()
-                : epoch.member(self.id()).map(Member::votes).orElse(settings.votes());
+        return epoch.member(self.id()).map(Member::votes).orElse(settings.votes());
     }
 
     /** The nodes that are victims now. */
     public List<Victim> victims() {
-        return followsFormerRules() ? knowledge.victims() : epoch.victims();
+        return epoch.victims();
     }
 
     /** What a node said last of itself, null if it never was a member here. */
@@ -152,7 +140,7 @@ public final class LocalMember {
     }
 
     public boolean newsToTell() {
-        return newsToTell || former.votes().hasNews(epoch.number());
+        return newsToTell;
     }
 
     /**
@@ -166,20 +154,16 @@ public final class LocalMember {
     /** The report for a round that begins now. */
     public NodeReport report(Moment now) {
         newsToTell = false;
-        former.votes().reported();
         return describe(now);
     }
 
     /** The report that this node would give now. */
     public NodeReport describe(Moment now) {
-        var votes = former.votes();
         return new NodeReport(self.peer(), self.id(), self.name(), self.incarnation(), self.cluster(),
-                settings.version(), votes.agreedVersion(), votes.votes(), votes.expected(), settings.twoNode(),
-                device.votes(), votes.ratchet(), votes.changes(), formed, holdsState(), epoch.quorate(), seen,
-                former.lastQuorate(), former.informed(), epoch.number(), starts, former.lastTold(), since(self.name()),
-                groups.joinings(), self.addresses(), self.joinedAtMillis(), knowledge.all(), self.rules(),
-                former.whole(), waitForAll, votes.counted(), epoch.members().stream().map(Member::votes).toList(),
-                votes.out(), former.commanded(), voting.report(settings.forVoting(), device.records(), now));
+                settings.version(), expected(), settings.twoNode(), device.votes(), formed, holdsState(),
+                epoch.quorate(), seen, epoch.number(), starts, since(self.name()), groups.joinings(), self.addresses(),
+                self.joinedAtMillis(), knowledge.all(), self.rules(), waitForAll,
+                voting.report(settings.forVoting(), device.records(), now));
     }
 
     /** Tells the shell when this node begins or ceases to hold state. */
@@ -197,7 +181,6 @@ public final class LocalMember {
             return List.of();
         }
         settings = read;
-        former.votes().configure(read);
         hasNews();
         var effects = new ArrayList<MembershipEffect>();
         effects.add(new TellSubscribers(new CmanEvent.ConfigurationActive(read.version()),
@@ -209,12 +192,9 @@ public final class LocalMember {
         return effects;
     }
 
-    /** Merges what was learnt between two exchanges; tells of victims that are none any more. */
-    public List<MembershipEffect> learn(FailureRecord standing) {
-        var before = victims();
-        knowledge.merge(List.of(standing));
-        mayGrant |= epoch.quorate() && !victims().equals(before);
-        return settledSince(before);
+    /** Takes note of a goodbye between two exchanges. */
+    public void learn(FailureRecord goodbye) {
+        knowledge.merge(List.of(goodbye));
     }
 
     /** Installs the epoch that was agreed on. It is on the disk before any daemon hears of it. */
@@ -223,9 +203,11 @@ public final class LocalMember {
         var before = victims();
         var lastStarts = starts;
         starts = next.nodes().stream().map(NodeReport::start).toList();
-        var own = next.nodes().stream().filter(node -> node.peer().equals(self.peer())).findFirst().orElseThrow();
-        var victims = next instanceof RecordAgreement recorded ? install(recorded, own)
-                : install((FormerAgreement) next, own, lastStarts);
+        var victims = voting.install(next);
+        knowledge.follow(next.knowledge(), next.victims().stream().flatMap(one -> one.entries().stream()
+                .map(entry -> entry.withId(one.id()))).toList(), next.fencings(), next.nodes(), next.number(),
+                next.record().isPresent());
+        mayGrant |= next.record().isPresent();
         agreement = Optional.of(next);
         seen = next.number();
         formed |= next.quorate() || next.nodes().stream().anyMatch(NodeReport::formed);
@@ -239,14 +221,14 @@ public final class LocalMember {
                 .toList();
         var quorum = next.tally().quorum();
         epoch = new Epoch(next.number(), next.members(), next.quorate(), quorum.needed(), quorum.present(), joined,
-                left, victims, met(), next instanceof RecordAgreement recorded ? recorded.progress() : Takeover.NONE);
+                left, victims, met(), next.progress());
 
-        var effects = new ArrayList<>(List.of(remember()));
+        var effects = new ArrayList<MembershipEffect>(List.of(new RememberEpoch(seen)));
         announceKeepers(next).ifPresent(effects::add);
         effects.add(new TellSubscribers(new CmanEvent.EpochInstalled(epoch),
                 EpochLines.installed(epoch, next.tally(), before)));
         // An abandoned takeover drops victims of which nothing is known.
-        boolean settles = !(next instanceof RecordAgreement recorded) || recorded.record().isPresent();
+        boolean settles = next.record().isPresent();
         effects.addAll(settledSince(before.stream()
                 .filter(victim -> settles || epoch.names().contains(victim.name())).toList()));
         next.nodes().stream()
@@ -259,43 +241,9 @@ public final class LocalMember {
 
     /** rgmanager needs the keepers for its report, which it sends as soon as it hears of the epoch. */
     private Optional<MembershipEffect> announceKeepers(Agreement next) {
-        var keepers = next instanceof RecordAgreement recorded && next.quorate() ? recorded.keepers()
-                : Optional.<Keepers>empty();
+        var keepers = next.quorate() ? next.keepers() : Optional.<Keepers>empty();
         return keepers.flatMap(named -> groups.ownerOf(Keepers.OWNER)
                 .map(client -> new MembershipEffect.TellClient(client, named.announcement(next.number(), self.id()))));
-    }
-
-    private List<Victim> install(RecordAgreement next, NodeReport own) {
-        var victims = voting.install(next, followsFormerRules() ? victims() : List.of());
-        knowledge.follow(next.knowledge(), next.victims().stream().flatMap(one -> one.entries().stream()
-                .map(entry -> entry.withId(one.id()))).toList(), next.fencings(), next.nodes(), next.number(),
-                next.record().isPresent());
-        former.follow(next, own, next.record().isPresent(), next.record().stream()
-                .flatMap(record -> settings.nodes().stream().map(ConfiguredNode::name)
-                        .filter(name -> record.votes().of(name) == 0 && next.nodes().stream()
-                                .noneMatch(member -> member.name().equals(name)))).toList());
-        mayGrant |= next.record().isPresent();
-        return victims;
-    }
-
-    private List<Victim> install(FormerAgreement next, NodeReport own, List<Start> lastStarts) {
-        // What was learnt while the exchange went on is not in it yet.
-        next.knowledge().merge(knowledge.all());
-        knowledge = next.knowledge();
-        voting.suspend(next);
-        former.install(next, own, settings, lastStarts.stream().filter(knowledge::knowsCleanLeave).map(Start::id)
-                .filter(id -> starts.stream().noneMatch(start -> start.id().equals(id))).toList());
-        mayGrant |= next.quorate() && (starts.size() > 1 || knowledge.victims().isEmpty());
-        return knowledge.victims();
-    }
-
-    /** What this node has to store before it leaves cleanly. */
-    public List<MembershipEffect> beforeLeaving() {
-        return former.forgetLoweredQuorum(settings) ? List.of(remember()) : List.of();
-    }
-
-    private MembershipEffect remember() {
-        return new RememberEpoch(new StoredCounters(seen, former.lastQuorate(), former.commanded()));
     }
 
     private List<MembershipEffect> settledSince(List<Victim> before) {
@@ -322,12 +270,9 @@ public final class LocalMember {
      * fences whichever start runs, but only this node's own takeover is known to have begun after that meeting.
      */
     private boolean isFenced(NodeName name) {
-        if (!(agreement.orElseThrow() instanceof RecordAgreement recorded)) {
-            return true;
-        }
         long lost = lastHeard.containsKey(name) ? lastHeard.get(name).incarnation() : 0;
         var ownVictims = lastHeard.get(self.name()).voting().takeover().victims();
-        return recorded.fencings().stream().map(Fencing::holder)
+        return agreement.orElseThrow().fencings().stream().map(Fencing::holder)
                 .anyMatch(off -> off.name().equals(name) && (off.incarnation() >= lost || ownVictims.contains(off)));
     }
 

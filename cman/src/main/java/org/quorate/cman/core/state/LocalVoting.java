@@ -8,14 +8,13 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.cman.core.decision.Absentee;
-import org.quorate.cman.core.decision.RecordAgreement;
+import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.Fencing;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.TakeoverState;
 import org.quorate.cman.core.message.VoteChange;
 import org.quorate.cman.core.message.VoteSettings;
 import org.quorate.cman.core.message.VotingReport;
-import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.VotingHistory;
@@ -29,11 +28,11 @@ public final class LocalVoting {
     private final List<Reported> fencings = new ArrayList<>();
     /** The orders given here in the present epoch. */
     private final List<VoteChange> orders = new ArrayList<>();
-    /** The victims of the present epoch, in the order of their ids; empty under the former rules. */
+    /** The victims of the present epoch, in the order of their ids. */
     private List<Failure> victims = List.of();
     /** The records to report. They are on the disk, or this node has not vouched for them yet. */
     private VotingHistory history;
-    /** The last record installed here; empty before the first, and under the former rules. */
+    /** The last record installed here; empty before the first. */
     private Optional<VotingRecord> installed = Optional.empty();
     /** The takeover of the present epoch. */
     private TakeoverState takeover = TakeoverState.NONE;
@@ -41,8 +40,6 @@ public final class LocalVoting {
     private List<NodeName> tookOverWith = List.of();
     /** The number of the last epoch installed with a formed record; 0 for none. */
     private long recordedIn;
-    /** The number of the last quorate epoch that this node knows of by the former rules; 0 for none. */
-    private long unrecordedIn;
     /** The number of services that run here, as rgmanager last reported it. */
     private int services;
     /** The promise about the watchdog that this node's reports make. */
@@ -73,7 +70,7 @@ public final class LocalVoting {
         services = count;
     }
 
-    /** The last record installed here; empty before the first, and under the former rules. */
+    /** The last record installed here; empty before the first. */
     public Optional<VotingRecord> installed() {
         return installed;
     }
@@ -112,14 +109,10 @@ public final class LocalVoting {
                 || installed.stream().flatMap(VotingRecord::holders).anyMatch(entry::isSame);
     }
 
-    /**
-     * Takes over an agreement, and returns its victims.
-     *
-     * @param former the victims of the last epoch if that was by the former rules, whose fencing goes on
-     */
-    List<Victim> install(RecordAgreement agreement, List<Victim> former) {
+    /** Takes over an agreement, and returns its victims. */
+    List<Victim> install(Agreement agreement) {
         victims = agreement.victims().stream()
-                .map(node -> new Failure(node, failedAt(node, former).orElse(agreement.number()))).toList();
+                .map(node -> new Failure(node, failedAt(node).orElse(agreement.number()))).toList();
         fencings.removeIf(known -> victims.stream().flatMap(victim -> victim.node().entries().stream())
                 .noneMatch(known.fencing().holder()::isSame));
         orders.clear();
@@ -136,32 +129,15 @@ public final class LocalVoting {
         return victims.stream().map(one -> new Victim(one.node().id(), one.node().name(), one.failedAt())).toList();
     }
 
-    private Optional<Long> failedAt(Absentee node, List<Victim> former) {
+    private Optional<Long> failedAt(Absentee node) {
         return victims.stream().filter(known -> known.node().id().equals(node.id()) && node.entries().stream()
                         .allMatch(entry -> known.node().entries().stream().anyMatch(entry::isSame)))
-                .map(Failure::failedAt).findFirst()
-                .or(() -> former.stream().filter(one -> one.id().equals(node.id()) && one.name().equals(node.name()))
-                        .map(Victim::failedAt).findFirst());
-    }
-
-    /**
-     * Takes note of an epoch by the former rules. A node that learns from others what the last quorum knew must keep
-     * that knowledge current by those rules, even while it is alone, because nodes of 0.2.0 will rely on it.
-     */
-    void suspend(Agreement agreement) {
-        victims = List.of();
-        installed = Optional.empty();
-        fencings.clear();
-        orders.clear();
-        keepers = Keepers.NONE;
-        takeover = TakeoverState.NONE;
-        unrecordedIn = agreement.quorate() ? agreement.number()
-                : agreement.nodes().stream().mapToLong(NodeReport::informed).reduce(unrecordedIn, Math::max);
+                .map(Failure::failedAt).findFirst();
     }
 
     VotingReport report(VoteSettings settings, Optional<VotingHistory> disk, Moment now) {
         return new VotingReport(history, disk.isPresent(), disk.orElse(VotingHistory.BLANK), settings,
                 fencings.stream().map(known -> known.fencing().aged(known.when().until(now))).toList(), orders,
-                takeover, tookOverWith, recordedIn, unrecordedIn, services, watchdog, keepers);
+                takeover, tookOverWith, recordedIn, 0, services, watchdog, keepers);
     }
 }

@@ -42,6 +42,9 @@ public sealed interface MembershipEffect {
         }
     }
 
+    /** The commands are to give this reason for cmand's absence, until it starts again. */
+    record NoteRefusal(String why) implements MembershipEffect {}
+
     /** Later, as an event. */
     record WakeAt(Moment when, MembershipEvent then) implements MembershipEffect {}
 
@@ -72,8 +75,8 @@ public sealed interface MembershipEffect {
     /** Whether this node holds state must be found out by a later start, should this one end badly. */
     record MarkState(boolean held) implements MembershipEffect {}
 
-    /** Numbers of the present epoch, for a later start to count on from. Output to daemons waits for it. */
-    record RememberEpoch(StoredCounters numbers) implements MembershipEffect {}
+    /** The number of the present epoch, for a later start to count on from. Output to daemons waits for it. */
+    record RememberEpoch(long number) implements MembershipEffect {}
 
     /**
      * Replaces the stored voting records, in the order of these effects.

@@ -4,11 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.quorate.cman.core.decision.RecordAgreement;
+import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
-import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
@@ -43,7 +42,7 @@ public final class MembershipLease {
     /** An epoch is a confirmation by all its members. A member of 0.3.0 would confirm nothing while a disk is slow. */
     public List<MembershipEffect> epochInstalled(Agreement agreement, Moment now) {
         boolean allAnswer = agreement.nodes().stream().allMatch(node -> node.rules() >= NodeReport.FIRST_WITH_LEASE);
-        record = allAnswer && agreement instanceof RecordAgreement recorded ? recorded.record() : Optional.empty();
+        record = allAnswer ? agreement.record() : Optional.empty();
         confirmed.clear();
         agreement.nodes().stream().map(NodeReport::peer).filter(this::isOther)
                 .forEach(peer -> confirmed.put(peer, now));

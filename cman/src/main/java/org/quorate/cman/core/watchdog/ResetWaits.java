@@ -8,11 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.api.cman.CmanRequest;
-import org.quorate.cman.core.decision.RecordAgreement;
+import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.message.QuietTimes;
-import org.quorate.cman.core.quorum.Agreement;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
@@ -44,17 +43,17 @@ public final class ResetWaits {
      * @param quiet what all members said when they had stored its record; empty if that had formed before
      */
     public List<MembershipEffect> epochInstalled(Agreement agreement, Map<Peer, QuietTimes> quiet, Moment now) {
-        if (!(agreement instanceof RecordAgreement recorded) || recorded.record().isEmpty()) {
+        if (agreement.record().isEmpty()) {
             return List.of();
         }
-        var record = recorded.record().get();
+        var record = agreement.record().get();
         var effects = new ArrayList<MembershipEffect>();
         ends.keySet().retainAll(record.victims());
         for (var victim : record.victims()) {
             var promise = record.watchdogOf(victim.name());
             boolean isNew = last.filter(one -> one.victims().contains(victim)).isEmpty();
             if (isNew && promise.isPromised()) {
-                var wait = remaining(victim, promise, recorded, quiet, now);
+                var wait = remaining(victim, promise, agreement, quiet, now);
                 ends.put(victim, now.plus(wait));
                 effects.add(new MembershipEffect.WakeAt(now.plus(wait), new MembershipEvent.ResetDue()));
                 effects.add(new MembershipEffect.Warn("waiting " + seconds(wait) + " s for the watchdog of "
@@ -64,8 +63,8 @@ public final class ResetWaits {
                         + " device, or fence_ack_manual"));
             }
         }
-        lastInstalled = last.equals(recorded.record()) ? lastInstalled : now;
-        last = recorded.record();
+        lastInstalled = last.equals(agreement.record()) ? lastInstalled : now;
+        last = agreement.record();
         return effects;
     }
 
@@ -74,7 +73,7 @@ public final class ResetWaits {
      * was a member of the record before, any majority that confirmed it since has a node or the disk in common with
      * the members, who know when they last did so.
      */
-    private Duration remaining(Holder victim, SelfFencing promise, RecordAgreement agreement,
+    private Duration remaining(Holder victim, SelfFencing promise, Agreement agreement,
             Map<Peer, QuietTimes> quiet, Moment now) {
         var before = last.filter(one -> agreement.history().formed().equals(List.of(one))
                 && one.hasMember(victim.name(), victim.incarnation()));
@@ -89,7 +88,7 @@ public final class ResetWaits {
         return Stream.concat(Stream.of(wait, Duration.ZERO), forDisk.stream()).max(Duration::compareTo).orElseThrow();
     }
 
-    private static boolean isOnlyAbsent(Holder victim, RecordAgreement agreement) {
+    private static boolean isOnlyAbsent(Holder victim, Agreement agreement) {
         var present = agreement.nodes().stream().map(NodeReport::name).toList();
         return agreement.history().all().flatMap(record -> record.members().stream()).map(Start::name)
                 .allMatch(name -> name.equals(victim.name()) || present.contains(name));
@@ -97,7 +96,7 @@ public final class ResetWaits {
 
     /** Reports the victims whose wait is over. A takeover cannot wait: the absent nodes may have a majority. */
     public void settle(Moment now) {
-        if (ends.isEmpty() || !hasRecord()) {
+        if (ends.isEmpty() || !me.hasRecord()) {
             return;
         }
         long wallMillis = me.self().joinedAtMillis() + confirmations.uptime(now).toMillis();
@@ -109,14 +108,9 @@ public final class ResetWaits {
         });
     }
 
-    private boolean hasRecord() {
-        return me.agreement().filter(one -> one instanceof RecordAgreement recorded && recorded.record().isPresent())
-                .isPresent();
-    }
-
     /** The waits, each worded to follow "Waiting for:". */
     public List<String> describe(Moment now) {
-        return ends.entrySet().stream().filter(_ -> hasRecord()).map(end -> "the watchdog of " + end.getKey().name()
+        return ends.entrySet().stream().filter(_ -> me.hasRecord()).map(end -> "the watchdog of " + end.getKey().name()
                 + ", " + seconds(now.until(end.getValue())) + " s more").toList();
     }
 

@@ -5,8 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.cman.core.decision.RecordAgreement;
-import org.quorate.cman.core.quorum.Agreement;
+import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
@@ -93,13 +92,8 @@ public final class WatchdogGuard {
         return effects;
     }
 
-    /** The former rules have no records, and so neither leases nor promises. */
-    private Optional<WatchdogConfig> configured() {
-        return me.settings().watchdog().filter(_ -> !me.followsFormerRules());
-    }
-
     private boolean isCurrent() {
-        return inUse.equals(configured());
+        return inUse.equals(me.settings().watchdog());
     }
 
     private boolean isLeased(Moment now) {
@@ -108,9 +102,9 @@ public final class WatchdogGuard {
 
     private void adoptSettings(List<MembershipEffect> effects) {
         if (device == Device.ARMED) {
-            disarm(me.followsFormerRules() ? "a member runs an older release" : "its settings have changed", effects);
+            disarm("its settings have changed", effects);
         }
-        inUse = configured();
+        inUse = me.settings().watchdog();
         terms = SelfFencing.NONE;
         problem = "";
         device = inUse.isPresent() ? Device.TESTING : Device.UNUSED;
@@ -137,7 +131,7 @@ public final class WatchdogGuard {
     }
 
     private SelfFencing nominal() {
-        return configured().map(config -> termsOf(config, config.timeout())).orElse(SelfFencing.NONE);
+        return me.settings().watchdog().map(config -> termsOf(config, config.timeout())).orElse(SelfFencing.NONE);
     }
 
     private static SelfFencing termsOf(WatchdogConfig config, Duration timeout) {
@@ -199,8 +193,7 @@ public final class WatchdogGuard {
     }
 
     public List<MembershipEffect> epochInstalled(Agreement agreement, Moment now) {
-        boolean decides = agreement instanceof RecordAgreement recorded ? recorded.record().isPresent()
-                : agreement.quorate();
+        boolean decides = agreement.record().isPresent();
         bound &= !decides || promised.isPromised() || agreement.nodes().stream().anyMatch(node ->
                 node.peer().equals(me.self().peer()) && node.voting().watchdog().isPromised());
         return renew(now);
@@ -239,9 +232,6 @@ public final class WatchdogGuard {
 
     /** What is wrong with the watchdog, worded to follow "Waiting for:". */
     public Optional<String> describe() {
-        if (me.settings().watchdog().isPresent() && me.followsFormerRules()) {
-            return Optional.of("all members to be upgraded; the watchdog is off until then");
-        }
         return Optional.of(problem).filter(text -> !text.isEmpty())
                 .map(text -> "a working watchdog, without which " + consequence() + ": " + text);
     }

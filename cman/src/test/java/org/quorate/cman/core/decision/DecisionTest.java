@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.cman.core.message.NodeReport;
-import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.quorum.Admission;
+import org.quorate.cman.core.quorum.RejectedPeer;
 import org.quorate.cman.core.voting.Holder;
 
 /** Rules 5 to 7. {@link Exchange} explains the columns. */
@@ -106,11 +106,26 @@ class DecisionTest {
         assertThat(names(survivors.mustDie().stream().map(NodeReport::name))).as(because).isEqualTo(exit);
     }
 
-    @Test
-    void nodeOfTheFirstReleaseIsRefused() {
-        var admission = Admission.of(new Exchange("1110", "a b c<", "1:1110:ab").reports());
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # members  | records   | stay | the first refusal         | because
+          a b c*<  | 1:1110:ab | ab   | 0.2.0 is too old for this | the cluster has left an old node behind
+          a b c*<< | 1:1110:ab | ab   | 0.1.0 is too old for this | or one that is older still
+          a* c*<   | 1:1110:ab | a    | 0.2.0 is too old for this | all start again after a power cut
+          a b c+<  | 1:1110:ab | ab   | 0.2.0 is too old for this | members under a record outrank its locks
+          a* c+<   | 1:1110:ab | -    | c runs release 0.2.0      | a node that starts does not
+          a! c<    | 1:1110:ab | -    | c runs release 0.2.0      | nor does one without quorum
+          a b c<   | -         | -    | c runs release 0.2.0      | no record shows that an upgrade is over
+          a b c<<  | -         | -    | c runs release 0.1.0      | the same beside the first release
+          a b~ c*< | 1:1110:ab | -    | c runs release 0.2.0      | 0.3.0 takes on the rules of 0.2.0
+          a c~?    | 1:1110:ac | -    | c still follows           | and keeps them until it has a record
+          a c~     | 1:1110:ac | ac   |                           | which makes it a neighbour
+        """)
+    void clusterSpansOneRelease(String members, String records, String stay, String refusal, String because) {
+        var admission = Admission.of(new Exchange("1110", members, records).reports());
 
-        assertThat(names(admission.admitted().stream().map(NodeReport::name))).isEqualTo("ab");
-        assertThat(admission.refused().get(new Peer("c<")).why()).contains("upgrade all nodes to 0.2.0 first");
+        assertThat(names(admission.admitted().stream().map(NodeReport::name))).as(because).isEqualTo(stay);
+        assertThat(admission.refused().values().stream().limit(1).map(RejectedPeer::why))
+                .hasSize(refusal == null ? 0 : 1).allSatisfy(why -> assertThat(why).contains(refusal));
     }
 }

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.cman.core.message.CommandedVotes;
 import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.message.Fencing;
@@ -39,8 +38,8 @@ final class Exchange {
      *
      * @param file    the votes of cluster.conf as in {@link Notation}, then attributes of {@code <cman>}
      * @param members each a name and marks: * has restarted, + holds state, $ runs a service, ! has no quorum and
-     *                orders to expect one vote, ^ took over alone, &lt; runs release 0.1.0, ~ runs 0.3.0, % has met
-     *                a node that had been quorate
+     *                orders to expect one vote, ^ took over alone, &lt;&lt; runs release 0.1.0, &lt; 0.2.0, ~ 0.3.0,
+     *                ? has since been quorate by the rules of 0.2.0, % has met a node that had been quorate
      * @param records in {@link Notation}: those of all, or of each with semicolons between them
      */
     Exchange(String file, String members, String records) {
@@ -88,8 +87,8 @@ final class Exchange {
                 .mapToObj(i -> report(members.get(i), histories.get(Math.min(i, histories.size() - 1)))).toList();
     }
 
-    RecordAgreement decide() {
-        return (RecordAgreement) Decision.of(Admission.of(reports()), null);
+    Agreement decide() {
+        return Decision.of(Admission.of(reports()));
     }
 
     private NodeReport report(String member, VotingHistory history) {
@@ -97,20 +96,22 @@ final class Exchange {
         boolean running = !member.contains("*") && !history.isBlank();
         boolean overrides = member.contains("!");
         var settings = settings(node);
+        long last = 1 + Math.max(1, takeover.victims().stream().mapToLong(Holder::since).max().orElse(0));
         var voting = new VotingReport(history, false, VotingHistory.BLANK, settings, fencings,
                 overrides ? List.of(VoteChange.expected(1, Notation.id(node), 1)) : orders, takeover,
-                member.contains("^") ? List.of(Notation.name(node)) : List.of(), running ? 1 : 0, 0,
-                member.contains("$") ? 1 : 0, SelfFencing.NONE, keepers);
-        long last = 1 + Math.max(1, takeover.victims().stream().mapToLong(Holder::since).max().orElse(0));
+                member.contains("^") ? List.of(Notation.name(node)) : List.of(), running ? last : 0,
+                member.contains("?") ? last + 1 : 0, member.contains("$") ? 1 : 0, SelfFencing.NONE, keepers);
         return new NodeReport(new Peer(member), Notation.id(node), Notation.name(node), member.contains("*") ? 2 : 1,
-                "test", 1, 1, settings.own(), settings.expected(), file.contains("two_node"), -1, 0, List.of(),
-                running || member.contains("%"), member.contains("+"), running && !overrides, last, 0, 0, last,
-                takeover.members(), List.of(), 1, new TreeMap<>(), List.of(), 1000, known, rules(member), false,
-                file.contains("wait_for_all"), settings.own(), List.of(), List.of(), CommandedVotes.NONE, voting);
+                "test", 1, settings.expected(), file.contains("two_node"), -1, running || member.contains("%"),
+                member.contains("+"), running && !overrides, last, last, takeover.members(), 1, new TreeMap<>(),
+                List.of(), 1000, known, rules(member), file.contains("wait_for_all"), voting);
     }
 
     private static int rules(String member) {
-        return member.contains("<") ? 0 : member.contains("~") ? NodeReport.FIRST_WITH_RECORDS : NodeReport.RULES;
+        if (member.contains("<")) {
+            return member.contains("<<") ? 0 : 1;
+        }
+        return member.contains("~") ? NodeReport.FIRST_WITH_RECORDS : NodeReport.RULES;
     }
 
     private VoteSettings settings(char node) {

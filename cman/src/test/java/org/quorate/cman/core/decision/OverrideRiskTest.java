@@ -81,7 +81,7 @@ class OverrideRiskTest {
                 .toList(), List.of());
     }
 
-    private static String told(RecordAgreement agreement, Exclusion.Stage stage) {
+    private static String told(Agreement agreement, Exclusion.Stage stage) {
         var told = agreement.exclusions().stream().filter(one -> one.stage() == stage)
                 .map(one -> one.harm() + " " + String.join("", one.nodes())).collect(Collectors.joining(", "));
         return told.isEmpty() ? "-" : told;

@@ -17,15 +17,9 @@ public sealed interface FenceMessage {
      * @param history    the last fencing of each node, as far as the sender knows
      * @param cutsMillis how long the sender needs to cut off another node, in milliseconds; 0 where it does not know.
      *                   Said again in the same epoch when it has changed
-     * @param repeated   always true, and not read: release 0.2.0 expects repetitions only of a sender that says so
      */
-    record Present(int services, long revision, List<Operation> operations, List<Fenced> history, long cutsMillis,
-            boolean repeated) implements FenceMessage {
-        /** As this release says it. */
-        public Present(int services, long revision, List<Operation> operations, List<Fenced> history, long cutsMillis) {
-            this(services, revision, operations, history, cutsMillis, true);
-        }
-
+    record Present(int services, long revision, List<Operation> operations, List<Fenced> history, long cutsMillis)
+            implements FenceMessage {
         public Present {
             operations = operations == null ? List.of() : List.copyOf(operations);
             history = history == null ? List.of() : List.copyOf(history);

@@ -30,8 +30,7 @@ public sealed interface GroupMessage {
      * @param wallSeconds its wall-clock time, for what is concluded from all reports
      * @param unhandled where one member decides for all: what happened and was not decided about yet
      * @param decided  how many decisions about each service it knows of, without the decisions
-     * @param rules    what its version can do: {@link #BATCHES}, or 1 in release 0.2.0, which ignores maintenance if a
-     *                 report has less
+     * @param rules    always {@link #BATCHES}, without which release 0.3.0 sends each message by itself
      * @param maintained whether its node is in maintenance by its cluster.conf
      * @param attributes its table of node attributes
      */

@@ -24,7 +24,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
  * @param fencedAt     when it last had a node fenced, in seconds since 1970; 0 for never
  */
 public record RecoveryNote(Intent intent, boolean startDue, SortedMap<Integer, Integer> failedStarts, long fencedAt) {
-    /** Nothing has gone wrong, or the note went through an older rgmanager, which drops it. */
+    /** Nothing has gone wrong, or the record is from a release without notes. */
     public static final RecoveryNote NONE = new RecoveryNote(Intent.RUN, false, null, 0);
 
     /** Notes that say more come last. */

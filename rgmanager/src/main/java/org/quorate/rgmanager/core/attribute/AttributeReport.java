@@ -7,7 +7,7 @@ import org.quorate.wire.internal.Keepers;
 /**
  * A manager's table, as it reports it when an epoch begins.
  *
- * @param understood false for a manager of release 0.2.0, which must not be sent a write
+ * @param understood true in every report, and not read here; without it, release 0.3.0 sends no write
  * @param complete   whether it has been with the others ever since they were known to have the newest values
  * @param stamp      the age of {@code passing}
  * @param passing    the values that last until a reboot

@@ -36,8 +36,6 @@ public final class AttributeTable {
     private boolean complete;
     /** See {@link AttributeReport#keeps}; implies {@link #complete}. */
     private boolean keeps;
-    /** Whether all managers of the last agreement know attributes. */
-    private boolean understood;
     /** Whether the last agreement followed the rules of release 0.3.0, which have no keepers in the record. */
     private boolean formerRules;
     /** The nodes that may have newer stored values; empty while {@link #complete}. */
@@ -83,7 +81,6 @@ public final class AttributeTable {
      */
     public void agree(long epoch, SortedMap<Integer, AttributeReport> reports, Collection<Integer> configured,
             IntToLongFunction startOf) {
-        understood = reports.values().stream().allMatch(AttributeReport::understood);
         formerRules = reports.values().stream().anyMatch(report -> report.keepers().isEmpty());
         var recorded = formerRules ? Keepers.NONE : reports.firstEntry().getValue().keepers().getFirst();
         var read = formerRules ? ReadQuorum.ofFormerRelease(reports, configured)
@@ -237,11 +234,6 @@ public final class AttributeTable {
     /** The change of keepers that writes wait for. */
     public Optional<Succession> succession() {
         return Optional.of(succession).filter(_ -> complete && keepers.isEmpty());
-    }
-
-    /** Whether writes may be sent to the group. */
-    public boolean isUnderstood() {
-        return understood;
     }
 
     /** The nodes that keep the table incomplete. */

@@ -17,7 +17,7 @@ import org.quorate.api.rgmanager.ServiceState;
  * of the dependents see that write and stop them. Nobody asks anybody, so the rule is the same with central processing.
  */
 public record StopOrder(ClusterState cluster) {
-    /** The wait for a dependent to begin its stop. Its node may be busy with it, or run release 0.2.0. */
+    /** The wait for a dependent to begin its stop. Its node may be busy with it. */
     public static final Duration TO_BEGIN = Duration.ofSeconds(10);
     /** The wait for a stop that has begun. An agent that hangs must not keep two services down. */
     public static final Duration TO_END = Duration.ofMinutes(5);

@@ -67,7 +67,7 @@ public final class AttributeStorage {
 
     /** This node's disk has a copy. One from before the agreement may say less, or something else. */
     public void written(StoredAttributes copy) {
-        if (context.agreed() && table.isUnderstood() && copy.view().equals(table.toStore().view())
+        if (context.agreed() && copy.view().equals(table.toStore().view())
                 && copy.stamp().compareTo(table.stamp()) <= 0) {
             context.tell(new GroupMessage.AttributesStored(copy.stamp()));
         }

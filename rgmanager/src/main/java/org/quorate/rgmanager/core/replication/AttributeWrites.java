@@ -64,7 +64,7 @@ public final class AttributeWrites {
     }
 
     void write(NodeAttribute attribute, Consumer<Boolean> then) {
-        if (isAlone() || context.agreed() && !table.isUnderstood()) {
+        if (isAlone()) {
             // Agents repeat a failed write until it succeeds, also in a stop that has to end without quorum.
             if (!attribute.forever() && attribute.node() == context.self()) {
                 madeAlone.removeIf(attribute::hasKeyOf);

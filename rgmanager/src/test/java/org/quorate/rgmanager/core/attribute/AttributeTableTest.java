@@ -146,16 +146,6 @@ class AttributeTableTest {
         assertThat(table.all()).extracting(NodeAttribute::node).containsExactly(1);
     }
 
-    @Test
-    void nothingIsSentWhileAManagerOfTheFormerReleaseTakesPart() {
-        var table = started(StoredAttributes.NONE);
-
-        table.agree(1, new TreeMap<>(Map.of(1, table.report(Optional.empty()), 2, AttributeReport.NONE)),
-                List.of(1, 2), _ -> 1);
-
-        assertThat(table.isUnderstood()).isFalse();
-    }
-
     private static void agreeAlone(AttributeTable table, Keepers recorded) {
         table.agree(1, new TreeMap<>(Map.of(1, table.report(Optional.of(recorded)))), List.of(1, 2), _ -> 1);
     }
