@@ -1,9 +1,12 @@
 package org.quorate.packaging;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Writes a .deb and an .rpm for each directory in {@code packaging/target/stage}, one .tar.gz of them all, and their
@@ -15,6 +18,10 @@ public final class Packager {
     private final Path source;
     private final Release release;
 
+    private interface PackageFile {
+        void write() throws IOException;
+    }
+
     Packager(Path source, Release release) {
         this.source = source;
         this.release = release;
@@ -25,23 +32,40 @@ public final class Packager {
         new Packager(Path.of(args[0]), new Release(args[2], Instant.parse(args[3]), args[4])).write(Path.of(args[1]));
     }
 
+    /** Compressing takes nearly all the time, so the files are written side by side. */
     void write(Path output) throws IOException {
         var everything = new Payload();
         var materials = new BillOfMaterials(release,
                 Files.readString(source.resolve("packaging/target/bundled-libraries")),
                 source.resolve("packaging/src/main/packages/libraries"));
+        var files = new ArrayList<PackageFile>();
         try (var stages = Files.list(source.resolve("packaging/target/stage"))) {
             for (Path stage : stages.sorted().toList()) {
                 var recipe = Recipe.read(source.resolve("packaging/src/main/packages/" + stage.getFileName()), release);
-                new DebFormat(recipe, payload(recipe, stage, "deb")).write(output);
-                new RpmFormat(recipe, payload(recipe, stage, "rpm")).write(output);
+                files.add(() -> new DebFormat(recipe, payload(recipe, stage, "deb")).write(output));
+                files.add(() -> new RpmFormat(recipe, payload(recipe, stage, "rpm")).write(output));
                 everything.entries().putAll(payload(recipe, stage, "tar").entries());
                 materials.add(recipe, stage);
             }
         }
-        Files.write(output.resolve("quorate-" + release.version() + "." + RpmFormat.machine() + ".tar.gz"),
-                TarFormat.bytes(everything.withoutSystemDirectories(), release.time()));
+        files.add(() -> Files.write(output.resolve("quorate-" + release.version() + "." + RpmFormat.machine()
+                + ".tar.gz"), TarFormat.bytes(everything.withoutSystemDirectories(), release.time())));
+        writeAll(files);
         Files.writeString(output.resolve("quorate-" + release.version() + ".cdx.json"), materials.json());
+    }
+
+    private static void writeAll(List<PackageFile> files) throws IOException {
+        try {
+            files.parallelStream().forEach(file -> {
+                try {
+                    file.write();
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
     }
 
     private Payload payload(Recipe recipe, Path stage, String format) throws IOException {

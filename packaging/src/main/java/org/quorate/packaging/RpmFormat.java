@@ -41,6 +41,8 @@ record RpmFormat(Recipe recipe, Payload payload) {
         Path file = directory.resolve(recipe.name() + "-" + version + "." + architecture + ".rpm");
         var options = new BuilderOptions();
         options.setFileDigestAlgorithm(DigestAlgorithm.SHA256);
+        // The library's level, 9, takes twice as long and saves half a percent.
+        options.setPayloadFlags("6");
         try (var rpm = new RpmBuilder(recipe.name(), RpmVersion.valueOf(version), architecture, file, options)) {
             describe(rpm.getInformation());
             addRelations(rpm);
