@@ -47,9 +47,15 @@ public final class Fixture {
                 <action name="notify" timeout="200"/>
                 <action name="status" timeout="20" interval="5"/></actions></resource-agent>""";
 
+    private static final ResourceRules RULES = readRules();
+
     private Fixture() {}
 
     public static ResourceRules rules() {
+        return RULES;
+    }
+
+    private static ResourceRules readRules() {
         var reader = new ResourceRules.Reader();
         reader.add("service.sh", Xml.parse(SERVICE));
         reader.add("ip.sh", Xml.parse(IP));

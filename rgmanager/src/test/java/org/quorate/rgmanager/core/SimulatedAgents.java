@@ -39,7 +39,7 @@ final class SimulatedAgents {
         boolean installed = told(world.exitCodes, node, run).orElse(0) != AgentExit.NOT_INSTALLED;
         if (run.agent().operation().equals("start") && installed) {
             mustBeAlone(node, service);
-            if (world.audited && !world.configuration().replicated().isInstance(service)) {
+            if (world.audited && !world.isInstance(service)) {
                 mustBeAlone(node, run);
             }
             running(node, service).add(run.agent().node());

@@ -30,6 +30,8 @@ public final class World {
     private final SortedMap<Integer, Node> nodes = new TreeMap<>();
     private final Map<Integer, Supplier<ServiceConfiguration>> versions = new LinkedHashMap<>();
     private Supplier<ServiceConfiguration> configurations;
+    /** What {@link #configurations} supplies, for the world's own checks. Each manager reads a copy of its own. */
+    private ServiceConfiguration inForce;
     private long clients;
     final SimulatedMembership membership;
     final LockService locks;
@@ -74,7 +76,8 @@ public final class World {
     public World(RandomGenerator chance, int size, Supplier<ServiceConfiguration> configurations) {
         this.chance = chance;
         this.configurations = configurations;
-        versions.put(configurations.get().version(), configurations);
+        inForce = configurations.get();
+        versions.put(inForce.version(), configurations);
         time = new VirtualTime(chance);
         story = time.story();
         membership = new SimulatedMembership(this, time);
@@ -145,7 +148,8 @@ public final class World {
     /** Another configuration is in force; managers hear of it at different moments. */
     void configure(Supplier<ServiceConfiguration> next) {
         configurations = next;
-        versions.put(next.get().version(), next);
+        inForce = next.get();
+        versions.put(inForce.version(), next);
         nodes.values().forEach(node -> node.at(time.soon(200), () ->
                 node.tell(new ServicesEvent.Configured(configuration()))));
     }
@@ -153,6 +157,10 @@ public final class World {
     /** What is in force. */
     ServiceConfiguration configuration() {
         return configurations.get();
+    }
+
+    boolean isInstance(ServiceName service) {
+        return inForce.replicated().isInstance(service);
     }
 
     /** What was in force then; what is now, if there never was such a version. */
@@ -234,7 +242,7 @@ public final class World {
         time.say("[" + node.id + "] " + line);
         // The administrator is told, and sees to it before anything else can happen to the service.
         if (line.contains("is disabled though")) {
-            configuration().services().stream().filter(s -> line.contains(s + " ")).forEach(this::cleanUp);
+            inForce.services().stream().filter(s -> line.contains(s + " ")).forEach(this::cleanUp);
         }
         node.wantsReboot |= line.endsWith("reboot this node to release its lock");
     }
