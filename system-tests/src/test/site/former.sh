@@ -1,17 +1,29 @@
 #!/bin/sh
-# Makes the installed tree of an earlier commit from git's history, to upgrade from; without start-up caches. 0.1.0
-# is compiled directly, with today's libraries, which is quicker than its own build.
+# Prints the path of the installed tree of an earlier commit, which has no start-up caches. The tree is built from git's
+# history once for each user and JDK, and is kept in ~/.cache/quorate/releases. 0.1.0 is compiled directly, with today's
+# libraries, which is quicker than its own build.
 #
-#   former.sh SOURCE-TREE COMMIT FOLDER      the tree is FOLDER/dist/target/root; 3: the history here does not reach so far
+#   former.sh SOURCE-TREE COMMIT      exits with 3 if the history here does not reach so far
 set -eu
 
-source=$1 commit=$2 folder=$3
+source=$1 commit=$2
+folder=${XDG_CACHE_HOME:-$HOME/.cache}/quorate/releases/$commit
+echo "$folder/dist/target/root"
+exec >&2
+mkdir -p "${folder%/*}"
 # Tests in other JVMs may want the same release.
 exec 9> "$folder.lock"
 flock 9
-[ ! -e "$folder/whole" ] || exit 0
+java=$(sh "$source/dist/src/main/tree/usr/lib/quorate/launcher/which-java")
+made_by="$java $(cksum < "$0")"
+[ "$(cat "$folder/whole" 2>/dev/null)" != "$made_by" ] || exit 0
 git() { command git -c safe.directory='*' -C "$source" "$@"; }
 git cat-file -e "$commit^{commit}" 2>/dev/null || exit 3
+
+finish() {
+    sync -f "$folder"
+    echo "$made_by" > "$folder/whole"
+}
 
 rm -rf "$folder"
 mkdir -p "$folder"
@@ -20,10 +32,9 @@ git archive "$commit" | tar -xf - -C "$folder"
 if [ -d "$folder/conga" ]; then
     (cd "$folder" && mvn -B -q -T 2 -Dmaven.test.skip -Dcheckstyle.skip -Dquorate.quick -Dquorate.caches=no \
         -pl dist -am package)
-    : > "$folder/whole"
+    finish
     exit
 fi
-java=$(sh "$source/dist/src/main/tree/usr/lib/quorate/launcher/which-java")
 target=$folder/dist/target
 mkdir -p "$target/lib" "$target/classes"
 cp "$source"/dist/target/lib/*.jar "$target/lib"
@@ -47,4 +58,4 @@ libraries=$(printf '%s:' "$target"/lib/*.jar "$target"/build-lib/*.jar)
 } > manifest
 "${java%/java}/jar" --create --manifest manifest --file "$target/quorate-dist.jar" -C "$target/classes" .
 sh dist/src/main/package/assemble.sh "$folder" no
-: > "$folder/whole"
+finish

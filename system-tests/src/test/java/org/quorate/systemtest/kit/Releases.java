@@ -1,11 +1,13 @@
 package org.quorate.systemtest.kit;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.quorate.demo.site.Output;
 
-/** The installed trees of earlier releases, built from git's history. */
+/** The installed trees of earlier releases, built from git's history and kept between builds. */
 public final class Releases {
     /** The commit of 0.1.0. */
     public static final String FIRST = "0f321f5";
@@ -21,19 +23,15 @@ public final class Releases {
     private Releases() {}
 
     /** The tree of a release; {@code -Dquorate.former.COMMIT} names one that is built already. */
-    public static synchronized Path tree(String commit) throws Exception {
+    public static Path tree(String commit) {
         String given = System.getProperty("quorate.former." + commit);
         if (given != null) {
             return Path.of(given);
         }
         Needs.tree();
-        Path target = Build.HOME.resolve("system-tests/target");
-        Path folder = target.resolve("former-" + commit);
-        int status = new ProcessBuilder("sh", Build.HOME + "/system-tests/src/test/site/former.sh",
-                Build.HOME.toString(), commit, folder.toString()).redirectErrorStream(true)
-                .redirectOutput(target.resolve("former.log").toFile()).start().waitFor();
-        assumeTrue(status != TOO_SHORT, "needs git's history back to " + commit + ": git fetch --unshallow");
-        assertThat(status).as("see %s/former.log", target).isZero();
-        return folder.resolve("dist/target/root");
+        var built = Output.of(Duration.ofMinutes(20),
+                List.of("sh", Build.HOME + "/system-tests/src/test/site/former.sh", Build.HOME.toString(), commit));
+        assumeTrue(built.status() != TOO_SHORT, "needs git's history back to " + commit + ": git fetch --unshallow");
+        return Path.of(built.text());
     }
 }
