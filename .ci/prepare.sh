@@ -1,9 +1,18 @@
 # shellcheck shell=bash
-# Sourced by run and nightly, in the root of the source tree. Installs all that the tests need, so that none of them is
-# skipped for want of a tool, and defines maven and verdict.
+# Sourced by run and nightly, in the root of the source tree. Finds the JDK, and installs all that the tests need, so
+# that none of them is skipped for want of a tool.
 
-if [ "$(id -u)" -eq 0 ]; then
-    export DEBIAN_FRONTEND=noninteractive
+export DEBIAN_FRONTEND=noninteractive
+jdk=
+for release in "${JAVA_HOME:-}/release" /usr/lib/jvm/*/release; do
+    if grep -qs '^JAVA_VERSION="25' "$release"; then jdk=${release%/release}; fi
+done
+[ -n "$jdk" ] || {
+    echo "JDK 25 is not installed: the build needs one in /usr/lib/jvm (it need not be the default)" >&2
+    exit 1
+}
+
+install_tools() {
     apt-get update -q
     # What the resource agents are tested with: installed, not started.
     policy=/usr/sbin/policy-rc.d
@@ -16,32 +25,30 @@ if [ "$(id -u)" -eq 0 ]; then
         firewalld dbus-daemon tcpdump libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients qemu-system-x86 \
         chromium fonts-wqy-microhei shellcheck git spin prometheus
     command -v npm >/dev/null || apt-get install -yq --no-install-recommends npm
-fi
-jdk=
-for release in "${JAVA_HOME:-}/release" /usr/lib/jvm/*/release; do
-    if grep -qs '^JAVA_VERSION="25' "$release"; then jdk=${release%/release}; fi
-done
-[ -n "$jdk" ] || {
-    echo "JDK 25 is not installed: the build needs one in /usr/lib/jvm (it need not be the default)" >&2
-    exit 1
-}
-# A test that is skipped here is a test that nobody runs.
-unshare --mount --net --pid --fork true || {
-    echo "namespaces are not allowed here, and the tests of whole nodes need them: run as root" >&2
-    exit 1
 }
 
-# The browser tests need these packages.
-(cd conga/web && npm ci --ignore-scripts --no-audit --no-fund)
+prepare() {
+    [ "$(id -u)" -ne 0 ] || install_tools
+    # A test that is skipped here is a test that nobody runs.
+    unshare --mount --net --pid --fork true || {
+        echo "namespaces are not allowed here, and the tests of whole nodes need them: run as root" >&2
+        exit 1
+    }
+    # The linter and the browser tests need these packages.
+    (cd conga/web && npm ci --ignore-scripts --no-audit --no-fund)
+    rm -f system-tests/target/two-owners
+}
 
-# The package tests need this root. Its downloads overlap with the build; if it fails here, they try again and say why.
-[ "$(id -u)" -ne 0 ] ||
-    nice sh system-tests/src/test/site/debian-root.sh "$PWD/system-tests/target/debian-root" >/dev/null 2>&1 &
+# Also for the recipes, the guides and replicated services. PAF is only unpacked: its package would bring Pacemaker.
+prepare_nightly() {
+    prepare
+    apt-get install -yq --no-install-recommends redis-server nginx openssh-server jq
+    download=$(mktemp -d)
+    (cd "$download" && apt-get download -q resource-agents-paf && dpkg -x ./*.deb /opt/resource-agents-paf)
+    rm -r "$download"
+}
 
-rm -rf ./*/target/surefire-reports system-tests/target/two-owners
-
-# Under nohup SIGHUP is ignored, and the test that sends it would be skipped.
-maven() { env --default-signal=HUP mvn -B -ntp "$@"; }
-
-# Lists flakes, failures, unexpected skips and two owners. All but flakes fail.
-verdict() { "$jdk/bin/java" system-tests/src/test/java/org/quorate/systemtest/ci/Verdict.java .; }
+# The downloads of their root file system overlap with the build. If they fail here, the tests try again and say why.
+prepare_debian_machines() {
+    nice sh system-tests/src/test/site/debian-root.sh "$PWD/system-tests/target/debian-root" > /dev/null 2>&1 &
+}

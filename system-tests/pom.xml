@@ -93,7 +93,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- A race rarely repeats, so a test that saw two owners fails the build even if its rerun passed. -->
+            <!-- A watch may see two owners after the last assertion of its test. -->
             <id>no-two-owners</id>
             <phase>verify</phase>
             <goals>
@@ -130,8 +130,6 @@
               <forkCount>${quorate.forks}</forkCount>
               <!-- This order ends with short classes, so the forks finish together. -->
               <runOrder>alphabetical</runOrder>
-              <!-- Whole nodes share few cores: what fails once is tried again, and named as a flake. -->
-              <rerunFailingTestsCount>1</rerunFailingTestsCount>
             </configuration>
           </execution>
           <execution>
@@ -143,7 +141,6 @@
             </goals>
             <configuration>
               <groups>alone &amp; (${quorate.tags})</groups>
-              <rerunFailingTestsCount>1</rerunFailingTestsCount>
             </configuration>
           </execution>
         </executions>

@@ -12,37 +12,26 @@ permissions:
   contents: read
 
 jobs:
-  test:
-    runs-on: ubuntu-latest
-    timeout-minutes: ${{ github.event_name == 'schedule' && 240 || 90 }}
-    # The tests assume Debian's packages, and need namespaces, loop devices and control groups.
-    container:
-      image: debian:12
-      options: --privileged --init --volume /dev:/dev
-    steps:
-      - run: apt-get update -q && apt-get install -yq --no-install-recommends ca-certificates curl git maven
-      - uses: actions/checkout@v4
-        with:
-          # The upgrade tests build earlier releases.
-          fetch-depth: 0
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: 25
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 22
-      # The tests' nodes look for Java there.
-      - run: cp -a "$JAVA_HOME" /usr/lib/jvm/temurin-25 && echo JAVA_HOME=/usr/lib/jvm/temurin-25 >> "$GITHUB_ENV"
-      - run: git config --global --add safe.directory '*'
-      - run: .ci/run
-        if: github.event_name != 'schedule'
-      - run: .ci/nightly
-        if: github.event_name == 'schedule'
-      - uses: actions/upload-artifact@v4
-        if: always()
-        with:
-          name: reports
-          path: |
-            */target/surefire-reports
-            simulation/target/coverage
+  run:
+    if: github.event_name != 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        tier: [run]
+        part: [lint, quick, seeds, model, api, agents, console, packages, nodes]
+    uses: ./.github/workflows/part.yml
+    with:
+      tier: ${{ matrix.tier }}
+      part: ${{ matrix.part }}
+
+  nightly:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      matrix:
+        tier: [nightly]
+        part: [seeds, table, tour, alone, storm, rebuild, packages, nodes, agents]
+    uses: ./.github/workflows/part.yml
+    with:
+      tier: ${{ matrix.tier }}
+      part: ${{ matrix.part }}

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * cut breaks the model, and the code does not follow its counterexample.
  */
 @Tag("system")
+@Tag("model")
 class VotingModelTest {
     private static final Path MODEL = Path.of("..", "model").toAbsolutePath();
     private static final int RUNS = Integer.getInteger("quorate.runs", 40);

@@ -17,9 +17,9 @@ import org.xml.sax.SAXException;
  * @param reason the first line of the failure or of the reason to skip; empty if it passed
  */
 record TestResult(String testClass, String name, Outcome outcome, String reason) {
-    /** How a test ended, worst first, with the elements by which a report says so. */
+    /** How a test ended, worst first, with the elements by which a report says so. Only a rerun shows a flake. */
     enum Outcome {
-        FAILED("failure", "error"), SKIPPED("skipped"), FLAKY("flakyFailure", "flakyError"), PASSED;
+        FAILED("failure", "error"), SKIPPED("skipped"), FLAKY, PASSED;
 
         private final List<String> elements;
 
@@ -39,7 +39,8 @@ record TestResult(String testClass, String name, Outcome outcome, String reason)
     }
 
     private static TestResult of(Element test) {
-        String testClass = test.getAttribute("classname");
+        // Surefire adds the name of the report in brackets.
+        String testClass = test.getAttribute("classname").replaceFirst("\\(.*", "");
         String name = test.getAttribute("name");
         for (Outcome outcome : Outcome.values()) {
             var detail = outcome.elements.stream().flatMap(tag -> elements(test, tag)).findFirst();
@@ -54,6 +55,15 @@ record TestResult(String testClass, String name, Outcome outcome, String reason)
     private static Stream<Element> elements(Element parent, String tag) {
         var found = parent.getElementsByTagName(tag);
         return IntStream.range(0, found.getLength()).mapToObj(index -> (Element) found.item(index));
+    }
+
+    /** The class that Surefire runs for this test, which is the outermost one. */
+    String outerClass() {
+        return testClass.replaceFirst("\\$.*", "");
+    }
+
+    TestResult asFlake() {
+        return new TestResult(testClass, name, Outcome.FLAKY, reason);
     }
 
     /** Whether {@code CLASS} or {@code CLASS#METHOD} means this test. */

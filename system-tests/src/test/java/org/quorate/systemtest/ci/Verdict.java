@@ -6,34 +6,73 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The summary at the end of a CI run. Flakes are listed. A failure, two owners, a skip that {@code .ci/expected-skips}
- * does not name, or a run without tests fails it.
+ * The summary at the end of a part of CI. Flakes are listed. A failure, two owners, a skip that
+ * {@code .ci/expected-skips} does not name, or a part without tests fails it.
  *
  * @param twoOwners the findings of the test kit's {@code TwoOwners}
  */
 public record Verdict(List<TestResult> results, List<String> expectedSkips, List<String> twoOwners) {
-    /** Judges the build in the source tree that is the one argument; exits with 1 if it fails. */
+    /**
+     * {@code Verdict SOURCE-TREE REPORT-NAME} judges the reports of that name, and exits with 1 if they fail. With
+     * {@code --failed-classes} after that, it prints the classes to run again, as Surefire's list of includes.
+     */
     public static void main(String[] arguments) throws IOException {
-        var verdict = of(Path.of(arguments[0]));
+        var verdict = of(Path.of(arguments[0]), arguments[1]);
+        if (List.of(arguments).contains("--failed-classes")) {
+            verdict.failedClasses().forEach(name -> System.out.println(name.replace('.', '/') + ".java"));
+            return;
+        }
         System.out.print(verdict.text());
         System.exit(verdict.passed() ? 0 : 1);
     }
 
-    static Verdict of(Path home) throws IOException {
+    static Verdict of(Path home, String reportName) throws IOException {
+        var first = read(home, reportName);
+        var again = read(home, reportName + ".again");
         var results = new ArrayList<TestResult>();
-        for (Path module : files(home)) {
-            for (Path report : files(module.resolve("target/surefire-reports"))) {
-                if (report.getFileName().toString().matches("TEST-.*\\.xml")) {
-                    results.addAll(TestResult.read(report));
-                }
-            }
-        }
+        first.forEach(result -> results.add(isFlake(result, first, again) ? result.asFlake() : result));
+        again.stream().filter(result -> result.outcome() == TestResult.Outcome.FAILED && !results.contains(result))
+                .forEach(results::add);
         var expectedSkips = Files.readAllLines(home.resolve(".ci/expected-skips")).stream().map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#")).map(line -> line.split("\\s")[0]).toList();
         Path twoOwners = home.resolve("system-tests/target/two-owners");
         return new Verdict(results, expectedSkips, Files.exists(twoOwners) ? Files.readAllLines(twoOwners) : List.of());
+    }
+
+    /** A failure may need the cases before it, so only a rerun in which the whole class passes makes it a flake. */
+    private static boolean isFlake(TestResult result, List<TestResult> first, List<TestResult> again) {
+        if (result.outcome() != TestResult.Outcome.FAILED) {
+            return false;
+        }
+        var passedAgain = ofClass(result, again).filter(one -> one.outcome() == TestResult.Outcome.PASSED)
+                .map(TestResult::name).toList();
+        var passedFirst = ofClass(result, first).filter(one -> one.outcome() == TestResult.Outcome.PASSED)
+                .map(TestResult::name).toList();
+        return !passedAgain.isEmpty() && passedAgain.size() == ofClass(result, again).count()
+                && passedAgain.containsAll(passedFirst);
+    }
+
+    private static Stream<TestResult> ofClass(TestResult member, List<TestResult> results) {
+        return results.stream().filter(one -> one.outerClass().equals(member.outerClass()));
+    }
+
+    private static List<TestResult> read(Path home, String reportName) throws IOException {
+        var results = new ArrayList<TestResult>();
+        for (Path module : files(home)) {
+            for (Path report : files(module.resolve("target/surefire-reports"))) {
+                if (report.getFileName().toString().endsWith("-" + reportName + ".xml")) {
+                    results.addAll(TestResult.read(report));
+                }
+            }
+        }
+        return results;
+    }
+
+    List<String> failedClasses() {
+        return with(TestResult.Outcome.FAILED).stream().map(TestResult::outerClass).distinct().toList();
     }
 
     private static List<Path> files(Path folder) throws IOException {

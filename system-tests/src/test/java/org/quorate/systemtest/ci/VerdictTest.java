@@ -25,9 +25,7 @@ class VerdictTest {
     @CsvSource(delimiter = '|', textBlock = """
         # class | test        | details                                          | passes | the summary says
         x.Net   | four        | <system-out>skipped</system-out>                 | true   | 1 tests, 0 skipped: passed
-        x.Net   | four        | <flakyFailure message="late&#10;more"/>          | true   | passed): 1  x.Net#four: late
-        x.Net   | four        | <flakyError><stackTrace>io</stackTrace></flakyError> | true | passed): 1  x.Net#four: io
-        x.Net   | four        | <failure message="no"/><rerunFailure/>           | false  | Failures: 1  x.Net#four: no
+        x.Net   | four        | <failure message="no&#10;more"/>                 | false  | Failures: 1  x.Net#four: no
         x.Data  | any         | <error message="io"/>                            | false  | Failures: 1  x.Data#any: io
         x.Net   | four        | <skipped><![CDATA[needs root]]></skipped>        | false  | x.Net#four: needs root
         x.Net   | sixty       | <skipped message="off"/>                         | false  | name: 1  x.Net#sixty: off
@@ -39,33 +37,74 @@ class VerdictTest {
     void judgesATest(String testClass, String name, String details, boolean passes, String says) throws IOException {
         report("cman", testClass, name, details);
 
-        var verdict = Verdict.of(home);
+        var verdict = Verdict.of(home, "nodes");
 
         assertThat(verdict.text().replace("\n", "")).contains(says);
         assertThat(verdict.passed()).isEqualTo(passes);
     }
 
+    /** A case with an exclamation mark has failed, and one with a question mark was skipped. */
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # first run     | rerun        | passes | the summary says                       | because
+        boots moves!    | boots moves  | true   | passed): 1  x.Trio#moves: noFailures: 0 | the whole class passed
+        boots moves!    | moves        | false  | Failures: 1  x.Trio#moves              | one case was left out
+        boots moves!    | boots moves! | false  | Failures: 1  x.Trio#moves              | it failed again
+        boots moves!    | boots! moves | false  | Failures: 2                            | another case failed
+        boots moves!    | boots moves? | false  | Failures: 1  x.Trio#moves              | it was skipped
+        initialization! | boots moves  | true   | passed): 1  x.Trio#initialization      | it booted this time
+        """)
+    void onlyARerunOfTheWholeClassMakesAFlake(String first, String rerun, boolean passes, String says, String because)
+            throws IOException {
+        run("nodes", first);
+        assertThat(Verdict.of(home, "nodes").failedClasses()).containsExactly("x.Trio");
+        run("nodes.again", rerun);
+
+        assertThat(Verdict.of(home, "nodes").text().replace("\n", "")).as(because).contains(says);
+        assertThat(Verdict.of(home, "nodes").passed()).as(because).isEqualTo(passes);
+    }
+
+    @Test
+    void ignoresTheReportsOfOtherParts() throws IOException {
+        run("nodes", "boots");
+        run("console", "boots!");
+
+        assertThat(Verdict.of(home, "nodes").text()).endsWith("1 tests, 0 skipped: passed\n");
+    }
+
     @Test
     void twoOwnersFailThoughTheRerunPassed() throws IOException {
-        report("dist", "x.Trio", "moves", "<flakyFailure/>");
+        run("nodes", "moves!");
+        run("nodes.again", "moves");
         write("system-tests/target/two-owners", "x.Trio#boot: web on [am1, am2]\n");
 
-        assertThat(Verdict.of(home).passed()).isFalse();
-        assertThat(Verdict.of(home).text()).contains("Two owners: 1\n  x.Trio#boot: web on [am1, am2]\n");
+        assertThat(Verdict.of(home, "nodes").passed()).isFalse();
+        assertThat(Verdict.of(home, "nodes").text()).contains("Two owners: 1\n  x.Trio#boot: web on [am1, am2]\n");
     }
 
     @Test
     void readsAllModulesAndFailsWithoutTests() throws IOException {
-        assertThat(Verdict.of(home).passed()).isFalse();
+        assertThat(Verdict.of(home, "nodes").passed()).isFalse();
         report("cman", "x.Net", "four", "");
         report("dist", "x.Trio", "moves", "");
-        assertThat(Verdict.of(home).text()).endsWith("2 tests, 0 skipped: passed\n");
+        assertThat(Verdict.of(home, "nodes").text()).endsWith("2 tests, 0 skipped: passed\n");
     }
 
     private void report(String module, String testClass, String name, String details) throws IOException {
-        write(module + "/target/surefire-reports/TEST-" + testClass + ".xml",
-                "<testsuite><testcase name='%s' classname='%s'>%s</testcase></testsuite>"
+        write(module + "/target/surefire-reports/TEST-" + testClass + "-nodes.xml",
+                "<testsuite><testcase name='%s' classname='%s(nodes)'>%s</testcase></testsuite>"
                         .formatted(name, testClass, details));
+    }
+
+    private void run(String reportName, String cases) throws IOException {
+        var suite = new StringBuilder();
+        for (String one : cases.split(" ")) {
+            suite.append("<testcase name='%s' classname='x.Trio(%s)'>%s</testcase>".formatted(
+                    one.replaceAll("[!?]", ""), reportName,
+                    one.endsWith("!") ? "<failure message='no'/>" : one.endsWith("?") ? "<skipped/>" : ""));
+        }
+        write("dist/target/surefire-reports/TEST-x.Trio-" + reportName + ".xml",
+                "<testsuite>" + suite + "</testsuite>");
     }
 
     private void write(String file, String text) throws IOException {

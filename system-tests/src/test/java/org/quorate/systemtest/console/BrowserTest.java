@@ -21,6 +21,7 @@ import org.quorate.systemtest.kit.TwoOwners;
 
 @Tag("installed")
 @Tag("alone")
+@Tag("browser")
 class BrowserTest {
     /** The forms use the names of today's fence agents. */
     private static final Map<String, String> NEWER_NAMES =

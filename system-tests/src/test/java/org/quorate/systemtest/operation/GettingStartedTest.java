@@ -24,7 +24,7 @@ import org.quorate.systemtest.kit.TwoOwners;
  * machines with systemd, ssh and a firewall. {@code ipmitool} and {@code poweroff} are stand-ins.
  */
 @Tag("installed")
-@Tag("nightly")
+@Tag("packages")
 class GettingStartedTest {
     @TempDir
     private Path folder;

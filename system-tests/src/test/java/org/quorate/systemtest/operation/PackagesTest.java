@@ -17,6 +17,7 @@ import org.quorate.systemtest.kit.Packages;
 
 /** Each package format on a fresh Debian machine. {@link GettingStartedTest} runs a cluster from the .deb files. */
 @Tag("installed")
+@Tag("packages")
 class PackagesTest {
     private static final String PRIVATE_JAVA = "/usr/lib/quorate/runtime\n";
     private static final String SYSTEM_JAVA = "/usr/lib/jvm/runtime\n";

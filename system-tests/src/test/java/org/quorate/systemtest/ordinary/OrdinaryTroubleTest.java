@@ -51,6 +51,7 @@ class OrdinaryTroubleTest {
     @Test
     @Tag("alone")
     @Tag("nightly")
+    @Tag("table")
     void serviceComesBackInTheWholeTable() throws Exception {
         run(Cell.select(System.getProperty("quorate.trouble", "all")));
     }

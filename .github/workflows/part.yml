@@ -1,0 +1,49 @@
+name: Part
+
+on:
+  workflow_call:
+    inputs:
+      tier:
+        type: string
+        required: true
+      part:
+        type: string
+        required: true
+
+permissions:
+  contents: read
+
+jobs:
+  check:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    # The tests assume Debian's packages, and need namespaces, loop devices and control groups.
+    container:
+      image: debian:12
+      options: --privileged --init --volume /dev:/dev
+    steps:
+      - run: apt-get update -q && apt-get install -yq --no-install-recommends ca-certificates curl git maven
+      - uses: actions/checkout@v4
+        with:
+          # The upgrade tests build earlier releases.
+          fetch-depth: 0
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      # The tests' nodes look for Java there.
+      - run: cp -a "$JAVA_HOME" /usr/lib/jvm/temurin-25 && echo JAVA_HOME=/usr/lib/jvm/temurin-25 >> "$GITHUB_ENV"
+      - run: git config --global --add safe.directory '*'
+      # Coverage is a report and no check, so .ci/run does not spend time on it.
+      - run: .ci/${{ inputs.tier }} ${{ inputs.part }} ${{ inputs.part == 'quick' && '-Pcoverage' || '' }}
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: ${{ inputs.tier }}-${{ inputs.part }}
+          path: |
+            target/ci
+            */target/surefire-reports
+            simulation/target/coverage
