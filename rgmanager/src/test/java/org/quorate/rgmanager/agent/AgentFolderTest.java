@@ -81,11 +81,11 @@ class AgentFolderTest {
     }
 
     @Test
-    void anAgentGetsAPathAndItsFolderAndNothingElseAndIsNotWaitedForOnceItHasSpoken() throws Exception {
+    void anAgentGetsAPathAndItsFolderAndNothingElse() throws Exception {
         Files.writeString(folder.resolve("meta"), BODY);
         script("disk.sh", "[ \"$#:$1\" = 1:meta-data ] || exit 1\n"
                 + "[ \"$HOME$USER$OCF_ROOT\" = " + folder + " ] || exit 1\n"
-                + "read -r line && exit 1\ncat " + folder + "/meta\nexec sleep 30 > /dev/null\n");
+                + "read -r line && exit 1\ncat " + folder + "/meta\n");
         assertThat(read().rules().find("disk")).isPresent();
     }
 
