@@ -2,13 +2,14 @@ package org.quorate.systemtest.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.List;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,11 +18,14 @@ import org.quorate.demo.site.Blade;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Machines;
 import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.SharedMachines;
 
 /**
  * One of three nodes is half broken. It is fenced or tolerated, the other two are never harmed, and the service runs
- * on one node. The logs are in {@code target/broken-node}.
+ * on one node. A case leaves the broken node freshly booted and the other two running, so the next can go on from
+ * there. The logs are in {@code target/broken-node}.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("installed")
 class BrokenNodeTest {
     private static final String START = "/etc/init.d/cman start && /etc/init.d/rgmanager start";
@@ -42,43 +46,41 @@ class BrokenNodeTest {
                     signal.pause()'
             """;
 
+    @RegisterExtension
+    private static final SharedMachines SHARED = new SharedMachines(Path.of("target", "broken-node"),
+            BrokenNodeTest::threeMachines);
+
     @TempDir
-    private Path folder;
+    private static Path folder;
     private Machines machines;
     private Blade broken;
+    private int switchedBefore;
 
-    @BeforeEach
-    void threeMachines() throws Exception {
+    private static Machines threeMachines(Path files) throws Exception {
         Needs.packagedFenceAgent();
         Needs.programs("nft", "python3");
-        machines = Machines.boot(folder, 3);
-        for (var machine : machines.all()) {
-            machines.install(Build.TREE, machine);
+        var three = Machines.boot(files, 3);
+        for (var machine : three.all()) {
+            three.install(Build.TREE, machine);
         }
-        machines.configure();
-        broken = machines.machine(1);
-    }
-
-    @AfterEach
-    void neverOnTwoNodes(TestInfo test) throws IOException {
-        if (machines != null) {
-            try (var ending = machines) {
-                ending.report(Path.of("target", "broken-node", test.getDisplayName().replaceAll("\\W+", "-")));
-                assertThat(ending.twice()).isEmpty();
-            }
-        }
+        three.configure();
+        return three;
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({"hears nothing, input, iifname bond1", "sends only small datagrams, output, udp length gt 600"})
-    void fencesTheCoordinatorThat(String fault, String hook, String dropped) {
+    @Order(1)
+    void fencesTheCoordinatorThat(String fault, String hook, String dropped) throws Exception {
+        use(SHARED.borrowNew(folder));
         start();
         drop(hook, dropped);
         awaitFencedAlone(fault);
     }
 
     @Test
-    void fencesOnlyTheNodeThatPassesNoTcp() {
+    @Order(1)
+    void fencesOnlyTheNodeThatPassesNoTcp() throws Exception {
+        use(SHARED.borrowNew(folder));
         drop("input", "iifname bond1 meta l4proto tcp");
         drop("output", "oifname bond1 meta l4proto tcp");
         machines.sh(broken, "/etc/init.d/ccsd start");
@@ -91,7 +93,9 @@ class BrokenNodeTest {
 
     @ParameterizedTest(name = "{0} hangs")
     @ValueSource(strings = {"dlmd", "rgmanager"})
-    void fencesTheNodeWhose(String daemon) {
+    @Order(2)
+    void fencesTheNodeWhose(String daemon) throws Exception {
+        use(SHARED.borrow(folder));
         start();
         broken.signal(daemon, "STOP");
         // The others need an answer from it as soon as there is a new epoch.
@@ -100,7 +104,9 @@ class BrokenNodeTest {
     }
 
     @Test
-    void recoversThoughASyslogHangsAndIgnoresAForgottenOverride() {
+    @Order(4)
+    void recoversThoughASyslogHangsAndIgnoresAForgottenOverride() throws Exception {
+        use(SHARED.borrowNew(folder));
         var survivor = machines.machine(2);
         machines.sh(survivor, HUNG_SYSLOG);
         start();
@@ -113,8 +119,10 @@ class BrokenNodeTest {
     }
 
     @Test
-    void fencesTheNodeWhoseDiskHangs() {
+    @Order(3)
+    void fencesTheNodeWhoseDiskHangs() throws Exception {
         Needs.programs("bindfs");
+        use(SHARED.borrow(folder));
         machines.sh(broken, "for d in /var/lib/cluster /var/log/cluster; do mkdir -p $d $d.disk;"
                 + " setsid bindfs -f $d.disk $d >/dev/null 2>&1 & echo $! >> /run/disks; done");
         machines.await("both are mounted", () -> broken.run("sh", "-c",
@@ -128,7 +136,13 @@ class BrokenNodeTest {
         awaitFencedAlone("its disk hangs");
     }
 
-    /** The node that will break joins first, which makes it the coordinator of views, and gets the service. */
+    private void use(Machines borrowed) {
+        machines = borrowed;
+        broken = machines.machine(1);
+        switchedBefore = machines.switched().size();
+    }
+
+    /** The node that will break gets the service. On new machines it joins first, and so coordinates the views. */
     private void start() {
         machines.sh(broken, "/etc/init.d/ccsd start && cman_tool join -w");
         machines.everywhere(START);
@@ -143,7 +157,8 @@ class BrokenNodeTest {
     }
 
     private void awaitFencedAlone(String fault) {
-        machines.await("the node is fenced: " + fault, () -> machines.switched().contains("blade 1 off"));
+        machines.await("the node is fenced: " + fault, () -> machines.switched().stream().skip(switchedBefore).toList()
+                .containsAll(List.of("blade 1 off", "blade 1 on")));
         machines.await("another node runs the service", () -> machines.running().stream().anyMatch(m -> m != broken));
         assertThat(machines.switched()).allMatch(line -> line.startsWith("blade 1 "));
         for (int number = 2; number <= 3; number++) {
