@@ -18,6 +18,7 @@ import org.quorate.systemtest.kit.Releases;
 
 /** Three nodes of an earlier release are brought to this one, by docs/upgrade.md. */
 @Tag("installed")
+@Tag("packages")
 class UpgradeTest {
     @TempDir
     private Path folder;
