@@ -47,7 +47,6 @@ final class SocketRing extends FD_SOCK2 {
     /** Of ccsd and dlmd. */
     private static final List<Integer> OTHER_PORTS = List.of(50006, 21064);
 
-
     private final int port;
     private final Heartbeats heartbeats;
     private final SecondLink second;

@@ -20,7 +20,7 @@ class LinkHealthTest {
         return health;
     }
 
-    /** One heartbeat, on link {@code 1}, {@code 2}, both ({@code =}) or none; {@code o} is from a node with one link. */
+    /** One heartbeat, on link {@code 1}, {@code 2}, both ({@code =}) or none; {@code o} is from a one-link node. */
     private static void beat(LinkHealth from, String name, LinkHealth to, char passes) {
         var padding = new byte[1024];
         from.tick(1);

@@ -64,8 +64,8 @@ record ObservationReader(Paths paths, Duration limit) {
     private String records(CmanReply.Status status) throws IOException {
         return ask("cmand", CmanProtocol.LOCAL, new CmanRequest.NodesQuery(), CmanReply.Nodes.class)
                 .map(CmanReply.Nodes::records).filter(text -> !text.isEmpty() || !status.present().quorate())
-                .orElseThrow(() -> new IOException("cmand has no voting record yet; wait until the cluster has started"
-                        + " and all nodes are upgraded, or add --offline"));
+                .orElseThrow(() -> new IOException("cmand has no voting record yet; wait until the cluster has started,"
+                        + " or add --offline"));
     }
 
     private ClusterConfig active() throws IOException {

@@ -42,7 +42,8 @@ class OldDaemonsTest {
             assertThat(start.status()).isEqualTo(1);
             assertThat(start.err()).contains("daemons of 0.2.0 still run");
 
-            machines.sh(node, "/etc/init.d/cman stop && /etc/init.d/cman start && /etc/init.d/rgmanager start");
+            machines.sh(node, "/etc/init.d/cman stop && /etc/init.d/ccsd stop");
+            machines.sh(node, "/etc/init.d/cman start && /etc/init.d/rgmanager start");
             machines.owner();
             assertThat(node.run("clustat").err()).isEmpty();
             assertThat(node.run("sh", "-c", beforeUpgrade).status()).isZero();
