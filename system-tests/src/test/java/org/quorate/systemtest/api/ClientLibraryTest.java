@@ -48,16 +48,30 @@ class ClientLibraryTest {
         }
     }
 
-    /** The library was a part of the module common in 0.2.0. */
     @Test
     void wouldHaveCaughtTheBreaksOfTheThirdRelease() throws Exception {
-        Path sources = ReleasedFiles.extract(Releases.SECOND, "common/src/main/java", folder.resolve("second"));
-        var second = Library.compile(sources, sources.resolve("org/quorate/api/cman"), DEPENDENCIES,
-                folder.resolve("second"));
-
-        assertThat(LibraryBreaks.between(second, released(Releases.THIRD)))
+        assertThat(LibraryBreaks.between(cmanOfSecond(), released(Releases.THIRD)))
                 .anyMatch(line -> line.startsWith("org.quorate.api.cman.CmanReply$Status: its components"))
-                .anyMatch(line -> line.startsWith("org.quorate.api.cman.CmanRequest: its permitted subtypes"));
+                .anyMatch(line -> line.startsWith("org.quorate.api.cman.CmanRequest: its permitted subtypes"))
+                .anyMatch(ClientLibraryTest::breaksLinking);
+    }
+
+    /** 0.3.0 lacked one constructor of 0.2.0, so a comparison with that release would not miss it. */
+    @Test
+    void linksWithProgramsOfTheSecondRelease() throws Exception {
+        assertThat(LibraryBreaks.between(cmanOfSecond(), compile(Build.HOME.resolve(SOURCES), "today")))
+                .noneMatch(ClientLibraryTest::breaksLinking);
+    }
+
+    private static boolean breaksLinking(String line) {
+        return line.startsWith("org.quorate.api.") && line.endsWith("no longer link");
+    }
+
+    /** The library was a part of the module common in 0.2.0. */
+    private Library cmanOfSecond() throws Exception {
+        Path sources = ReleasedFiles.extract(Releases.SECOND, "common/src/main/java", folder.resolve("second"));
+        return Library.compile(sources, sources.resolve("org/quorate/api/cman"), DEPENDENCIES,
+                folder.resolve("second"));
     }
 
     private Library released(String commit) throws Exception {
