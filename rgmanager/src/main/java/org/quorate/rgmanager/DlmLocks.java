@@ -6,7 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.quorate.api.dlm.DlmEvent;
@@ -52,6 +56,8 @@ final class DlmLocks implements ServiceLocks {
     private final Map<ServiceName, Integer> locks = new TreeMap<>();
     private final Map<ServiceName, Integer> arrivals = new TreeMap<>();
     private final Map<Part, Integer> parts = new TreeMap<>();
+    /** The unlocks that dlmd has not answered yet. */
+    private final Set<CompletableFuture<Void>> unlocking = ConcurrentHashMap.newKeySet();
     private int lastLock;
 
     /** What this node still holds: locks of services, second locks of VMs, and parts, shared or not. */
@@ -192,9 +198,15 @@ final class DlmLocks implements ServiceLocks {
     }
 
     private void unlock(int lock, String name) {
-        dlm.call(new DlmRequest.Unlock(lock, LockFlags.of(LockFlag.FORCEUNLOCK), ValueBlock.ZERO),
-                done -> LOG.debug("lock {}\": {}", name, done),
-                refused -> LOG.debug("lock {}\": {}", name, refused.getMessage()));
+        var answered = new CompletableFuture<Void>();
+        unlocking.add(answered);
+        Consumer<Object> ended = outcome -> {
+            LOG.debug("lock {}\": {}", name, outcome);
+            unlocking.remove(answered);
+            answered.complete(null);
+        };
+        dlm.call(new DlmRequest.Unlock(lock, LockFlags.of(LockFlag.FORCEUNLOCK), ValueBlock.ZERO), ended::accept,
+                refused -> ended.accept(refused.getMessage()));
     }
 
     @Override
@@ -261,6 +273,12 @@ final class DlmLocks implements ServiceLocks {
         eventQueue.accept(new ServicesEvent.ArrivalAnswered(vm, number, false, why));
     }
 
+    /** A recovery holds unlocks up. If dlmd were stopped meanwhile, this node would count as failed and be fenced. */
+    private void awaitUnlocks() {
+        CompletableFuture.allOf(unlocking.toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, ANSWER.toMillis(), TimeUnit.MILLISECONDS).join();
+    }
+
     /** Nothing of it is used here any more: this node may leave the cluster. */
     private void closeLockspace() {
         try {
@@ -277,6 +295,7 @@ final class DlmLocks implements ServiceLocks {
     public void close() throws IOException {
         closing.set(true);
         if (locks.isEmpty() && arrivals.isEmpty() && parts.isEmpty() && dlm.isOpen()) {
+            awaitUnlocks();
             closeLockspace();
         }
         dlm.close();

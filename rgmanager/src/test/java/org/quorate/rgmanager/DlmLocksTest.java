@@ -3,9 +3,11 @@ package org.quorate.rgmanager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +21,23 @@ class DlmLocksTest {
 
     @TempDir
     private Path root;
+
+    @Test
+    void closesOnlyWhenItsLastUnlockIsDone() throws Exception {
+        var paths = new Paths(root);
+        var service = new ServiceName("service:web");
+        var eventQueue = new LinkedBlockingQueue<ServicesEvent>();
+        try (var node = new LoneNode(paths)) {
+            node.delayUnlocks(Duration.ofMillis(500));
+            try (var locks = DlmLocks.open(paths, eventQueue::add)) {
+                locks.take(service, 7);
+                assertThat(eventQueue.poll(1, TimeUnit.MINUTES)).isEqualTo(new ServicesEvent.LockGranted(service, 7));
+                locks.drop(service);
+            }
+
+            assertThat(node.held()).isEmpty();
+        }
+    }
 
     @ParameterizedTest(name = "a name of {0} bytes")
     @ValueSource(ints = {9, 59, 60, 63})

@@ -2,13 +2,17 @@ package org.quorate.rgmanager;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanProtocol;
 import org.quorate.api.cman.CmanReply;
@@ -38,6 +42,7 @@ public final class LoneNode implements Closeable {
     private final Map<LockResource, Integer> held = new ConcurrentHashMap<>();
     private boolean quorate = true;
     private Runnable beforeSubscription = () -> { };
+    private volatile Executor unlocks = Runnable::run;
     private boolean inGroup;
     private long epoch = 1;
     private long joining;
@@ -123,6 +128,11 @@ public final class LoneNode implements Closeable {
         install();
     }
 
+    /** Each unlock takes so long from now on, as during a recovery. */
+    void delayUnlocks(Duration delay) {
+        unlocks = CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
     /** Names of what is locked. */
     List<String> held() {
         return held.keySet().stream().map(LockResource::text).sorted().toList();
@@ -158,11 +168,11 @@ public final class LoneNode implements Closeable {
                     session.reply(id, new DlmReply.Completed(lock.lock(), LockStatus.GRANTED, LockMode.EX, 0,
                             Optional.empty()));
                 }
-                case DlmRequest.Unlock unlock -> {
+                case DlmRequest.Unlock unlock -> unlocks.execute(() -> {
                     held.remove(locks.remove(unlock.lock()));
                     session.reply(id, new DlmReply.Completed(unlock.lock(), LockStatus.EUNLOCK, LockMode.IV, 0,
                             Optional.empty()));
-                }
+                });
                 default -> session.reply(id, new DlmReply.Done());
             }
         }

@@ -37,6 +37,7 @@ public final class Rgmanager {
     public static final String REMEMBERED = "rgmanager.state";
 
     private static final String ATTRIBUTES = "rgmanager.attributes";
+    private static final Duration LONGEST_UNLOCK = Duration.ofSeconds(30);
     private static final String DECLARED_GONE = "is disabled though its agents could not stop it";
 
     private final SimulatedNode node;
@@ -54,6 +55,8 @@ public final class Rgmanager {
     /** When the last write of attributes ends. */
     private Moment stored = Moment.START;
     private boolean quorate = true;
+    /** Whether the core has ended; the process then only waits for its unlocks. */
+    private boolean ended;
 
     Rgmanager(SimulatedNode node, SimulatedProcess process) {
         this.node = node;
@@ -197,7 +200,7 @@ public final class Rgmanager {
     }
 
     private void on(ServicesEvent event) {
-        if (!process.isAlive()) {
+        if (ended || !process.isAlive()) {
             return;
         }
         var effects = core.on(event, node.now());
@@ -279,10 +282,16 @@ public final class Rgmanager {
                 if (end.allStopped()) {
                     node.machine().runDirectory().remove(Rejoin.SERVICES_MAY_RUN);
                 }
-                locks.close();
-                process.end();
+                ended = true;
+                process.at(node.now().plus(LONGEST_UNLOCK), this::exit);
+                locks.awaitUnlocks(this::exit);
             }
         }
+    }
+
+    private void exit() {
+        locks.close();
+        process.end();
     }
 
     /** Writes follow each other, and one is lost with its process until it has ended. */

@@ -49,6 +49,10 @@ public final class ServiceLocks {
     private final SortedMap<ServiceName, Integer> arrivals = new TreeMap<>();
     private final SortedMap<Part, Integer> parts = new TreeMap<>();
     private int lastLock;
+    /** How many unlocks dlmd has not answered yet. */
+    private int unlocking;
+    /** What follows the last answer to an unlock. */
+    private Runnable afterUnlocks = () -> { };
 
     ServiceLocks(SimulatedNode node, BiConsumer<DlmRequest, Consumer<DlmReply>> dlm, Outcome outcome) {
         this.node = node;
@@ -151,7 +155,12 @@ public final class ServiceLocks {
     }
 
     private void unlock(int lock) {
-        dlm.accept(new DlmRequest.Unlock(lock, LockFlags.of(LockFlag.FORCEUNLOCK), ValueBlock.ZERO), _ -> { });
+        unlocking++;
+        dlm.accept(new DlmRequest.Unlock(lock, LockFlags.of(LockFlag.FORCEUNLOCK), ValueBlock.ZERO), _ -> {
+            if (--unlocking == 0) {
+                afterUnlocks.run();
+            }
+        });
     }
 
     private void adopt(List<ServiceName> left, int next, Consumer<List<ServiceName>> then) {
@@ -194,6 +203,15 @@ public final class ServiceLocks {
             node.site().world().happened(
                     new WorldEvent.LockReleased(node.machine().id(), PROGRAM, resourceOf(service.text())));
             unlock(lock);
+        }
+    }
+
+    /** Goes on once dlmd has answered all unlocks; at once if a lock is kept. */
+    void awaitUnlocks(Runnable then) {
+        if (unlocking == 0 || !current.isEmpty() || !arrivals.isEmpty() || !parts.isEmpty()) {
+            then.run();
+        } else {
+            afterUnlocks = then;
         }
     }
 

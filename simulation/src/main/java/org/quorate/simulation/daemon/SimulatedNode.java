@@ -324,9 +324,7 @@ public final class SimulatedNode {
         machine.process("init").ifPresent(init -> {
             waitFor(init, () -> rgmanager().isEmpty(), () -> {
                 fenced().ifPresent(Fenced::leaveAndEnd);
-                // Real init scripts are slower than the last unlocks of rgmanager, which a recovery may hold up.
-                var patience = now().plus(Duration.ofSeconds(1));
-                waitFor(init, () -> !running("fenced") && !(holdsState() && now().isBefore(patience)), () -> {
+                waitFor(init, () -> !running("fenced"), () -> {
                     machine.process("dlmd").ifPresent(SimulatedProcess::end);
                     qdiskd.filter(_ -> running("qdiskd")).ifPresent(Qdiskd::stop);
                     waitFor(init, () -> !running("qdiskd"), () -> cmand().ifPresent(Cmand::leave));
