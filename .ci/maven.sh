@@ -10,16 +10,16 @@ UNUSED_BY_NODES="$UNUSED_BY_TESTS $UNIT_TESTS simulation/src model"
 UNUSED_BY_SIMULATOR="$UNUSED_BY_TESTS $UNIT_TESTS *.md docs etc tools/src conga/src conga/web demo/src dist/src \
     packaging/src system-tests/src"
 
-# The tags of the parts that are declared so far.
-taken=()
+# The end of a tag expression that leaves out the tests of the parts that are declared so far.
+not_taken=
 # By part: its own tag, and the JUnit tag expression that selects its tests.
 declare -A tag_of=() tests_of=()
 
 # tagged PART TAG: gives a part the tests of this tier that have the tag, less those of the parts before it.
 tagged() {
     tag_of[$1]=$2
-    tests_of[$1]="$tier_tags & $2$(printf '%s' "${taken[@]/#/ & !}")"
-    taken+=("$2")
+    tests_of[$1]="$tier_tags & $2$not_taken"
+    not_taken+=" & !$2"
 }
 
 # Under nohup and in the background signals are ignored, and the tests that send them would be skipped.
