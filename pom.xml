@@ -49,6 +49,8 @@
     <quorate.tags>!nightly</quorate.tags>
     <!-- Those of them that run in the phase test. The others follow in the phase integration-test. -->
     <quorate.tags.quick>!system &amp; !installed &amp; (${quorate.tags})</quorate.tags.quick>
+    <!-- How many JVMs run a module's quick tests. Two are for the modules that most others wait for. -->
+    <quorate.quick.forks>1</quorate.quick.forks>
     <skipTests>false</skipTests>
     <quorate.skip.quick-tests>${skipTests}</quorate.skip.quick-tests>
     <quorate.skip.system-tests>${skipTests}</quorate.skip.system-tests>
@@ -321,6 +323,7 @@
             <id>default-test</id>
             <configuration>
               <groups>${quorate.tags.quick}</groups>
+              <forkCount>${quorate.quick.forks}</forkCount>
               <skipTests>${quorate.skip.quick-tests}</skipTests>
             </configuration>
           </execution>

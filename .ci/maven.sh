@@ -3,12 +3,12 @@
 
 # Paths that some parts do not read.
 UNUSED_BY_TESTS='.github benchmarks/src'
-UNIT_TESTS=$(printf '%s/src/test ' client common ccsd cman fenced arbiter qdisk dlm rgmanager tools conga demo dist packaging)
 # shellcheck disable=SC2034
-UNUSED_BY_NODES="$UNUSED_BY_TESTS $UNIT_TESTS simulation/src model"
+UNUSED_BY_NODES="$UNUSED_BY_TESTS simulation/src model $(printf '%s/src/test ' \
+    client common ccsd cman fenced arbiter qdisk dlm rgmanager tools conga demo dist packaging)"
 # shellcheck disable=SC2034
-UNUSED_BY_SIMULATOR="$UNUSED_BY_TESTS $UNIT_TESTS *.md docs etc tools/src conga/src conga/web demo/src dist/src \
-    packaging/src system-tests/src"
+UNUSED_BY_SIMULATOR="$UNUSED_BY_TESTS *.md docs etc tools/src conga/src conga/web demo/src dist/src packaging/src \
+    system-tests/src"
 
 # The end of a tag expression that leaves out the tests of the parts that are declared so far.
 not_taken=

@@ -10,6 +10,9 @@
   <artifactId>quorate-common</artifactId>
   <name>Quorate common</name>
   <description>What daemons and commands share: cluster.conf, servers, logging and child processes</description>
+  <properties>
+    <quorate.quick.forks>2</quorate.quick.forks>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>

@@ -10,6 +10,9 @@
   <artifactId>quorate-rgmanager</artifactId>
   <name>Quorate rgmanager</name>
   <description>Resource groups: trees of resources, failover domains, recovery, resource agents</description>
+  <properties>
+    <quorate.quick.forks>2</quorate.quick.forks>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>

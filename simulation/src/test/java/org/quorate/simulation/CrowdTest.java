@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.cman.NodeId;
@@ -18,6 +19,8 @@ import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 
 /** Many services of one node that fails: how long it takes until the last of them runs again. */
+@Tag("system")
+@Tag("seeds")
 class CrowdTest {
     private static final NodeId LOST = new NodeId(3);
     private static final int SERVICES = 200;

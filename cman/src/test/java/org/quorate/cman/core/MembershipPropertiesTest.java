@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.api.cman.CmanEvent;
@@ -23,6 +24,8 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.cman.core.state.MembershipEffect;
 
 /** Invariants under random faults: crashes, restarts, partitions, merges, lost messages, stopped nodes, by seed. */
+@Tag("system")
+@Tag("seeds")
 class MembershipPropertiesTest {
     private static final int NODES = 5;
     private static final int STEPS = 120;

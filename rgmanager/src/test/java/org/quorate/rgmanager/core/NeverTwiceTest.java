@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
@@ -18,6 +19,8 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
 
 /** Whatever fails, no service runs twice; and when nothing fails any more, every service runs. */
+@Tag("system")
+@Tag("seeds")
 class NeverTwiceTest {
     private static final int SEEDS = Integer.getInteger("quorate.seeds", 100);
     private static final int LAST_VERSION = 1000;
