@@ -3,7 +3,6 @@ package org.quorate.systemtest.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +21,7 @@ import org.quorate.systemtest.kit.SharedMachines;
 
 /**
  * One of three nodes is half broken. It is fenced or tolerated, the other two are never harmed, and the service runs
- * on one node. A case leaves the broken node freshly booted and the other two running, so the next can go on from
+ * on one node. A case leaves the broken node without daemons and the other two running, so the next can go on from
  * there. The logs are in {@code target/broken-node}.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -78,7 +77,7 @@ class BrokenNodeTest {
     }
 
     @Test
-    @Order(1)
+    @Order(4)
     void fencesOnlyTheNodeThatPassesNoTcp() throws Exception {
         use(SHARED.borrowNew(folder));
         drop("input", "iifname bond1 meta l4proto tcp");
@@ -124,9 +123,10 @@ class BrokenNodeTest {
         Needs.programs("bindfs");
         use(SHARED.borrow(folder));
         machines.sh(broken, "for d in /var/lib/cluster /var/log/cluster; do mkdir -p $d $d.disk;"
+                + " find $d -mindepth 1 -maxdepth 1 -exec mv -t $d.disk {} +;"
                 + " setsid bindfs -f $d.disk $d >/dev/null 2>&1 & echo $! >> /run/disks; done");
-        machines.await("both are mounted", () -> broken.run("sh", "-c",
-                "mountpoint /var/lib/cluster && mountpoint /var/log/cluster").success());
+        machines.await("both are mounted", () -> broken.run("grep", "-c", " /var/l../cluster fuse", "/proc/mounts")
+                .out().equals("2\n"));
         start();
 
         machines.sh(broken, "kill -STOP $(cat /run/disks)");
@@ -139,6 +139,7 @@ class BrokenNodeTest {
     private void use(Machines borrowed) {
         machines = borrowed;
         broken = machines.machine(1);
+        broken.powerOn();
         switchedBefore = machines.switched().size();
     }
 
@@ -157,8 +158,8 @@ class BrokenNodeTest {
     }
 
     private void awaitFencedAlone(String fault) {
-        machines.await("the node is fenced: " + fault, () -> machines.switched().stream().skip(switchedBefore).toList()
-                .containsAll(List.of("blade 1 off", "blade 1 on")));
+        machines.await("the node is fenced: " + fault, () -> machines.switched().stream().skip(switchedBefore)
+                .anyMatch("blade 1 off"::equals));
         machines.await("another node runs the service", () -> machines.running().stream().anyMatch(m -> m != broken));
         assertThat(machines.switched()).allMatch(line -> line.startsWith("blade 1 "));
         for (int number = 2; number <= 3; number++) {
