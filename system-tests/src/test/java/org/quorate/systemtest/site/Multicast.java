@@ -26,6 +26,8 @@ final class Multicast {
                 socket.joinGroup(GROUP, here);
                 socket.setSoTimeout(LONG_ENOUGH_MILLIS);
                 System.out.println("listening");
+                // The speaker's JVM may take long to start. The test closes this input when it has spoken.
+                System.in.readAllBytes();
                 DatagramPacket heard = new DatagramPacket(new byte[1], 1);
                 do {                                        // one's own words come back too
                     socket.receive(heard);

@@ -134,6 +134,8 @@ class SiteTest {
         assertThat(first.inputReader().readLine()).isEqualTo("listening");
         assertThat(second.inputReader().readLine()).isEqualTo("listening");
         List.of(multicast(am1, "say"), multicast(am2, "say")).forEach(p -> p.onExit().join());
+        first.getOutputStream().close();
+        second.getOutputStream().close();
         assertThat(first.onExit().join().exitValue() == 0).as("am1 hears am2").isEqualTo(byAm1);
         assertThat(second.onExit().join().exitValue() == 0).as("am2 hears am1").isEqualTo(byAm2);
     }
