@@ -56,7 +56,7 @@ judge() {
 # module is done, so parts that run side by side need their own.
 surefire() {
     reported "$report" compile surefire:test -Pafter-test -Dgroups="${tests_of[$1]}" -Dsurefire.includesFile="$PWD/$2" \
-        -DtempDir="surefire-$1" -Dsurefire.runOrder=alphabetical "${@:3}"
+        -DtempDir="surefire-$tier-$1" -Dsurefire.runOrder=alphabetical "${@:3}"
 }
 
 # first_run PART [OPTION...]: searches only the modules that use the part's tag, since each search starts a JVM.
