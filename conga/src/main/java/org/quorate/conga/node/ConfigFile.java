@@ -48,10 +48,10 @@ public final class ConfigFile {
         AtomicFile.write(backup(file, 1), previous, 0600);
     }
 
-    /** Also deletes the copies that ccsd(8) sets aside, but none that an administrator has made. */
+    /** Also deletes the copies that ccsd(8) and ccs_tool(8) leave, but none under other names. */
     static void deleteWithBackups(Path file) throws IOException {
         try (var copies = Files.newDirectoryStream(Files.createDirectories(file.getParent()),
-                file.getFileName() + "{.bak.[1-" + BACKUPS + "],.local-[0-9]*,-update,-interrupted}")) {
+                file.getFileName() + "{.bak.[1-" + BACKUPS + "],.old,.local-[0-9]*,-update,-interrupted}")) {
             for (var copy : copies) {
                 Files.delete(copy);
             }
