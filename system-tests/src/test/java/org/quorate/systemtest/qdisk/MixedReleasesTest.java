@@ -144,7 +144,8 @@ class MixedReleasesTest {
 
             var lostQuorum = inquorateEpochs(upgraded);
             int starts = cluster.starts().size();
-            DiskCluster.service(forgotten, "cman", "start");
+            // That release's script may go on waiting for a cmand that has ended.
+            forgotten.run("sh", "-c", forgotten.root() + "/etc/init.d/cman start > /dev/null 2>&1 &").well();
             String why = "release 0.2.0 is too old for this cluster; upgrade 10.77.0.3";
             cluster.until("the old node's end", () -> forgotten.logs().contains(why));
             assertThat(network.a().logs()).contains(why);
