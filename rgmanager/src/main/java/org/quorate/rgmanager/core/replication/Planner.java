@@ -7,6 +7,7 @@ import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -84,8 +85,10 @@ record Planner(Instances instances, Announced announced, Setbacks starts, Setbac
 
     /** Why a plan without a goal has its steps. */
     String why(Plan plan) {
-        var stopped = plan.stop().stream().map(node -> context().nameOf(node) + ": " + (instances.runs(node)
-                ? instances.unwanted(node).or(() -> instances.fault(node)).orElseThrow() : "its instance has ended"));
+        // A record may still say "started" of an instance whose node is gone.
+        var stopped = plan.stop().stream().map(node -> context().nameOf(node) + ": "
+                + (instances.runs(node) ? instances.unwanted(node).or(() -> instances.fault(node))
+                        : Optional.<String>empty()).orElse("its instance has ended"));
         var promoted = plan.promote().stream().map(node -> context().nameOf(node) + " is the best candidate"
                 + instances.promotion().score(node).map(score -> ", with the score " + score).orElse(""));
         String why = Stream.concat(stopped, promoted).collect(Collectors.joining("; "));
