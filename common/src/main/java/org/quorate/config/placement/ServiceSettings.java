@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.config.DependList;
@@ -20,6 +21,7 @@ import org.quorate.config.xml.Element;
 public record ServiceSettings(String name, Element use, Element definition) {
     /** The element whose content runs on one node of a service with instances. */
     public static final String PRIMARY = "primary";
+    private static final Pattern COUNT = Pattern.compile("[1-9][0-9]{0,8}");
     private static final Pattern BLANKS = Pattern.compile("[\\s\\h]+");
 
     /** All services and VMs by name, in document order; of two with one name, the first. */
@@ -47,9 +49,15 @@ public record ServiceSettings(String name, Element use, Element definition) {
         return BLANKS.splitAsStream(text).filter(word -> !word.isEmpty()).toList();
     }
 
-    /** Whether its resources run on every node. */
+    /** Whether its resources run on every node, or on a number of nodes. */
     public boolean hasInstances() {
-        return use.name().equals("service") && definition.attribute("instances", "").equalsIgnoreCase("all");
+        return use.name().equals("service")
+                && (definition.attribute("instances", "").equalsIgnoreCase("all") || instanceLimit().isPresent());
+    }
+
+    /** The number in {@code instances}, if that is a positive number. */
+    public Optional<Integer> instanceLimit() {
+        return definition.attribute("instances").filter(COUNT.asMatchPredicate()).map(Integer::valueOf);
     }
 
     /** Whether it has instances, one of which is its primary. */

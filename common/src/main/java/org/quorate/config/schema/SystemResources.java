@@ -26,7 +26,7 @@ final class SystemResources {
                 restart_expire_time | time | 0 | - | time after which a restart is forgotten
                 priority | int | 0 | - | start order; central processing only
                 stop_failure | word wait fence | - | live newer | overrides stop_failure of rm for this service
-                instances | word all | - | newer | run its resources on every node that its domain allows
+                instances | number or all | - | newer | run its resources on that many nodes, or on all that it may use
                 with | text | - | live newer | services that it depends on, and on whose node it runs
                 apart | text | - | live newer | services that it shares no node with
                 apart_mode | word hard soft | hard | live newer | soft: share a node if there is no other

@@ -33,8 +33,8 @@ final class InstanceRules {
         var section = Section.of(service.definition(), problems);
         if (!service.hasInstances() && service.use().name().equals("service")) {
             section.text("instances").filter(value -> !value.isEmpty()).ifPresent(value -> section.error("instances",
-                    "instances " + Problem.quoted(value) + " of " + section.subject() + " is not all",
-                    "write all, and restrict its failover domain for fewer"));
+                    "instances " + Problem.quoted(value) + " of " + section.subject()
+                            + " is neither all nor a positive number", "write all, or a number such as 2"));
         }
         var primary = service.use().child(ServiceSettings.PRIMARY).filter(_ -> service.hasInstances());
         var replicated = service.instanceElements().filter(_ -> service.hasPrimary()).toList();

@@ -41,7 +41,7 @@ final class RelationRules {
 
     private void checkWith(ServiceSettings follower, ServiceSettings leader) {
         if (!follower.hasOwner() && !leader.hasInstances()) {
-            error(follower, "with-instances", "runs on all nodes, so it cannot be with " + named(leader),
+            error(follower, "with-instances", "has only instances, so it cannot be with " + named(leader),
                     "use depend, or give it a primary");
         }
         if (follower.hasOwner() && leader.hasOwner() && !(follower.hasInstances() && leader.hasInstances())) {
@@ -60,7 +60,7 @@ final class RelationRules {
 
     private void checkApart(ServiceSettings service, ServiceSettings other) {
         if (!other.hasOwner()) {
-            error(service, "apart-instances", "cannot be apart from " + named(other) + ", which runs on all nodes",
+            error(service, "apart-instances", "cannot be apart from " + named(other) + ", which has no primary",
                     "give the two restricted failover domains");
         } else if (service.name().equals(other.name())) {
             error(service, "apart-with", "cannot be apart from itself", "remove its name from apart");

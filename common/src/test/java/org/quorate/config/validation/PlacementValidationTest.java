@@ -26,7 +26,13 @@ class PlacementValidationTest {
         instance-exclusive | <S='a' instances='all'><ocf name='f' TYPE fstype='xfs'/></service>
         instance-exclusive | <S='a' instances='all'><script name='s' file='/s'><IP/></script></service>
         instance-exclusive | <resources><VIP/></resources><S='a' instances='all'><ocf ref='vip'/></service>
-        instances enum     | <S='a' instances='2'/>
+        ""                 | <S='a' instances='2'><script name='s' file='/s'/><primary><IP/></primary></service>
+        ""                 | <S='a' instances='100'/><S='b' with='a'/>
+        instance-exclusive | <S='a' instances='1'><IP/></service>
+        instances          | <S='a' instances='0'/>
+        instances          | <S='a' instances='-2'/>
+        instances          | <S='a' instances='two'/>
+        instances          | <S='a' instances='99999999999'/>
         primary-misplaced  | <S='a'><primary/></service>
         primary-misplaced  | <S='a' instances='all'><primary/><primary/></service>
         primary-misplaced  | <S='a' instances='all'><script name='s' file='/s'><primary/></script></service>

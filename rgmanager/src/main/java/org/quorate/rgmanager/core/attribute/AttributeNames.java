@@ -8,7 +8,7 @@ public final class AttributeNames {
 
     private AttributeNames() {}
 
-    /** Whether only the rgmanager of the attribute's node may write it. */
+    /** Whether only rgmanager may write it; if it is a node's, only that of the node. */
     public static boolean isOwn(String name) {
         return name.startsWith(OWN);
     }
@@ -26,6 +26,11 @@ public final class AttributeNames {
     /** Set while the node's instance is promoted although the node is not the primary. */
     public static String usurper(ServiceName service) {
         return OWN + "usurper-" + service;
+    }
+
+    /** A stored value of the whole cluster: the node ids that had the instances beside the last primary. */
+    public static String dataNodes(ServiceName service) {
+        return OWN + "data-" + service;
     }
 
     /** Set by an agent that wants no instance on the node. */

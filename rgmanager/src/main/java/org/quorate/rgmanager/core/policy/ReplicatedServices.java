@@ -22,6 +22,8 @@ public final class ReplicatedServices {
     private final Map<ServiceName, Unit> units = new LinkedHashMap<>();
     /** The resources that are promoted, for each service with a primary; fixed after construction. */
     private final Map<ServiceName, List<String>> promoted = new LinkedHashMap<>();
+    /** The number of instances of each service that does not have one on every node; fixed after construction. */
+    private final Map<ServiceName, Integer> limits = new LinkedHashMap<>();
     /** The services in document order; fixed after construction. */
     private final List<ServiceName> all = new ArrayList<>();
 
@@ -44,6 +46,7 @@ public final class ReplicatedServices {
                 return;
             }
             all.add(service);
+            one.instanceLimit().ifPresent(limit -> limits.put(service, limit));
             units.put(service, new Unit(service, 0));
             nodes.forEach(node -> units.put(instance(service, node), new Unit(service, node)));
             if (one.hasPrimary()) {
@@ -83,6 +86,11 @@ public final class ReplicatedServices {
     /** The service that a unit belongs to; any other name stands for itself. */
     public ServiceName serviceOf(ServiceName name) {
         return isUnit(name) ? units.get(name).service() : name;
+    }
+
+    /** How many instances a service is to have; empty if every node that it may use has one. */
+    public Optional<Integer> limit(ServiceName service) {
+        return Optional.ofNullable(limits.get(service));
     }
 
     public boolean hasPrimary(ServiceName service) {

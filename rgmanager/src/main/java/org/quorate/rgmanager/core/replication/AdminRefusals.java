@@ -25,7 +25,7 @@ record AdminRefusals(Instances instances) {
             case DISABLE, STOP, STOP_USER -> unreachable();
             case ENABLE, START, FORCE -> notNow().or(() -> enable(ask));
             case RELOCATE -> disabled().or(this::notNow).or(() -> relocate(ask.target()));
-            case RESTART -> disabled().or(this::notNow).or(() -> absent(ask.target()));
+            case RESTART -> disabled().or(this::notNow).or(() -> absent(ask.target())).or(() -> spare(ask.target()));
             case CONVALESCE -> disabled().or(this::notNow).or(() -> absent(ask.target()))
                     .or(() -> ask.target() == 0 && instances.primary() == 0
                             ? because(ServiceResult.INVALID, "name the instance with -m") : Optional.empty());
@@ -79,7 +79,7 @@ record AdminRefusals(Instances instances) {
     private Optional<Answer> relocate(int target) {
         int primary = instances.primary();
         if (!instances.hasPrimary()) {
-            return because(ServiceResult.INVALID, instances.service() + " runs on all nodes, and has no primary");
+            return because(ServiceResult.INVALID, instances.service() + " has instances, and no primary");
         }
         if (target != 0) {
             return instances.againstPromotion(target).map(why ->
@@ -93,6 +93,11 @@ record AdminRefusals(Instances instances) {
     private Optional<Answer> absent(int target) {
         return target == 0 || context().isOnline(target) ? Optional.empty()
                 : because(ServiceResult.FAILURE, reasons().away(target));
+    }
+
+    private Optional<Answer> spare(int target) {
+        return target == 0 || !instances.isSpare(target) ? Optional.empty() : because(ServiceResult.INVALID,
+                context().nameOf(target) + " is a spare node of " + instances.service() + "; name one with an instance");
     }
 
     private static Optional<Answer> because(ServiceResult result, String why) {

@@ -120,6 +120,8 @@ final class AdminRequests {
         planner.promotions().clear();
         if (request.ask().request() == ServiceRequest.FORCE) {
             context.tell(new GroupMessage.ForceAttributes());
+            Optional.of(request.ask().target()).filter(node -> node != 0).flatMap(new DataNodes(instances)::including)
+                    .ifPresent(write -> attributes.write(write, _ -> { }));
         }
         if (instances.isWanted()) {
             await(request, 0);
@@ -237,6 +239,10 @@ final class AdminRequests {
         }
         if (planning) {
             return Optional.empty();
+        }
+        if (one.node() != 0 && one.request().ask().request() == ServiceRequest.CONVALESCE
+                && instances.isSpare(one.node())) {
+            return Optional.of(new Answer(ServiceResult.SUCCESS, 0, ""));
         }
         var running = instances.nodes(node -> (one.node() == 0 || one.node() == node) && instances.runs(node));
         if (!running.isEmpty() && (one.node() != 0 || !instances.hasPrimary())) {

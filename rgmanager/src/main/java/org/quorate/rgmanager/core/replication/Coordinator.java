@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.plan.Plan;
 import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.policy.RecoveryChoice;
@@ -23,6 +24,7 @@ final class Coordinator {
 
     private final CoreContext context;
     private final PeerCalls peers;
+    private final AttributeWrites attributes;
     private final Instances instances;
     private final Announced announced;
     private final Setbacks starts;
@@ -35,10 +37,13 @@ final class Coordinator {
     private Moment notBefore = Moment.START;
     /** The record version of each failed instance whose failure is counted in {@link #starts}. */
     private final SortedMap<Integer, Long> counted = new TreeMap<>();
+    /** The correction of the {@link DataNodes} that was due at the last look, and has been sent. */
+    private Optional<NodeAttribute> corrected = Optional.empty();
 
     Coordinator(Instances instances, PeerCalls peers, AttributeWrites attributes) {
         this.instances = instances;
         this.peers = peers;
+        this.attributes = attributes;
         context = instances.context();
         announced = new Announced(instances);
         starts = new Setbacks(context, instances.service());
@@ -61,6 +66,7 @@ final class Coordinator {
             resign("the coordinator of its plans has changed; try again");
             return;
         }
+        storeDataNodes();
         run.ifPresent(this::abortIfOvertaken);
         if (run.isEmpty()) {
             requests.next();
@@ -70,6 +76,14 @@ final class Coordinator {
             begin(goal(), false, _ -> { });
         }
         requests.answerWaiting(run.isPresent());
+    }
+
+    private void storeDataNodes() {
+        var due = new DataNodes(instances).correction().filter(_ -> context.attributes().isComplete());
+        if (!due.equals(corrected)) {
+            corrected = due;
+            due.ifPresent(write -> attributes.write(write, _ -> { }));
+        }
     }
 
     /** This manager runs no plans for the service any more. */

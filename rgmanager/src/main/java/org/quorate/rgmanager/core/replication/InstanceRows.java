@@ -38,7 +38,8 @@ record InstanceRows(Instances instances) {
         if (instances.mayRun(node) && !context().isOnline(node)) {
             return "unknown";
         }
-        if (record.is(FAILED) || instances.fault(node).isPresent() && instances.isWanted()) {
+        if (record.is(FAILED) || instances.fault(node).isPresent() && instances.isWanted()
+                && !instances.isSpare(node)) {
             return "failed";
         }
         if (!instances.mayRun(node)) {
@@ -60,6 +61,10 @@ record InstanceRows(Instances instances) {
         }
         if (!instances.isWanted()) {
             return "";
+        }
+        if (instances.isSpare(node)) {
+            return instances.unwanted(node).orElseGet(() -> "spare"
+                    + instances.fault(node).map(why -> "; its last instance failed: " + why).orElse(""));
         }
         return instances.fault(node).or(() -> instances.unwanted(node)).orElseGet(() -> resources(node)
                 .filter(_ -> instances.mayRun(node))

@@ -39,6 +39,16 @@ record Instances(CoreContext context, ServiceName service) {
         return context.configuration().replicated().hasPrimary(service);
     }
 
+    /** How many instances it is to have; empty for one on every node. */
+    Optional<Integer> limit() {
+        return context.configuration().replicated().limit(service);
+    }
+
+    /** Whether a node has no instance, and the others have all that there are to be. */
+    boolean isSpare(int node) {
+        return !mayRun(node) && limit().filter(limit -> nodes(this::mayRun).size() >= limit).isPresent();
+    }
+
     /** The ids of the nodes that meet a condition, ascending. */
     List<Integer> nodes(Predicate<Integer> condition) {
         return context.configuration().nodes().keySet().stream().filter(condition).toList();
@@ -84,6 +94,9 @@ record Instances(CoreContext context, ServiceName service) {
         if (context.attribute(node, AttributeNames.ban(service)).isPresent()) {
             return Optional.of("its agent has banned it; clusvcadm -c " + service + " -m " + context.nameOf(node)
                     + " lifts that");
+        }
+        if (primary() == 0 && new DataNodes(this).excludes(node)) {
+            return Optional.of(new DataNodes(this).whyExcluded(node));
         }
         var choice = new MemberChoice(context);
         return choice.dependencyMet(on(node)) || context.policy(service).dependsSoftly() && mayRun(node)

@@ -7,7 +7,6 @@ import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,11 +20,14 @@ record Planner(Instances instances, Announced announced, Setbacks starts, Setbac
     Plan toward(Goal goal) {
         int primary = instances.primary();
         boolean ends = goal.primary() == Goal.Primary.ENDS;
-        var stop = instances.nodes(node -> ends ? instances.mayRun(node) && context().isOnline(node)
+        var choice = new InstanceChoice(instances, starts);
+        var due = instances.nodes(node -> ends ? instances.mayRun(node) && context().isOnline(node)
                 : isToStop(node, goal));
+        var stop = both(due, choice.surplus(due));
         int holder = ends ? instances.head().holder() : primary;
         boolean demotes = holder != 0 && (goal.primary() != Goal.Primary.STAYS || stop.contains(holder));
-        var start = ends ? List.<Integer>of() : instances.nodes(node -> isToStart(node, stop));
+        var start = ends ? List.<Integer>of() : choice.among(instances.nodes(node -> isToStart(node, due)
+                && !(demotes && new DataNodes(instances).excludes(node))), stop, goal.target());
 
         boolean inPlace = demotes && goal.primary() == Goal.Primary.RESTARTS
                 && (!stop.contains(primary) || start.contains(primary));
@@ -87,12 +89,17 @@ record Planner(Instances instances, Announced announced, Setbacks starts, Setbac
     String why(Plan plan) {
         // A record may still say "started" of an instance whose node is gone.
         var stopped = plan.stop().stream().map(node -> context().nameOf(node) + ": "
-                + (instances.runs(node) ? instances.unwanted(node).or(() -> instances.fault(node))
-                        : Optional.<String>empty()).orElse("its instance has ended"));
+                + (instances.runs(node) ? instances.unwanted(node).or(() -> instances.fault(node)).orElse(count())
+                        : "its instance has ended"));
         var promoted = plan.promote().stream().map(node -> context().nameOf(node) + " is the best candidate"
                 + instances.promotion().score(node).map(score -> ", with the score " + score).orElse(""));
         String why = Stream.concat(stopped, promoted).collect(Collectors.joining("; "));
-        return !why.isEmpty() ? why : plan.start().isEmpty() ? "the primary has ended" : "each node has an instance";
+        return !why.isEmpty() ? why : plan.start().isEmpty() ? "the primary has ended" : count();
+    }
+
+    private String count() {
+        return instances.limit().map(limit -> "it is to have " + limit + (limit == 1 ? " instance" : " instances"))
+                .orElse("each node has an instance");
     }
 
     private CoreContext context() {

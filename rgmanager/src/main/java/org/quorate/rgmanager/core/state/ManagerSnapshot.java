@@ -45,7 +45,8 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
         }
         var kept = new ArrayList<NodeAttribute>();
         for (var one : context.attributes().all()) {
-            if (scores.contains(one.name()) && Promotion.isScore(one.value())) {
+            if (scores.contains(one.name()) && Promotion.isScore(one.value())
+                    || AttributeNames.isOwn(one.name()) && one.forever()) {
                 kept.add(one);
             } else if (switches.contains(one.name()) || AttributeNames.isOwn(one.name())) {
                 kept.add(NodeAttribute.of(one.node(), one.name(), one.forever(),

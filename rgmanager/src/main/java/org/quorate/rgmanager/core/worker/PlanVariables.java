@@ -1,5 +1,6 @@
 package org.quorate.rgmanager.core.worker;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -34,7 +35,7 @@ public final class PlanVariables {
     public RunAgent withSiblings(RunAgent call) {
         var variables = new LinkedHashMap<String, String>();
         variables.put(META + "clone", Integer.toString(index(self)));
-        variables.put(META + "clone_max", Integer.toString(nodes.size()));
+        variables.put(META + "clone_max", Integer.toString(count()));
         variables.put(META + "clone_node_max", "1");
         variables.put(META + "globally_unique", "false");
         variables.put(META + "notify", "true");
@@ -54,7 +55,10 @@ public final class PlanVariables {
         Stream.of(Plan.Step.values()).forEach(step -> sets.put(step.word(), plan.nodes(step)));
         var replicas = plan.active().stream().filter(node -> !plan.master().contains(node)).toList();
         sets.put("active", plan.active());
-        sets.put("inactive", nodes.stream().filter(node -> !plan.active().contains(node)).toList());
+        sets.put("inactive", nodes.stream().filter(node -> !plan.active().contains(node))
+                .sorted(Comparator.comparing(node -> !plan.start().contains(node)))
+                .limit(Math.max(0, count() - plan.active().stream().filter(nodes::contains).count())).sorted()
+                .toList());
         Stream.of("master", "promoted").forEach(name -> sets.put(name, plan.master()));
         Stream.of("slave", "unpromoted").forEach(name -> sets.put(name, replicas));
         var variables = new LinkedHashMap<String, String>();
@@ -69,6 +73,11 @@ public final class PlanVariables {
     public RunAgent asNotification(RunAgent call, PlanCall about) {
         return withPlan(withSiblings(call), about.plan()).with(META + "notify_operation", about.step().word())
                 .with(META + "notify_type", about.phase() == PlanCall.Phase.PRE ? "pre" : "post");
+    }
+
+    /** How many instances there are when all is well. */
+    private int count() {
+        return Math.min(nodes.size(), configuration.replicated().limit(service).orElse(nodes.size()));
     }
 
     /** A node that the domain no longer allows comes after the others. */
