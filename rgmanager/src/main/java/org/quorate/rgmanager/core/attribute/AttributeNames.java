@@ -28,6 +28,16 @@ public final class AttributeNames {
         return OWN + "usurper-" + service;
     }
 
+    /** The version of cluster.conf that the node's instances have been compared with. */
+    public static String version() {
+        return OWN + "version";
+    }
+
+    /** How far the node's instance is in a rolling restart; absent if that does not wait for it. */
+    public static String rollStage(ServiceName service) {
+        return OWN + "roll-" + service;
+    }
+
     /** A stored value of the whole cluster: the node ids that had the instances beside the last primary. */
     public static String dataNodes(ServiceName service) {
         return OWN + "data-" + service;

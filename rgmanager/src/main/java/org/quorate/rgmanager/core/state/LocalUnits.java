@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.plan.Plan;
+import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
@@ -30,6 +31,12 @@ public final class LocalUnits {
     public Stream<TreeNode> promotions(ServiceName service) {
         return lockedTrees.apply(service).stream().flatMap(TreeNode::subtree)
                 .filter(use -> use.role() == Role.PROMOTION);
+    }
+
+    /** The resources that can be promoted, as this node's instance of a service runs them. */
+    public Stream<TreeNode> replicas(ServiceName service) {
+        return lockedTrees.apply(ReplicatedServices.instance(service, context.self())).stream()
+                .flatMap(TreeNode::subtree).filter(use -> use.role() == Role.REPLICA);
     }
 
     /** Whether the primary has to be stopped here before the instance is. Nobody stops a frozen one. */

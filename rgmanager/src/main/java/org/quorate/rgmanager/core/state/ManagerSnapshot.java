@@ -32,7 +32,7 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
                 attributesOf(context), context.attributes().isComplete());
     }
 
-    /** The scores, and 1 or 0 for each other attribute that bears on placement. */
+    /** The scores, rgmanager's own stored values, and 1 or 0 for each other attribute that bears on placement. */
     private static List<NodeAttribute> attributesOf(CoreContext context) {
         var relations = context.configuration().relations();
         var replicated = context.configuration().replicated();

@@ -56,6 +56,14 @@ final class OperatedTree {
         adopt();
     }
 
+    /** Hands what runs over to the configuration in use, which defines it as the pinned one does. */
+    void unpin() {
+        var running = root().orElseThrow();
+        pin(false);
+        root().orElseThrow().unmark();
+        root().orElseThrow().likewise(running);
+    }
+
     private void pin(boolean is) {
         if (is || kept) {
             context.changes().touch(service);

@@ -97,6 +97,11 @@ public final class Worker {
         tree.keep(by);
     }
 
+    /** The configuration in use defines what runs as the kept one does, and takes its place. No job may be running. */
+    public void dropKeptConfiguration() {
+        tree.unpin();
+    }
+
     /** What is known of the service by whatever configuration it is operated by; none if none knew it. */
     public Optional<ServiceConfiguration> configuration() {
         return tree.configuration();
