@@ -20,6 +20,11 @@ public final class SchemaPage {
             stopped and started). Attributes and elements with *no effect* are listed last, and so are the
             [resources without an agent](#resources-without-an-agent).
 
+            *At once* also holds when an attribute is added or removed, and restarts that were counted stay counted.
+            In place of a *resource restart*, an OCF agent may [reload](man/rgmanager.md#locks-and-updates) a
+            parameter, and instances restart [one at a time](replicated-services.md#changing-one). A new number in
+            `instances` only starts or stops the difference. `ccs_tool update --dry-run` says what an update would do.
+
             Marks: **r** required, **u** unique, **k** key of the resource (references repeat it), *new* newer than
             RHCS 3.0.12, *old* accepted for compatibility.
 

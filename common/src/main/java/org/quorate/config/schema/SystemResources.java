@@ -20,11 +20,11 @@ final class SystemResources {
                 nfslock | truth | 0 | - | release and reclaim NFS locks on failover; inherited by children
                 nfs_client_cache | int | 0 | - | 1 caches the export list
                 recovery | word restart relocate disable restart-disable | restart | live | what to do when it fails
-                depend | text | - | - | what it requires: service:NAME or vm:NAME, or a list with blanks
-                depend_mode | word hard soft | hard | - | hard: stop when the dependency stops; soft: check at start
-                max_restarts | int | 0 | - | local restarts allowed before relocating; 0 is no limit
-                restart_expire_time | time | 0 | - | time after which a restart is forgotten
-                priority | int | 0 | - | start order; central processing only
+                depend | text | - | live | what it requires: service:NAME or vm:NAME, or a list with blanks
+                depend_mode | word hard soft | hard | live | hard: stop when the dependency stops; soft: check at start
+                max_restarts | int | 0 | live | local restarts allowed before relocating; 0 is no limit
+                restart_expire_time | time | 0 | live | time after which a restart is forgotten
+                priority | int | 0 | live | start order; central processing only
                 stop_failure | word wait fence | - | live newer | overrides stop_failure of rm for this service
                 instances | number or all | - | newer | run its resources on that many nodes, or on all that it may use
                 with | text | - | live newer | services that it depends on, and on whose node it runs
@@ -57,8 +57,8 @@ final class SystemResources {
                 tunnelled | text | - | newer | send migration data through the libvirt connection
                 path | text | - | - | directories with VM definitions, separated by colons
                 snapshot | text | - | - | directory for the saved image, the same for all nodes
-                depend | text | - | - | same as for service
-                depend_mode | word hard soft | hard | - | same as for service
+                depend | text | - | live | same as for service
+                depend_mode | word hard soft | hard | live | same as for service
                 max_restarts | int | 0 | live | same as for service
                 restart_expire_time | time | 0 | live | same as for service
                 status_program | text | - | live | additional command that checks the VM

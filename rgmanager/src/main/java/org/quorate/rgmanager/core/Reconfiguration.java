@@ -196,6 +196,8 @@ final class Reconfiguration {
             } else if (record.owner() != context.self()) {
                 // Nothing of it runs here: its owner knows what it runs by.
                 continue;
+            } else if (marks.rolls(service)) {
+                workers.of(service).keepConfiguration();
             } else if (leftFrozen(record)) {
                 workers.of(service).keepConfiguration();
                 context.say(Weight.WARNING, service + " is frozen: its resources are left unchanged"
@@ -305,7 +307,7 @@ final class Reconfiguration {
         fresh.addAll(stoppedWhole);
         stoppedWhole.clear();
         for (var service : next.services().stream().filter(this::isChanged).toList()) {
-            if (leftFrozen(context.record(service))) {
+            if (leftFrozen(context.record(service)) || delta.orElseThrow().rolls(service)) {
                 if (context.record(service).owner() == context.self()) {
                     // Who shares something with it is not to take that away.
                     next.resources().tree().adopt(next.root(service).orElseThrow());

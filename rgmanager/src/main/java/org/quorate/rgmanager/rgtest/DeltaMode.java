@@ -24,7 +24,7 @@ final class DeltaMode {
     }
 
     void run() throws InterruptedException {
-        Delta delta = Delta.mark(old, now);
+        Delta delta = Delta.markAsRhcs(old, now);
         out.print("=== Old Resource List ===\n" + TreeListing.resources(old.resources())
                 + "=== New Resource List ===\n" + TreeListing.resources(now.resources())
                 + "=== Old Resource Tree ===\n" + TreeListing.tree(old.tree())

@@ -296,7 +296,7 @@ class DeferredPlacementsTest {
         for (int seed = 0; seed < 20; seed++) {
             var world = world(seed, 3, mode, "<service name='web'><ip address='10.0.0.1'/></service>");
             world.configure(() -> Fixture.configuration(2, 3, mode, DOMAINS
-                    + "<service name='web' exclusive='1'><ip address='10.0.0.1'/></service>"
+                    + "<service name='web' nfslock='1'><ip address='10.0.0.1'/></service>"
                     + "<service name='new'><ip address='10.0.0.2'/></service>"
                     + "<service name='manual' autostart='0'><ip address='10.0.0.3'/></service>"));
             pass(world, 30);
@@ -333,7 +333,7 @@ class DeferredPlacementsTest {
             var world = world(seed, 3, mode, "<service name='web'><ip address='10.0.0.1'/></service>");
             int owner = record(world, "web").owner();
             world.configure(() -> Fixture.configuration(2, 3, mode, DOMAINS
-                    + "<service name='web' exclusive='1'><ip address='10.0.0.1'/></service>"
+                    + "<service name='web' nfslock='1'><ip address='10.0.0.1'/></service>"
                     + "<service name='new'><ip address='10.0.0.2'/></service>"));
             for (int step = 0; step < 10_000 && world.node(owner).manager.isPresent(); step++) {
                 world.runUntil(world.now().plus(Duration.ofMillis(1)));
@@ -368,9 +368,9 @@ class DeferredPlacementsTest {
             var world = world(seed, 3, mode, "<service name='web'><ip address='10.0.0.1'/></service>");
             var owner = world.node(record(world, "web").owner());
             var next = Fixture.configuration(2, 3, mode, DOMAINS
-                    + "<service name='web' exclusive='1'><ip address='10.0.0.1'/></service>");
+                    + "<service name='web' nfslock='1'><ip address='10.0.0.1'/></service>");
             world.configure(() -> Fixture.configuration(2, 3, mode, DOMAINS
-                    + "<service name='web' exclusive='1'><ip address='10.0.0.1'/></service>"));
+                    + "<service name='web' nfslock='1'><ip address='10.0.0.1'/></service>"));
             for (int millis = 10; millis < 400; millis += 10) {
                 world.at(Duration.ofMillis(millis), () -> owner.tell(new ServicesEvent.Configured(next)));
             }
@@ -384,7 +384,7 @@ class DeferredPlacementsTest {
         for (int seed = 0; seed < 20; seed++) {
             var world = world(seed, 3, "<service name='web'><ip address='10.0.0.1'/></service>");
             world.configure(() -> Fixture.configuration(2, 3, DOMAINS
-                    + "<service name='web' exclusive='1'><ip address='10.0.0.1'/></service>"
+                    + "<service name='web' nfslock='1'><ip address='10.0.0.1'/></service>"
                     + "<service name='new'><ip address='10.0.0.2'/></service>"));
             for (int millis = 30; millis < 600; millis += 30) {
                 world.at(Duration.ofMillis(millis), world.membership::newEpoch);

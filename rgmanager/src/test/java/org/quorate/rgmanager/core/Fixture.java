@@ -1,6 +1,9 @@
 package org.quorate.rgmanager.core;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import org.quorate.agents.OcfName;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.Xml;
@@ -14,7 +17,7 @@ public final class Fixture {
               <parameter name="exclusive"><content default="0"/></parameter>
               <parameter name="recovery"><content default="restart"/></parameter>
               <parameter name="depend"/><parameter name="depend_mode"><content default="hard"/></parameter>
-              <parameter name="priority"><content default="0"/></parameter>
+              <parameter name="nfslock"/><parameter name="priority"><content default="0"/></parameter>
               <parameter name="max_restarts"><content default="0"/></parameter>
               <parameter name="restart_expire_time"><content default="0"/></parameter></parameters>
               <actions><action name="start" timeout="5"/><action name="stop" timeout="5"/></actions>
@@ -47,6 +50,10 @@ public final class Fixture {
                 <action name="notify" timeout="200"/>
                 <action name="status" timeout="20" interval="5"/></actions></resource-agent>""";
 
+    private static final String WEB = """
+            <resource-agent name="Web"><version>1.1</version><parameters>
+              <parameter name="port"/><parameter name="workers" reloadable="1"/></parameters>
+              <actions><action name="reload-agent" timeout="20"/></actions></resource-agent>""";
     private static final ResourceRules RULES = readRules();
 
     private Fixture() {}
@@ -62,6 +69,7 @@ public final class Fixture {
         reader.add("script.sh", Xml.parse(SCRIPT));
         reader.add("vm.sh", Xml.parse(VM));
         reader.add("db.sh", Xml.parse(DB));
+        reader.addOcf(new OcfName("test", "Web"), "/test/Web", Optional.of(Xml.parse(WEB)), List.of());
         return reader.rules();
     }
 

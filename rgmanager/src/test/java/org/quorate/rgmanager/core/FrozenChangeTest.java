@@ -18,8 +18,8 @@ class FrozenChangeTest {
     private static final ServiceName WEB = ServiceName.parse("web");
     private final World world = new World(new Random(1), 1, () -> Fixture.configuration(1, 1, text("10.0.0.1", "0")));
 
-    private static String text(String address, String exclusive) {
-        return "<service name='web' exclusive='" + exclusive + "'><ip address='" + address + "'/></service>";
+    private static String text(String address, String nfslock) {
+        return "<service name='web' nfslock='" + nfslock + "'><ip address='" + address + "'/></service>";
     }
 
     private void pass() {

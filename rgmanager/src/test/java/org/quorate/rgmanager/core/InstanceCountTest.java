@@ -81,7 +81,8 @@ class InstanceCountTest {
 
         world.powerCycle(world.node(4));
         cluster.pass(120);
-        assertThat(changes()).containsExactly("n2 start");
+        // Every rgmanager that starts stops what may be left on its node.
+        assertThat(changes()).containsExactly("n2 start", "n4 stop");
         assertThat(cluster.instances()).extracting(Instance::state, Instance::note).containsExactly(
                 tuple("stopped", "spare"), tuple("started", ""), tuple("started", ""), tuple("stopped", "spare"));
     }
@@ -134,7 +135,8 @@ class InstanceCountTest {
             cluster.update(db(count, "<primary/>"));
             cluster.pass(10);
         }
-        assertThat(changes()).containsExactly("n3 stop", "n4 stop", "n2 stop", "n4 start");
+        assertThat(changes()).containsExactlyInAnyOrder("n3 stop", "n4 stop", "n2 stop", "n4 start")
+                .endsWith("n2 stop", "n4 start");
         assertThat(databases.promoted()).containsExactly(1);
     }
 

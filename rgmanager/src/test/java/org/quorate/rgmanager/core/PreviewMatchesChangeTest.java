@@ -78,7 +78,9 @@ class PreviewMatchesChangeTest {
         assertThat(starts).as("started of %s where\n%s", change, what)
                 .isEqualTo(new TreeSet<>(of(change, Deed.START, Deed.RESTART)));
         assertThat(told).as("told of %s where\n%s", change, what)
-                .isEqualTo(new TreeSet<>(of(change, Deed.RECONFIGURE)));
+                .isEqualTo(new TreeSet<>(of(change, Deed.RECONFIGURE).stream()
+                        // Only rgmanager reads the recovery of a service, so its agent is not called.
+                        .filter(path -> path.contains("/")).toList()));
     }
 
     private static List<String> of(ServiceChange change, Deed one, Deed other) {

@@ -335,7 +335,7 @@ class ReplicatedServiceTest {
     }
 
     @Test
-    void changeOfTheContentLeavesTheDatabaseAloneAndOneOfTheInstancesRestartsAll() {
+    void changeOfTheContentLeavesTheDatabaseAloneAndANewNameOfItRestartsAll() {
         start();
         cluster.update(DB.formatted("").replace("10.0.0.1", "10.0.0.2"));
         cluster.pass(20);
@@ -343,12 +343,12 @@ class ReplicatedServiceTest {
         assertThat(world.node(1).running.get(ServiceName.parse("db")))
                 .containsExactly("service:db", "service:db/db:pg/ip:10.0.0.2");
 
-        cluster.update(DB.formatted("").replace("port=\"1\"", "port=\"2\""));
+        cluster.update(DB.formatted("").replace("name=\"pg\"", "name=\"other\""));
         cluster.pass(20);
         assertThat(databases.running()).containsExactly(1, 2, 3);
         assertThat(databases.promoted()).hasSize(1);
         assertThat(callsOn(1)).startsWith("demote", "stop");
-        assertThat(databases.variables.get("n3 start")).containsEntry("OCF_RESKEY_port", "2");
+        assertThat(databases.variables.get("n3 start")).containsEntry("OCF_RESKEY_name", "other");
 
         cluster.update("");
         cluster.pass(20);

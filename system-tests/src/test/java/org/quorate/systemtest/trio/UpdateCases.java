@@ -28,12 +28,12 @@ interface UpdateCases extends Cases {
         assertThat(dry.status()).as(dry.toString()).isZero();
         assertThat(dry.out()).contains("""
                 Services:
-                  service:web on amcluster1 keeps running, but some resources change
-                    restart     ocf:web-dummy: fake is new: other
+                  service:web on amcluster1 keeps running with the new values
+                    reconfigure ocf:web-dummy: fake is new: other
                   service:db on amcluster2 is left alone
                 """, " stops and is removed: it is not in the new configuration\n",
                 "  service:fresh is new: it starts where its policy allows\n",
-                "Interrupted: service:web, service:cold\nNothing was changed.\n");
+                "Interrupted: service:cold\nNothing was changed.\n");
         assertThat(running()).isEqualTo(before);
         assertThat(trio().at(1, "ccs_tool", "update", "/tmp/next.conf")).matches(Output::success, "updates");
         trio().awaitOn(1, "work:fresh");

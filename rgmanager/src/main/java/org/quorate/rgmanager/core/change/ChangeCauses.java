@@ -75,8 +75,8 @@ final class ChangeCauses {
     private static String differences(Resource before, Resource after) {
         List<Difference> all = Difference.between(before, after);
         // What could have been told to the running resource is not why it restarts.
-        boolean restarts = all.stream().anyMatch(d -> !d.reconfigurable());
-        return all.stream().filter(d -> !(restarts && d.reconfigurable())).map(Difference::line)
+        boolean restarts = all.stream().anyMatch(d -> d.effect() == Comparison.DIFFERENT);
+        return all.stream().filter(d -> !restarts || d.effect() == Comparison.DIFFERENT).map(Difference::line)
                 .collect(Collectors.joining(", "));
     }
 

@@ -5,9 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ResourceChange;
 import org.quorate.api.rgmanager.ResourceChange.Deed;
 import org.quorate.api.rgmanager.ServiceChange;
@@ -15,6 +17,7 @@ import org.quorate.api.rgmanager.ServiceChange.Kind;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
@@ -75,7 +78,32 @@ public final class ChangePreview {
         delta.carryOver();
         var all = new LinkedHashSet<>(old.declared());
         all.addAll(now.declared());
-        return all.stream().map(this::change).toList();
+        return DependentsPreview.of(all.stream().map(this::change).map(this::withInstances).toList(), now, records,
+                this::instances);
+    }
+
+    private InstancePreview instances(ServiceName service) {
+        return new InstancePreview(old, now, records, service);
+    }
+
+    /** A service runs while any of its instances does. */
+    private ServiceChange withInstances(ServiceChange change) {
+        var service = change.service();
+        var instances = instances(service);
+        if (instances.running().isEmpty()) {
+            return change;
+        }
+        int owner = change.owner() == 0 ? instances.running().getFirst() : change.owner();
+        if (isFrozen(service) || instances.change() == InstanceChange.REPLACE) {
+            return new ServiceChange(service, change.kind(), owner, change.why(), change.resources());
+        }
+        var instance = ReplicatedServices.instance(service, instances.running().getFirst());
+        var all = Stream.of(change.resources(), instances.stops(), resourceChanges(calls(instance)).stream()
+                .filter(one -> !one.resource().equals(instance.text())).toList()).flatMap(List::stream).toList();
+        var why = Stream.concat(Stream.of(change.why()).filter(_ -> change.kind() == Kind.RESTARTED),
+                instances.words().stream());
+        return new ServiceChange(service, change.kind() == Kind.RESTARTED ? Kind.RESTARTED : kind(all), owner,
+                why.collect(Collectors.joining("; ")), all);
     }
 
     private boolean runs(ServiceName service) {
@@ -92,7 +120,7 @@ public final class ChangePreview {
         if (!runs(service) || isFrozen(service)) {
             return List.of();
         }
-        return switch (delta.down(service)) {
+        return switch (delta.rolls(service) ? Delta.Down.DISABLE : delta.down(service)) {
             case LEAVE -> List.of();
             case DISABLE -> PlannedCalls.walk(old.resources().tree(), Operation.STOP, root);
             case CONDITIONAL_STOP -> PlannedCalls.walk(old.resources().tree(), Operation.CONDITIONAL_STOP, root);
@@ -107,6 +135,9 @@ public final class ChangePreview {
         }
         var root = now.root(service).orElseThrow();
         var tree = now.resources().tree();
+        if (delta.rolls(service)) {
+            return new PlannedCalls(stops, List.of(), PlannedCalls.walk(tree, Operation.START, root));
+        }
         return switch (delta.up(service)) {
             case INITIALIZE -> {
                 var cleaned = PlannedCalls.walk(tree, Operation.STOP, root);
@@ -123,8 +154,9 @@ public final class ChangePreview {
     /** Whether a service that is new or replaced is started in the end, if there is a member for it. */
     private boolean comesUp(ServiceName service) {
         var record = records.apply(service);
-        boolean wanted = now.policy(service).autostart() || record.is(ServiceState.STOPPED) && record.transition() != 0;
-        return wanted && !record.is(ServiceState.FAILED);
+        boolean wanted = now.policy(service).autostart() || runs(service)
+                || record.is(ServiceState.STOPPED) && record.transition() != 0;
+        return wanted && !record.is(ServiceState.FAILED, ServiceState.DISABLED);
     }
 
     private ServiceChange change(ServiceName service) {
@@ -146,7 +178,7 @@ public final class ChangePreview {
             return new ServiceChange(service, Kind.ADDED, record.owner(), afterwards(service), resourceChanges);
         }
         if (delta.down(service) == Delta.Down.DISABLE) {
-            String why = InstanceChange.replaces(old, now, service) ? "its instances change, on all nodes"
+            String why = instances(service).change() == InstanceChange.REPLACE ? "its instances change, on all nodes"
                     : causes.whyStopped(old.root(service).orElseThrow().path());
             return new ServiceChange(service, comesUp(service) ? Kind.RESTARTED : Kind.STOPPED, record.owner(),
                     why + "; " + afterwards(service), resourceChanges);
@@ -155,8 +187,27 @@ public final class ChangePreview {
             return new ServiceChange(service, Kind.RESTARTED, record.owner(), now.nameOf(record.owner())
                     + " goes into maintenance, so it moves to another member if one can run it", resourceChanges);
         }
-        return new ServiceChange(service, kind(resourceChanges, runs(service)), record.owner(),
-                runs(service) || !causes.touch(root) ? "" : nextStart(record), resourceChanges);
+        if (runs(service) && !now.allows(service, record.owner())) {
+            return new ServiceChange(service, Kind.RESTARTED, record.owner(), "its failover domain excludes "
+                    + now.nameOf(record.owner()) + ", so it moves to another member if one can run it",
+                    resourceChanges);
+        }
+        var policy = policyChange(service).filter(one -> calls.started().stream()
+                .noneMatch(call -> call.node().equals(one.resource())));
+        var all = Stream.concat(policy.stream(), resourceChanges.stream()).toList();
+        if (runs(service) || !instances(service).running().isEmpty()) {
+            return new ServiceChange(service, kind(all), record.owner(), "", all);
+        }
+        return new ServiceChange(service, Kind.UNTOUCHED, 0,
+                policy.isPresent() || causes.touch(root) ? nextStart(record) : "", resourceChanges);
+    }
+
+    /** The new values of a service's own attributes that only rgmanager reads. No agent is called for them. */
+    private Optional<ResourceChange> policyChange(ServiceName service) {
+        return Optional.of(Difference.between(old.root(service).orElseThrow().resource(),
+                        now.root(service).orElseThrow().resource()).stream().map(Difference::line)
+                        .collect(Collectors.joining(", "))).filter(lines -> !lines.isEmpty())
+                .map(lines -> new ResourceChange(service.text(), Deed.RECONFIGURE, lines));
     }
 
     /** Who removes the cause of a failure expects it to start by itself. */
@@ -167,18 +218,15 @@ public final class ChangePreview {
     }
 
     private String afterwards(ServiceName service) {
-        if (records.apply(service).is(ServiceState.FAILED)) {
-            return "it stays failed";
+        var record = records.apply(service);
+        if (record.is(ServiceState.FAILED, ServiceState.DISABLED)) {
+            return "it stays " + record.state().text();
         }
-        if (!comesUp(service)) {
-            return "its autostart is off";
-        }
-        return records.apply(service).is(ServiceState.DISABLED) ? "it is enabled again and starts"
-                : "it starts where its policy allows";
+        return comesUp(service) ? "it starts where its policy allows" : "its autostart is off";
     }
 
-    private static Kind kind(List<ResourceChange> resourceChanges, boolean runs) {
-        if (!runs || resourceChanges.isEmpty()) {
+    private static Kind kind(List<ResourceChange> resourceChanges) {
+        if (resourceChanges.isEmpty()) {
             return Kind.UNTOUCHED;
         }
         return resourceChanges.stream().allMatch(d -> d.deed() == Deed.RECONFIGURE) ? Kind.RECONFIGURED : Kind.CHANGED;
@@ -191,12 +239,11 @@ public final class ChangePreview {
         var resourceChanges = new ArrayList<ResourceChange>();
         stops.forEach(path ->
                 resourceChanges.add(new ResourceChange(path, starts.contains(path) ? Deed.RESTART : Deed.STOP,
-                causes.whyStopped(path))));
+                causes.whyStopped(path).isEmpty() ? "it is part of what stops" : causes.whyStopped(path))));
         for (var call : calls.started()) {
             if (!stops.contains(call.node())) {
-                resourceChanges.add(new ResourceChange(call.node(), call.operation().equals("reconfig")
-                        ? Deed.RECONFIGURE
-                        : Deed.START, causes.whyStarted(call.node())));
+                resourceChanges.add(new ResourceChange(call.node(), call.operation().matches("start|promote")
+                        ? Deed.START : Deed.RECONFIGURE, causes.whyStarted(call.node())));
             }
         }
         return resourceChanges;

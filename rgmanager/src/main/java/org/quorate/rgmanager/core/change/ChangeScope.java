@@ -32,7 +32,7 @@ public record ChangeScope(SortedSet<ServiceName> changed, SortedSet<ServiceName>
     }
 
     private static boolean isSame(ServiceConfiguration old, ServiceConfiguration now, ServiceName service) {
-        return old.has(service) && now.has(service) && !InstanceChange.replaces(old, now, service)
+        return old.has(service) && now.has(service) && InstanceChange.of(old, now, service) != InstanceChange.REPLACE
                 && isSame(old.root(service).orElseThrow(), now.root(service).orElseThrow());
     }
 
@@ -40,7 +40,7 @@ public record ChangeScope(SortedSet<ServiceName> changed, SortedSet<ServiceName>
         return Comparison.of(old.resource(), now.resource()) == Comparison.EQUAL && haveSameChildren(old, now);
     }
 
-    static boolean haveSameChildren(TreeNode old, TreeNode now) {
+    private static boolean haveSameChildren(TreeNode old, TreeNode now) {
         return old.children().size() == now.children().size()
                 && IntStream.range(0, old.children().size())
                         .allMatch(i -> isSame(old.children().get(i), now.children().get(i)));

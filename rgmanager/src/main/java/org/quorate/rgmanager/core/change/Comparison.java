@@ -10,8 +10,17 @@ enum Comparison {
     /** Different, but only in attributes of which a running resource can be told. */
     RECONFIGURED;
 
-    /** Attributes alone are compared, of inherited ones the source; overridden operations make no difference. */
+    /** By the gravest of their {@link Difference}s. Overridden operations and the attributes of a use make none. */
     static Comparison of(Resource old, Resource now) {
+        if (!old.type().equals(now.type())) {
+            return OTHER_TYPE;
+        }
+        var effects = Difference.between(old, now).stream().map(Difference::effect).toList();
+        return effects.contains(DIFFERENT) ? DIFFERENT : effects.contains(RECONFIGURED) ? RECONFIGURED : EQUAL;
+    }
+
+    /** As RHCS compares, for rg_test: only a new value of an attribute that is marked reconfig spares a restart. */
+    static Comparison asRhcs(Resource old, Resource now) {
         if (!old.type().equals(now.type())) {
             return OTHER_TYPE;
         }
@@ -21,7 +30,8 @@ enum Comparison {
         Comparison result = EQUAL;
         for (ResourceAttribute before : old.attributes()) {
             Optional<ResourceAttribute> after = now.attribute(before.name());
-            if (after.isEmpty() || before.differsInKind(after.get())) {
+            if (after.isEmpty() || before.differsInKind(after.get())
+                    || before.rule().reconfig() != after.get().rule().reconfig()) {
                 return DIFFERENT;
             }
             if (!before.value().equals(after.get().value())) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.Resource;
@@ -13,6 +14,7 @@ import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceList;
 import org.quorate.rgmanager.core.tree.ResourceState;
 import org.quorate.rgmanager.core.tree.ResourceTree;
+import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
 /**
@@ -43,24 +45,36 @@ public final class Delta {
     private record Pair(TreeNode old, TreeNode now) {}
 
     private final ResourceTree next;
+    private final BiFunction<Resource, Resource, Comparison> compare;
     /** Tree nodes that both configurations share; fixed once the trees are marked. */
     private final List<Pair> common = new ArrayList<>();
     /** The old node of each pair in {@link #common}. */
     private final Set<TreeNode> staying = new LinkedHashSet<>();
 
-    private Delta(ResourceTree next) {
+    private Delta(ResourceTree next, BiFunction<Resource, Resource, Comparison> compare) {
         this.next = next;
+        this.compare = compare;
     }
 
     /** Marks resources and trees of both configurations. */
     public static Delta mark(ResourceConfiguration old, ResourceConfiguration now) {
-        markResources(old.resources(), now.resources());
-        Delta delta = new Delta(now.tree());
+        return mark(old, now, Comparison::of);
+    }
+
+    /** Marks them as RHCS does, which restarts more. */
+    public static Delta markAsRhcs(ResourceConfiguration old, ResourceConfiguration now) {
+        return mark(old, now, Comparison::asRhcs);
+    }
+
+    private static Delta mark(ResourceConfiguration old, ResourceConfiguration now,
+            BiFunction<Resource, Resource, Comparison> compare) {
+        Delta delta = new Delta(now.tree(), compare);
+        delta.markResources(old.resources(), now.resources());
         delta.markTrees(old.tree().roots(), now.tree().roots());
         return delta;
     }
 
-    private static void markResources(ResourceList old, ResourceList now) {
+    private void markResources(ResourceList old, ResourceList now) {
         Set<Resource> partners = new LinkedHashSet<>();
         for (Resource before : old.all()) {
             Optional<Resource> after = now.refer(before.type(), before.name());
@@ -69,7 +83,7 @@ public final class Delta {
                 before.mark(Mark.NEEDSTOP);
                 continue;
             }
-            switch (Comparison.of(before, after.get())) {
+            switch (compare.apply(before, after.get())) {
                 case EQUAL -> {}
                 case RECONFIGURED -> {
                     after.get().mark(Mark.NEEDSTART);
@@ -91,7 +105,7 @@ public final class Delta {
                 Collectors.toList()));
         for (TreeNode before : old) {
             boolean stays = false;
-            if (!before.resource().isMarked(Mark.NEEDSTOP)) {
+            if (before.role() == Role.PROMOTION || !before.resource().isMarked(Mark.NEEDSTOP)) {
                 for (TreeNode after : candidates.getOrDefault(fixedName(before), List.of())) {
                     stays |= meet(before, after, found);
                 }
@@ -112,8 +126,11 @@ public final class Delta {
 
     /** Whether the two are uses of what is common to both configurations. */
     private boolean meet(TreeNode before, TreeNode after, Set<TreeNode> found) {
-        Comparison comparison = Comparison.of(before.resource(), after.resource());
-        boolean fresh = after.resource().isMarked(Mark.NEEDSTART) && !after.resource().isMarked(Mark.RECONFIG);
+        // A promotion is operated as its instance is, so a change of the resource reaches it with that.
+        boolean promotions = before.role() == Role.PROMOTION && after.role() == Role.PROMOTION;
+        Comparison comparison = promotions ? Comparison.EQUAL : compare.apply(before.resource(), after.resource());
+        boolean fresh = !promotions && after.resource().isMarked(Mark.NEEDSTART)
+                && !after.resource().isMarked(Mark.RECONFIG);
         if (fresh || comparison == Comparison.OTHER_TYPE || comparison == Comparison.DIFFERENT) {
             return false;
         }
@@ -162,11 +179,13 @@ public final class Delta {
      */
     public void carryOver() {
         for (Pair pair : common) {
-            pair.now().state(pair.old().state());
-            pair.now().footprint(pair.old().footprint());
+            pair.now().takeOver(pair.old());
             if (pair.old().isMarked(Mark.NEEDSTART) && pair.old().state() == ResourceState.STOPPED) {
                 // It was new already, and nobody has started it yet.
                 pair.now().mark(Mark.NEEDSTART);
+                if (pair.now().parent().isPresent()) {
+                    pair.now().clear(Mark.RECONFIG);
+                }
             }
         }
     }

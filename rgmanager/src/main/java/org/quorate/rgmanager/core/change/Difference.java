@@ -3,39 +3,69 @@ package org.quorate.rgmanager.core.change;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import org.quorate.rgmanager.core.part.Part;
+import org.quorate.rgmanager.core.part.PartNames;
+import org.quorate.rgmanager.core.rule.AgentApi;
 import org.quorate.rgmanager.core.tree.Resource;
 import org.quorate.rgmanager.core.tree.ResourceAttribute;
 
 /**
  * An attribute in which a resource of a new configuration differs from what it was.
  *
- * @param line           for people: which, and how
- * @param reconfigurable whether a running resource can be told of it, so that it need not restart
+ * @param line   for people: which, and how
+ * @param effect what it means to the running resource; {@code EQUAL} if only rgmanager reads the attribute
  */
-public record Difference(String line, boolean reconfigurable) {
+record Difference(String line, Comparison effect) {
+    /**
+     * The attributes of a service or VM that its agent ignores. They are not marked in the agents' metadata, because
+     * a running rgmanager of release 0.3.0 restarts all resources whose marks an upgrade has changed.
+     */
+    private static final List<String> POLICY = List.of("domain", "autostart", "exclusive", "recovery", "hardrecovery",
+            "depend", "depend_mode", "max_restarts", "restart_expire_time", "priority");
+
     /** All of them, in the order of the old attributes, then those that are new. */
-    public static List<Difference> between(Resource old, Resource now) {
+    static List<Difference> between(Resource old, Resource now) {
         List<Difference> all = new ArrayList<>();
         for (ResourceAttribute before : old.attributes()) {
-            now.attribute(before.name()).ifPresentOrElse(after -> of(before, after).ifPresent(all::add),
-                    () -> all.add(new Difference(before.name() + " (" + before.value() + ") was removed", false)));
+            var after = now.attribute(before.name());
+            if (after.isEmpty()) {
+                all.add(new Difference(before.name() + " (" + before.value() + ") was removed",
+                        effect(before, old, now)));
+            } else if (before.differsInKind(after.get())) {
+                all.add(new Difference(ofKind(before, after.get()), Comparison.DIFFERENT));
+            } else if (!before.value().equals(after.get().value())) {
+                all.add(new Difference(before.name() + " changes from " + shown(before) + " to " + shown(after.get()),
+                        effect(after.get(), old, now)));
+            }
         }
-        now.attributes().stream().filter(after -> old.attribute(after.name()).isEmpty())
-                .forEach(after -> all.add(new Difference(after.name() + " is new: " + after.value(), false)));
+        for (ResourceAttribute after : now.attributes()) {
+            if (old.attribute(after.name()).isEmpty()) {
+                all.add(new Difference(after.name() + " is new: " + after.value(), effect(after, old, now)));
+            }
+        }
         return all;
     }
 
-    private static Optional<Difference> of(ResourceAttribute before, ResourceAttribute after) {
-        if (before.inherited() != after.inherited()) {
-            return Optional.of(new Difference(after.name() + (after.inherited() ? " is inherited now"
-                    : " is set to " + after.value() + " and not inherited any more"), false));
+    private static Comparison effect(ResourceAttribute attribute, Resource old, Resource now) {
+        if (POLICY.contains(attribute.name()) && (now.type().equals("service") || now.type().equals("vm"))) {
+            return Comparison.EQUAL;
         }
-        if (before.differsInKind(after)) {
-            return Optional.of(new Difference("the agent's metadata for " + after.name() + " changed", false));
+        // Old agents call too much reloadable. What a lock stands for is stopped before that lock is released.
+        boolean sameObject = now.rule().api() != AgentApi.OCF || partsOf(old).equals(partsOf(now));
+        return attribute.rule().reconfig() && sameObject ? Comparison.RECONFIGURED : Comparison.DIFFERENT;
+    }
+
+    private static Optional<SortedSet<Part>> partsOf(Resource resource) {
+        return resource.uses().stream().findFirst().map(PartNames::of);
+    }
+
+    private static String ofKind(ResourceAttribute before, ResourceAttribute after) {
+        if (before.inherited() == after.inherited()) {
+            return "the agent's metadata for " + after.name() + " changed";
         }
-        return before.value().equals(after.value()) ? Optional.empty()
-                : Optional.of(new Difference(after.name() + " changes from " + shown(before) + " to " + shown(after),
-                        before.rule().reconfig()));
+        return after.name() + (after.inherited() ? " is inherited now"
+                : " is set to " + after.value() + " and not inherited any more");
     }
 
     private static String shown(ResourceAttribute attribute) {

@@ -21,9 +21,14 @@ public final class ServiceDelta {
         delta = Delta.mark(old.resources(), now.resources());
     }
 
+    /** Whether it is an instance that the change leaves running by its old definition, for a plan to restart. */
+    public boolean rolls(ServiceName service) {
+        return old.replicated().isInstance(service) && InstanceChange.of(old, now, service) == InstanceChange.ROLL;
+    }
+
     /** What is done to a service of the old configuration by the member that runs it. */
     public Delta.Down down(ServiceName service) {
-        if (InstanceChange.replaces(old, now, service)) {
+        if (InstanceChange.of(old, now, service) == InstanceChange.REPLACE) {
             return Delta.Down.DISABLE;
         }
         var down = delta.down(old.root(service).orElseThrow());
@@ -32,7 +37,7 @@ public final class ServiceDelta {
 
     /** What is done to a service of the new configuration. */
     public Delta.Up up(ServiceName service) {
-        if (InstanceChange.replaces(old, now, service)) {
+        if (InstanceChange.of(old, now, service) == InstanceChange.REPLACE) {
             return Delta.Up.INITIALIZE;
         }
         var up = delta.up(now.root(service).orElseThrow());

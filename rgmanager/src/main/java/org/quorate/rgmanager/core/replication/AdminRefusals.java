@@ -97,7 +97,7 @@ record AdminRefusals(Instances instances) {
 
     private Optional<Answer> spare(int target) {
         return target == 0 || !instances.isSpare(target) ? Optional.empty() : because(ServiceResult.INVALID,
-                context().nameOf(target) + " is a spare node of " + instances.service() + "; name one with an instance");
+                context().nameOf(target) + " is a spare node of " + instances.service() + "; name another node");
     }
 
     private static Optional<Answer> because(ServiceResult result, String why) {

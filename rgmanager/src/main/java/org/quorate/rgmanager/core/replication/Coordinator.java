@@ -31,6 +31,7 @@ final class Coordinator {
     private final Setbacks promotions;
     private final Planner planner;
     private final AdminRequests requests;
+    private final RollingRestart roll;
     /** The one plan in progress. */
     private Optional<PlanRun> run = Optional.empty();
     /** No plan without an administrator's request begins before this. */
@@ -50,6 +51,7 @@ final class Coordinator {
         promotions = new Setbacks(context, instances.service());
         planner = new Planner(instances, announced, starts, promotions);
         requests = new AdminRequests(planner, peers, attributes, this::begin);
+        roll = new RollingRestart(planner);
     }
 
     Announced announced() {
@@ -72,8 +74,12 @@ final class Coordinator {
             requests.next();
         }
         if (run.isEmpty() && !requests.isBusy() && mayPlan()) {
+            roll.noteVersion();
             countFailures();
             begin(goal(), false, _ -> { });
+            if (run.isEmpty()) {
+                roll.next().ifPresent(goal -> begin(goal, false, failure -> roll.ended(goal, failure)));
+            }
         }
         requests.answerWaiting(run.isPresent());
     }

@@ -66,9 +66,10 @@ record InstanceRows(Instances instances) {
             return instances.unwanted(node).orElseGet(() -> "spare"
                     + instances.fault(node).map(why -> "; its last instance failed: " + why).orElse(""));
         }
-        return instances.fault(node).or(() -> instances.unwanted(node)).orElseGet(() -> resources(node)
-                .filter(_ -> instances.mayRun(node))
-                .flatMap(use -> context().attribute(node, AttributeNames.note(use.resource().name())).stream())
+        var outdated = Stream.of("runs by an older definition").filter(_ -> instances.isOutdated(node));
+        return instances.fault(node).or(() -> instances.unwanted(node)).orElseGet(() -> Stream.concat(outdated,
+                resources(node).filter(_ -> instances.mayRun(node))
+                        .flatMap(use -> context().attribute(node, AttributeNames.note(use.resource().name())).stream()))
                 .collect(Collectors.joining("; ")));
     }
 

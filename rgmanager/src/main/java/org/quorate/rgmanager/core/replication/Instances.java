@@ -104,6 +104,21 @@ record Instances(CoreContext context, ServiceName service) {
                         + ", which is " + context.record(other).state().text());
     }
 
+    /** What a rolling restart has yet to see of a node's instance; empty if nothing, or if nobody looks after it. */
+    Optional<RollStage> stage(int node) {
+        return context.attribute(node, AttributeNames.rollStage(service)).filter(_ -> context.isOnline(node))
+                .flatMap(RollStage::of);
+    }
+
+    boolean isOutdated(int node) {
+        return stage(node).equals(Optional.of(RollStage.OUTDATED)) && runs(node);
+    }
+
+    /** Whether a node is to have an instance, and it is not running. */
+    boolean lacksInstance(int node) {
+        return context.online().contains(node) && !runs(node) && unwanted(node).isEmpty() && !isSpare(node);
+    }
+
     /** Why a node's instance has failed, if it has. */
     Optional<String> fault(int node) {
         return promotion().fault(on(node), node);

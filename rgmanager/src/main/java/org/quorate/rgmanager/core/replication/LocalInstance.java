@@ -44,6 +44,7 @@ final class LocalInstance {
     private final ServiceName service;
     private final ServiceName instance;
     private final Notifications notifications;
+    private final LocalDefinition definition;
     /** The CHECKED and PROMOTED calls that are not answered yet. */
     private final Map<PeerCalls.Key, PlanCall.Phase> awaited = new LinkedHashMap<>();
     /** The next check of an election is not before this. */
@@ -62,6 +63,11 @@ final class LocalInstance {
         service = instances.service();
         instance = instances.on(context.self());
         notifications = new Notifications(context, instance);
+        definition = new LocalDefinition(instances, workers, attributes);
+    }
+
+    LocalDefinition definition() {
+        return definition;
     }
 
     Notifications notifications() {
@@ -142,6 +148,7 @@ final class LocalInstance {
     /** Something of the service has changed. */
     void look() {
         stopPrimaryFirst();
+        definition.look();
         if (!context.agreed()) {
             return;
         }

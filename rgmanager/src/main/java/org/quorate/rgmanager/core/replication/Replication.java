@@ -47,6 +47,8 @@ public final class Replication {
     private final SortedMap<ServiceName, ServiceName> serviceOf = new TreeMap<>();
     /** What subscribers were last told of each service. */
     private final SortedMap<ServiceName, List<Instance>> published = new TreeMap<>();
+    /** The version of cluster.conf that this node has published; 0 for none. */
+    private int applied;
 
     public Replication(CoreContext context, Workers workers, PeerCalls peers) {
         this.context = context;
@@ -74,7 +76,18 @@ public final class Replication {
             services.forEach(service -> local(service).look());
             take(shared).forEach(this::coordinate);
         }
+        publishVersion();
         attributes.look();
+    }
+
+    /** It follows the {@link RollStage}s, so that a coordinator never takes an outdated instance for a current one. */
+    private void publishVersion() {
+        if (applied != context.configuration().version() && !locals.isEmpty() && context.agreed()
+                && !context.reconfiguring()
+                && locals.values().stream().noneMatch(part -> part.definition().isReloading())) {
+            applied = context.configuration().version();
+            attributes.keep(AttributeNames.version(), Optional.of(Integer.toString(applied)));
+        }
     }
 
     private SortedSet<ServiceName> take(Watchlist changed) {

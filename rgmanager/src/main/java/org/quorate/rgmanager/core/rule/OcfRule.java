@@ -37,7 +37,7 @@ public final class OcfRule {
 
     /** The type as such, for references. */
     static ResourceRule any() {
-        return rule("", List.of(), Optional.empty(), List.of(), Optional.empty());
+        return rule("", List.of(), Optional.empty(), List.of(), Optional.empty(), List.of());
     }
 
     /**
@@ -54,9 +54,11 @@ public final class OcfRule {
         elements.forEach(e -> e.attributes().forEach(a -> parameters.add(a.name())));
         parameters.removeIf(p -> p.equals("name") || p.equals(PROVIDER) || p.equals(VARIANT) || p.equals("ref")
                 || p.startsWith("__"));
-        List<ActionRule> declared = metaData.filter(_ -> known.isPresent())
-                .map(OcfRule::actions).orElse(List.of());
-        return rule(agent, List.copyOf(parameters), known, declared, metaData.flatMap(OcfRule::pidFile));
+        var described = metaData.filter(_ -> known.isPresent());
+        var reload = described.flatMap(OcfReload::of);
+        List<ActionRule> declared = described.map(root -> actions(root, reload)).orElse(List.of());
+        return rule(agent, List.copyOf(parameters), known, declared, metaData.flatMap(OcfRule::pidFile),
+                reload.map(OcfReload::parameters).orElse(List.of()));
     }
 
     private static Optional<String> pidFile(Element root) {
@@ -67,15 +69,15 @@ public final class OcfRule {
     }
 
     private static ResourceRule rule(String agent, List<String> parameters, Optional<OcfMetaData> known,
-            List<ActionRule> declared, Optional<String> pidFile) {
+            List<ActionRule> declared, Optional<String> pidFile, List<String> reloadable) {
         Set<String> unique = known.map(OcfMetaData::unique).orElseGet(Collections::emptySortedSet);
         List<ParameterRule> all = new ArrayList<>();
         all.add(new ParameterRule("name", true, true, false, false, false, Optional.empty()));
         for (String name : List.of(PROVIDER, VARIANT)) {
             all.add(new ParameterRule(name, false, false, true, false, false, Optional.empty()));
         }
-        parameters.forEach(name -> all.add(
-                new ParameterRule(name, false, unique.contains(name), false, false, false, Optional.empty())));
+        parameters.forEach(name -> all.add(new ParameterRule(name, false, unique.contains(name), false,
+                reloadable.contains(OcfName.parameter(name)), false, Optional.empty())));
         List<ActionRule> actions = new ArrayList<>(declared);
         for (String operation : List.of("start", "stop", "status")) {
             if (actions.stream().noneMatch(a -> a.name().equals(operation))) {
@@ -93,13 +95,14 @@ public final class OcfRule {
      * What it declares of what rgmanager asks for. Their timeouts are meant: Pacemaker keeps them too. Checks deeper
      * than 0 are run only where cluster.conf has them, as there: most fail until they are told what to look for.
      */
-    private static List<ActionRule> actions(Element root) {
+    private static List<ActionRule> actions(Element root, Optional<OcfReload> reload) {
         Map<String, ActionRule> actions = new LinkedHashMap<>();
         root.children("actions").flatMap(all -> all.children("action")).forEach(action -> {
             // Many have a "status" too, which is another operation with times of its own.
             String word = action.attribute("name", "");
             boolean check = word.equals("monitor");
-            if (OPERATIONS.contains(word) || check && LeadingNumber.of(action.attribute("depth", "0")) <= 0) {
+            if (OPERATIONS.contains(word) || reload.map(OcfReload::action).equals(Optional.of(word))
+                    || check && LeadingNumber.of(action.attribute("depth", "0")) <= 0) {
                 String name = AgentApi.OCF.operation(word);
                 Duration interval = action.attribute("interval").map(AgentDuration::parse)
                         .filter(given -> !given.isZero()).orElse(INTERVAL);

@@ -37,6 +37,12 @@ public record ResourceRule(String type, String agent, List<ParameterRule> parame
         return children.stream().anyMatch(c -> c.type().equals(childType) && c.levelled());
     }
 
+    /** The operation that tells a running resource of new values. */
+    public String reconfigOperation() {
+        return api == AgentApi.OCF && actions.stream().anyMatch(action -> action.name().equals(OcfReload.FORMER_ACTION))
+                ? OcfReload.FORMER_ACTION : "reconfig";
+    }
+
     ResourceRule withParameters(List<ParameterRule> replaced) {
         return new ResourceRule(type, agent, replaced, actions, children, maxInstances, initOnAdd,
                 destroyOnDelete, api, groups, refusal, pidFile, noOp);

@@ -93,6 +93,11 @@ public final class CheckMemory {
         lastResult = OptionalInt.of(result);
     }
 
+    /** Whether a check has passed since the start, and none has failed after it; also if there is none to run. */
+    public boolean hasPassed(List<ActionRule> actions) {
+        return lastResult() == 0 && (!ran.isEmpty() || enabled(actions).findAny().isEmpty());
+    }
+
     /** What the last check gave; healthy if there was none. */
     public int lastResult() {
         return lastResult.orElse(0);

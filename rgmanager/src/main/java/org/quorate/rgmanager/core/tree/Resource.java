@@ -28,6 +28,8 @@ public final class Resource {
     private final Set<Mark> marks = EnumSet.noneOf(Mark.class);
     /** Whether its use is declared non-critical; false if it has several uses. */
     private boolean nonCritical;
+    /** Whether it is the root of a service's instance; fixed once the tree is built. */
+    private boolean instance;
     /** Whether a walk is starting or stopping it; other walks wait meanwhile. */
     private Hold hold = new Hold();
     /** Why it must not be started; the first reason stays. */
@@ -128,7 +130,13 @@ public final class Resource {
         var renamed = new ArrayList<>(attributes);
         renamed.set(0, new ResourceAttribute(attributes.getFirst().rule(), ServiceSettings.instanceName(name(), node),
                 false));
-        return new Resource(rule, renamed, actions, inline);
+        var root = new Resource(rule, renamed, actions, inline);
+        root.instance = true;
+        return root;
+    }
+
+    boolean isInstance() {
+        return instance;
     }
 
     static TreeNode rootOf(TreeNode node) {

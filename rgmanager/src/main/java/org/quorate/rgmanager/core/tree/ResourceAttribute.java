@@ -15,10 +15,9 @@ public record ResourceAttribute(ParameterRule rule, String value, boolean inheri
         return rule.name();
     }
 
-    /** Whether the two differ in anything but the value. */
+    /** Whether the two differ in anything but the value, and whether a new value needs a restart. */
     public boolean differsInKind(ResourceAttribute other) {
         return inherited != other.inherited || rule.primary() != other.rule.primary()
-                || rule.unique() != other.rule.unique() || rule.required() != other.rule.required()
-                || rule.reconfig() != other.rule.reconfig();
+                || rule.unique() != other.rule.unique() || rule.required() != other.rule.required();
     }
 }

@@ -36,6 +36,12 @@ public final class Threshold {
         entries.add(now);
     }
 
+    /** Takes over the newest entries of its predecessor in an older configuration, whose limit may be another. */
+    void continueFrom(Threshold old) {
+        entries.clear();
+        entries.addAll(old.entries.subList(Math.max(0, old.entries.size() - limit), old.entries.size()));
+    }
+
     /** Whether as many as the limit are remembered. */
     public boolean exhausted(Moment now) {
         forget(now);

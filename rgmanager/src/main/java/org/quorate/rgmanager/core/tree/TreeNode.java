@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.config.xml.LeadingNumber;
+import org.quorate.rgmanager.core.rule.AgentApi;
 import org.quorate.rgmanager.core.rule.AgentDuration;
 import org.quorate.rgmanager.core.rule.ParameterRule;
 import org.quorate.rgmanager.core.rule.ResourceRule;
@@ -39,6 +40,8 @@ public final class TreeNode {
         private ResourceState state = ResourceState.STOPPED;
         /** What this node may have started of it; carried over together with {@link #state}. */
         private Footprint footprint = Footprint.NONE;
+        /** The attributes that it runs with, from an update until its reload has succeeded or it has stopped. */
+        private Optional<List<ResourceAttribute>> former = Optional.empty();
     }
 
     TreeNode(Resource resource, Optional<TreeNode> parent, NodeTraits traits, Role role) {
@@ -215,9 +218,30 @@ public final class TreeNode {
 
     /** Nothing of it runs here. */
     public void stopped() {
+        runsAsDefined();
         if (local.footprint.mayRun()) {
             local.footprint = Footprint.NONE;
         }
+    }
+
+    /** The attributes that the running resource has. They differ from its definition until a reload has succeeded. */
+    public List<ResourceAttribute> runningAttributes() {
+        return local.former.orElse(resource.attributes());
+    }
+
+    /** It has been started or reloaded by its definition. */
+    public void runsAsDefined() {
+        local.former = Optional.empty();
+    }
+
+    /** Whether it still runs with former attributes, because its reload has failed. */
+    public boolean missedReload() {
+        return local.former.isPresent() && !isMarked(Mark.RECONFIG);
+    }
+
+    /** Whether it belongs to the instance of a service on some node. */
+    public boolean isOfInstance() {
+        return Resource.rootOf(this).resource.isInstance();
     }
 
     /** This node and all below it, parents first. */
@@ -236,11 +260,24 @@ public final class TreeNode {
         children.forEach(TreeNode::unmark);
     }
 
+    /** Takes over what is known of its predecessor in another configuration, and the failures counted there. */
+    public void takeOver(TreeNode old) {
+        local.state = old.local.state;
+        local.footprint = old.local.footprint;
+        boolean awaitsReload = isMarked(Mark.RECONFIG) && resource.rule().api() == AgentApi.OCF && old.inUse();
+        local.former = awaitsReload ? Optional.of(old.runningAttributes()) : old.local.former;
+        keepCounts(old);
+    }
+
+    private void keepCounts(TreeNode old) {
+        tolerance.ifPresent(count -> old.tolerance.ifPresent(count::continueFrom));
+        restarts.ifPresent(count -> old.restarts.ifPresent(count::continueFrom));
+    }
+
     /** Takes over what is known of the same use, with all below, in another reading of the same configuration. */
     public void likewise(TreeNode other) {
         assert children.size() == other.children.size() : path() + " is another node than " + other.path();
-        local.state = other.local.state;
-        local.footprint = other.local.footprint;
+        takeOver(other);
         for (int i = 0; i < children.size(); i++) {
             children.get(i).likewise(other.children.get(i));
         }
@@ -252,6 +289,7 @@ public final class TreeNode {
      */
     public void continueFrom(TreeNode old) {
         local = old.local;
+        keepCounts(old);
         resource.shareHold(old.resource);
         for (int i = 0; i < children.size(); i++) {
             children.get(i).continueFrom(old.children.get(i));

@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.core.walk;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.quorate.agents.OcfName;
 import org.quorate.rgmanager.core.rule.ActionRule;
@@ -45,7 +46,8 @@ final class AgentEnvironment {
         Resource resource = node.resource();
         String provider = resource.property(OcfRule.PROVIDER).orElse("");
         String type = resource.property(OcfRule.VARIANT).orElse("");
-        resource.attributes().stream()
+        boolean bringsNewValues = List.of("start", resource.rule().reconfigOperation()).contains(action.name());
+        (bringsNewValues ? resource.attributes() : node.runningAttributes()).stream()
                 .filter(a -> !a.name().equals(OcfRule.PROVIDER) && !a.name().equals(OcfRule.VARIANT))
                 .forEach(a -> environment.put("OCF_RESKEY_" + OcfName.parameter(a.name()), a.value()));
         String agent = resource.rule().agent();

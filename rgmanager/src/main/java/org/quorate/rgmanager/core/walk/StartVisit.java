@@ -32,10 +32,22 @@ final class StartVisit {
                             Operation.START, later));
         }
         return asked == Operation.CONDITIONAL_START && node.isMarked(Mark.RECONFIG)
-                ? VisitStep.runAlone(node, "reconfig", now, (exitCode, later) ->
-                        ended(node, exitCode, Operation.CONDITIONAL_START, later))
+                ? VisitStep.runAlone(node, node.resource().rule().reconfigOperation(), now, (exitCode, later) ->
+                        exitCode != 0 && node.resource().rule().api() == AgentApi.OCF ? reloadFailed(node, exitCode)
+                                : ended(node, exitCode, Operation.CONDITIONAL_START, later))
                 : VisitStep.runAlone(node, node.role() == Role.PROMOTION ? "promote" : "start", now,
                         (exitCode, later) -> ended(node, exitCode, Operation.START, later));
+    }
+
+    /** The change is then made as if it could not be reloaded: by a restart, which for an instance is up to a plan. */
+    private static VisitStep reloadFailed(TreeNode node, int exitCode) {
+        node.clear(Mark.NEEDSTART);
+        node.clear(Mark.RECONFIG);
+        return new VisitStep.Complain(node.resource().fullName() + " has to restart, because its reload returned "
+                + exitCode, _ -> node.isOfInstance() ? VisitStep.children(node, Operation.CONDITIONAL_START, true)
+                        : new VisitStep.Again(node, Operation.STOP, (stopped, later) -> stopped.failure()
+                                ? ended(node, exitCode, Operation.START, later)
+                                : new VisitStep.Again(node, Operation.START, (started, _) -> new Done(started))));
     }
 
     private static boolean isAbsent(TreeNode node) {
@@ -57,6 +69,7 @@ final class StartVisit {
         }
         node.state(ResourceState.STARTED);
         node.footprint(Footprint.STARTED);
+        node.runsAsDefined();
         node.checks().started(now);
         node.tolerance().ifPresent(Threshold::clear);
         return VisitStep.children(node, children, true);

@@ -12,6 +12,7 @@ import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.AgentPriority;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
+import org.quorate.rgmanager.core.tree.Resource;
 import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
@@ -41,9 +42,20 @@ record UnitCalls(ServiceName name, ReplicatedServices.Unit unit, ServiceConfigur
             return;
         }
         var variables = new PlanVariables(configuration, unit.service(), context.self());
-        var told = variables.withSiblings(call);
+        var told = variables.withSiblings(unit.isInstance() ? call : asInstanceRuns(call));
         context.calls().beginFor(ReplicatedServices.instance(unit.service(), context.self()), name,
                 plan(call).map(plan -> variables.withPlan(told, plan)).orElse(told), priority, ticket);
+    }
+
+    /** An instance that an update has not reached yet is promoted and demoted with the values that it runs with. */
+    private RunAgent asInstanceRuns(RunAgent call) {
+        var defined = configuration.resources().resources().find(call.type(), call.name()).map(Resource::attributes);
+        return context.units().replicas(unit.service())
+                .filter(use -> use.resource().type().equals(call.type()) && use.resource().name().equals(call.name()))
+                .filter(use -> !defined.equals(Optional.of(use.runningAttributes()))).findFirst()
+                .flatMap(use -> RunAgent.of(use, call.operation(), 0))
+                .map(old -> new RunAgent(call.node(), old.agent(), call.type(), call.name(), call.operation(),
+                        call.arguments(), call.depth(), old.environment(), old.timeout(), call.pidFile())).orElse(call);
     }
 
     /** Without agreement nothing is known of the others, and an empty list would say that none runs. */

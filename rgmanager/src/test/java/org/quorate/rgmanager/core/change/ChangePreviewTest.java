@@ -40,8 +40,8 @@ class ChangePreviewTest {
               starts where its policy allows | it cannot be told
           <service name='a' recovery='x' nfslock='1'/> | <service name='a'/> | service:a restarts: nfslock changes \
               from 1 to 0; it starts where its policy allows | only what decides is named
-          <service name='a' domain='d'/> | <service name='a'/> | service:a restarts: domain (d) was removed; it starts \
-              where its policy allows | an attribute that goes is no new value
+          <service name='a' domain='d'/> | <service name='a'/> | service:a keeps running with the new values + \
+              reconfigure service:a: domain (d) was removed | only rgmanager reads it
           <service name='a'/> | <service name='b'/> | service:a stops and is removed: it is not in the new \
               configuration + service:b is new: it starts where its policy allows | one goes, one comes
           <guest name='a'/> | <service name='b'/> | guest:a is removed but keeps running, unmanaged: it is not in \
@@ -82,7 +82,7 @@ class ChangePreviewTest {
           <service name='a'/> | <service name='b'/> | STARTED | 2 | true | service:a on n2 is removed but keeps \
               running, unmanaged: it is frozen
           <service name='a' nfslock='1'/> | <service name='a'/> | DISABLED | 0 | false | service:a (not running) \
-              restarts: nfslock changes from 1 to 0; it is enabled again and starts
+              stops: nfslock changes from 1 to 0; it stays disabled
           <service name='a' nfslock='1'/> | <service name='a'/> | FAILED | 0 | false | service:a (not running) \
               stops: nfslock changes from 1 to 0; it stays failed
           <service name='a' recovery='x'/> | <service name='a'/> | STOPPED | 0 | false \
@@ -108,13 +108,12 @@ class ChangePreviewTest {
     }
 
     @Test
-    void serviceWithoutAutostartStaysStopped() {
-        assertThat(lines(ChangePreview.ifAllRan(
-                Fixture.configuration(1, "<service name='a' autostart='0'/><service name='b' autostart='0'/>"),
-                Fixture.configuration(1, "<service name='a' autostart='0' exclusive='1'/><service name='c'/>"))))
-                .containsExactly("service:a stops: exclusive changes from 0 to 1; its autostart is off",
-                        "service:b stops and is removed: it is not in the new configuration",
-                        "service:c is new: it starts where its policy allows");
+    void runningServiceWithoutAutostartStartsAgain() {
+        assertThat(lines(ChangePreview.ifAllRan(Fixture.configuration(1, "<service name='a' autostart='0'/>"),
+                Fixture.configuration(1, "<service name='a' autostart='0' nfslock='1'/>"
+                        + "<service name='c' autostart='0'/>"))))
+                .containsExactly("service:a restarts: nfslock is new: 1; it starts where its policy allows",
+                        "service:c is new: its autostart is off");
     }
 
     @Test

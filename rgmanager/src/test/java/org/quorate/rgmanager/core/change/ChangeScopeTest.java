@@ -22,7 +22,7 @@ class ChangeScopeTest {
         <resources>  | <failoverdomains/><resources>               | ""      | ""    | no service is touched
         10.0.0.3     | 10.0.0.4                                    | c       | c     | only its own address changes
         10.0.0.1     | 10.0.0.2                                    | a       | a b   | b shares a script with a
-        name='c'     | name='c' recovery='relocate'                | c       | c     | a policy is part of its service
+        name='c'     | name='c' recovery='relocate'                | ""      | ""    | only rgmanager reads a policy
         name='c'     | name='d'                                    | c d     | c d   | one goes and one comes
         </resources> | </resources><vm name='v'/>                  | v       | v     | a new service holds no other
         """)

@@ -70,7 +70,7 @@ class DeltaTest {
     void treesAreMarked(String old, String now, String oldMarks, String newMarks, String because) {
         ResourceConfiguration before = Agents.configuration(old);
         ResourceConfiguration after = Agents.configuration(now);
-        Delta.mark(before, after);
+        Delta.markAsRhcs(before, after);
         assertThat(marks(before.tree())).as(because).isEqualTo(split(oldMarks));
         assertThat(marks(after.tree())).as(because).isEqualTo(split(newMarks));
     }
@@ -90,7 +90,7 @@ class DeltaTest {
     void rootsAreStoppedAndStarted(String old, String now, Delta.Down down, Delta.Up up, String because) {
         ResourceConfiguration before = Agents.configuration(old);
         ResourceConfiguration after = Agents.configuration(now);
-        Delta delta = Delta.mark(before, after);
+        Delta delta = Delta.markAsRhcs(before, after);
         assertThat(delta.down(before.tree().roots().getFirst())).as(because).isEqualTo(down);
         assertThat(delta.up(after.tree().roots().getFirst())).as(because).isEqualTo(up);
     }
@@ -102,7 +102,7 @@ class DeltaTest {
         ResourceConfiguration after = Agents.configuration(
                 "<service name='a'><shared name='s'/><shared name='u'/></service>");
         before.tree().adopt(before.tree().roots().getFirst());
-        Delta.mark(before, after).carryOver();
+        Delta.markAsRhcs(before, after).carryOver();
         TreeNode service = after.tree().roots().getFirst();
         assertThat(service.state()).isEqualTo(ResourceState.STARTED);
         assertThat(service.children()).extracting(TreeNode::state)
@@ -117,7 +117,7 @@ class DeltaTest {
         ResourceConfiguration after = Agents.configuration("<service name='a' recovery='x'><shared name='s'/>"
                 + "<client name='c' target='x'/><client name='e' target='*'/></service>");
         before.tree().adopt(before.tree().roots().getFirst());
-        Delta delta = Delta.mark(before, after);
+        Delta delta = Delta.markAsRhcs(before, after);
         assertThat(lines(before, Operation.CONDITIONAL_STOP, 0)).containsExactly(
                 "Node client:d - CONDSTOP", "[stop] client:d", "Node client:c - CONDSTOP", "[stop] client:c");
         delta.carryOver();
@@ -133,7 +133,7 @@ class DeltaTest {
         ResourceConfiguration before = Agents.configuration("<service name='a'/>");
         ResourceConfiguration after = Agents.configuration(
                 "<service name='a' recovery='x'><shared name='s'/></service>");
-        Delta.mark(before, after);
+        Delta.markAsRhcs(before, after);
         assertThat(lines(after, Operation.CONDITIONAL_START, 1))
                 .containsExactly("Node service:a - CONDSTART", "[reconfig] service:a");
         assertThat(after.tree().roots().getFirst().state()).isEqualTo(ResourceState.FAILED);

@@ -25,7 +25,7 @@ class TreeListingTest {
     @Test
     void listsResourcesAndTree() {
         ResourceConfiguration old = Agents.configuration(OLD);
-        Delta.mark(old, Agents.configuration(NEW));
+        Delta.markAsRhcs(old, Agents.configuration(NEW));
         assertThat(TreeListing.resources(old.resources()) + TreeListing.tree(old.tree()))
                 .isEqualTo(Agents.resource("listing/old.txt"));
     }
@@ -33,7 +33,7 @@ class TreeListingTest {
     @Test
     void listsResourcesThatAChangeStarts() {
         ResourceConfiguration now = Agents.configuration(NEW);
-        Delta.mark(Agents.configuration(OLD), now);
+        Delta.markAsRhcs(Agents.configuration(OLD), now);
         assertThat(TreeListing.resources(now.resources()) + TreeListing.tree(now.tree()))
                 .isEqualTo(Agents.resource("listing/new.txt"));
     }
