@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
@@ -31,6 +32,8 @@ public final class CutOffByMore implements Invariant {
     private final List<Left> left = new ArrayList<>();
     /** The answers "off" that each node has had since it last was in an epoch without a waiting takeover. */
     private final List<WorldEvent.CalledOff> answers = new ArrayList<>();
+    /** The voting records that each node has begun to store since it last installed an epoch. */
+    private final List<Vote> cast = new ArrayList<>();
     private final boolean twoNode;
     private final Duration untilKnown;
     private World world;
@@ -58,8 +61,10 @@ public final class CutOffByMore implements Invariant {
         world.whenFencing((by, victim) -> {
             var decidedIn = epochAtLaunch(by);
             ToIntFunction<Member> votes = twoNode ? _ -> 1 : stored.apply(decidedIn);
-            int its = votesWith(present.getOrDefault(victim, Epoch.NONE), votes, false);
-            int ours = votesWith(decidedIn, votes, true) + OneQuorum.diskVotes(decidedIn);
+            var theirs = present.getOrDefault(victim, Epoch.NONE);
+            int its = sum(theirs, votes, node -> isIn(node, theirs) && !isAboutToInstall(node, decidedIn));
+            int ours = OneQuorum.diskVotes(decidedIn) + sum(decidedIn, votes, node -> isIn(node, decidedIn)
+                    || hasJustLeft(node, decidedIn) || isAboutToInstall(node, decidedIn));
             if (ours < its && !isJoining(victim, by) && !isOrdered(decidedIn) && !isMisled(decidedIn)) {
                 broken = Optional.of("node " + by + ", together with " + ours + " votes, cuts off node " + victim
                         + ", which is together with " + its);
@@ -77,6 +82,8 @@ public final class CutOffByMore implements Invariant {
             leave(node);
         } else if (happening instanceof WorldEvent.CalledOff answer && !answers.contains(answer)) {
             answers.add(answer);
+        } else if (happening instanceof WorldEvent.RecordProposed(var node, var record) && world != null) {
+            cast.add(new Vote(node, record.members().stream().map(start -> start.id()).toList(), world.time().now()));
         }
         var found = broken;
         broken = Optional.empty();
@@ -116,6 +123,7 @@ public final class CutOffByMore implements Invariant {
     }
 
     private void leave(NodeId node) {
+        cast.removeIf(vote -> vote.node().equals(node));
         var before = present.remove(node);
         if (before != null && world != null) {
             left.removeIf(one -> !isRecent(one));
@@ -130,12 +138,23 @@ public final class CutOffByMore implements Invariant {
                 .map(Left::epoch).findFirst().orElse(Epoch.NONE);
     }
 
-    /** The votes of all that are in this epoch, or also were until lately. */
-    private int votesWith(Epoch epoch, ToIntFunction<Member> votes, boolean lately) {
-        return epoch.members().stream()
-                .filter(member -> isSame(present.getOrDefault(member.id(), Epoch.NONE), epoch)
-                        || lately && hasJustLeft(member.id(), epoch))
-                .mapToInt(votes).sum();
+    private static int sum(Epoch epoch, ToIntFunction<Member> votes, Predicate<NodeId> counted) {
+        return epoch.members().stream().filter(member -> counted.test(member.id())).mapToInt(votes).sum();
+    }
+
+    private boolean isIn(NodeId node, Epoch epoch) {
+        return isSame(present.getOrDefault(node, Epoch.NONE), epoch);
+    }
+
+    /**
+     * Whether a member has just voted for this epoch's record, and has yet to hear the end of the exchange. No protocol
+     * tells all members at once, and with its vote it has left the epoch that it still shows.
+     */
+    private boolean isAboutToInstall(NodeId node, Epoch epoch) {
+        var members = epoch.members().stream().map(Member::id).toList();
+        return present.getOrDefault(node, Epoch.NONE).number() < epoch.number() && cast.stream().anyMatch(vote ->
+                vote.node().equals(node) && vote.members().equals(members)
+                        && world.time().now().isBefore(vote.when().plus(untilKnown)));
     }
 
     private boolean hasJustLeft(NodeId member, Epoch epoch) {
@@ -150,6 +169,8 @@ public final class CutOffByMore implements Invariant {
     private boolean isRecent(Left one) {
         return world.time().now().isBefore(one.when().plus(untilKnown));
     }
+
+    private record Vote(NodeId node, List<NodeId> members, Moment when) {}
 
     private record Left(NodeId node, Epoch epoch, Moment when) {}
 }

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
@@ -17,6 +19,7 @@ import org.quorate.api.cman.Takeover;
 import org.quorate.api.cman.Victim;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.cman.core.voting.Start;
 import org.quorate.cman.core.voting.VoteTable;
 import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.simulation.world.World;
@@ -241,6 +244,27 @@ class InvariantsTest {
 
         assertThat(cutOffAfter(Duration.ofMillis(1900), 4, 1, course)).isEmpty();
         assertThat(cutOffAfter(Duration.ofMillis(2100), 4, 1, course)).isPresent();
+    }
+
+    @Test
+    void aMemberCountsFromItsVoteForTheRecord() {
+        var all = epoch(5, 3, 1, 2, 3, 4, 5);
+        var majority = epoch(6, 3, 2, 3, 4);
+        var course = List.of(installed(1, all), installed(3, all), installed(5, all), installed(2, majority),
+                installed(4, majority));
+        BiFunction<Duration, Epoch, Optional<String>> afterVote = (time, voted) -> cutOffAfter(time, 2, 5,
+                Stream.concat(course.stream(), Stream.of(vote(3, voted))).toArray(WorldEvent[]::new));
+
+        assertThat(afterVote.apply(Duration.ofMillis(60), majority)).isEmpty();
+        assertThat(afterVote.apply(Duration.ofMillis(2100), majority)).as("it never came").isPresent();
+        assertThat(afterVote.apply(Duration.ZERO, epoch(6, 3, 1, 3, 5))).as("it voted for others").isPresent();
+        assertThat(cutOff(2, 5, course.toArray(WorldEvent[]::new))).as("it has not voted").isPresent();
+    }
+
+    private static WorldEvent vote(int node, Epoch epoch) {
+        var votes = new VoteTable(new TreeMap<>(), 0, 0, "", 1);
+        return new WorldEvent.RecordProposed(new NodeId(node), new VotingRecord(epoch.number(), votes,
+                epoch.members().stream().map(one -> new Start(one.id(), one.name(), 1)).toList(), List.of()));
     }
 
     /** What is broken when one node begins to fence another after all that. */
