@@ -245,7 +245,9 @@ async function goesOnAfterTheOthersAndTheirSwitchAreGone() {
     await press('It is off…', alarm.getByRole('listitem').filter({ hasText: name + ' is silent' }));
     await answer({ [`Type ${name} to confirm`]: name }, 'It is off');
   }
-  await see(/Services running: ([1-9]) of \1/);
+  await see('An override has left out amcluster2, amcluster3');
+  await open('Services');
+  for (const name of ['web', 'shop']) await row(new RegExp(`^${name} started`));
   assert.equal(await request('owners'), '[am1]');
   await open('Activity');
   await row('amcluster3 fenced');
