@@ -12,10 +12,11 @@ import org.quorate.config.xml.Section;
  * @param statusPollInterval how often due status checks are looked for
  * @param statusChildMax     status checks at once; empty for no limit
  * @param centralProcessing  whether one node decides by event scripts
+ * @param keepOrders         whether the administrator's orders outlast a stop of all nodes
  * @param disabled           whether rgmanager does not run
  */
 public record RmConfig(Duration statusPollInterval, OptionalInt statusChildMax, boolean centralProcessing,
-        boolean disabled) {
+        boolean keepOrders, boolean disabled) {
     static RmConfig of(Section written) {
         Section rm = written.lenient();
         SchemaSection values = SchemaSection.of(rm);
@@ -25,6 +26,7 @@ public record RmConfig(Duration statusPollInterval, OptionalInt statusChildMax, 
         return new RmConfig(
                 seconds.isPresent() ? Duration.ofSeconds(seconds.getAsInt())
                         : values.presetTime("status_poll_interval"),
-                rm.leadingNumber("status_child_max"), rm.leadingFlag("central_processing"), values.flag("disabled"));
+                rm.leadingNumber("status_child_max"), rm.leadingFlag("central_processing"), values.flag("keep_orders"),
+                values.flag("disabled"));
     }
 }

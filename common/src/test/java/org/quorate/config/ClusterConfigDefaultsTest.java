@@ -80,7 +80,8 @@ class ClusterConfigDefaultsTest {
 
     @Test
     void theResourceManagerHasItsDefaults() {
-        assertThat(config.rm()).isEqualTo(new RmConfig(Duration.ofSeconds(10), OptionalInt.empty(), false, false));
+        assertThat(config.rm()).isEqualTo(new RmConfig(Duration.ofSeconds(10), OptionalInt.empty(), false, false,
+                false));
     }
 
     @ParameterizedTest(name = "{0}")

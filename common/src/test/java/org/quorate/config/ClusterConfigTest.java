@@ -119,7 +119,7 @@ class ClusterConfigTest {
 
     @Test
     void readsTheSettingsOfTheResourceManager() {
-        assertThat(full.rm()).isEqualTo(new RmConfig(Duration.ofSeconds(1), OptionalInt.of(6), true, true));
+        assertThat(full.rm()).isEqualTo(new RmConfig(Duration.ofSeconds(1), OptionalInt.of(6), true, false, true));
     }
 
     @ParameterizedTest
@@ -137,7 +137,7 @@ class ClusterConfigTest {
                 .getBytes(StandardCharsets.UTF_8));
 
         assertThat(reading.config().orElseThrow().rm())
-                .isEqualTo(new RmConfig(Duration.ofSeconds(poll), OptionalInt.empty(), central, false));
+                .isEqualTo(new RmConfig(Duration.ofSeconds(poll), OptionalInt.empty(), central, false, false));
         assertThat(reading.problems()).anySatisfy(problem -> assertThat(problem.line("f")).contains(remedy));
     }
 

@@ -17,6 +17,7 @@ import org.quorate.simulation.fault.FaultContext;
 import org.quorate.simulation.fault.Faults;
 import org.quorate.simulation.fault.MovingNodes;
 import org.quorate.simulation.invariant.AgreedEpochs;
+import org.quorate.simulation.invariant.AtRest;
 import org.quorate.simulation.invariant.ConfirmedValuesLast;
 import org.quorate.simulation.invariant.CutOffByMore;
 import org.quorate.simulation.invariant.FailedStartNeverRuns;
@@ -240,6 +241,6 @@ public final class Scenario {
                         new FencedBeforeRecovered(ServiceLocks::resourceOf), new FencedByRight(), new AgreedEpochs(),
                         quorum, claim, new OneDiskMaster(), new NobodyResumed(),
                         new LockOutlastsResources(ServiceLocks::resourceOf), new FailedStartNeverRuns(),
-                        new ConfirmedValuesLast());
+                        new ConfirmedValuesLast()).eventually(new AtRest());
     }
 }

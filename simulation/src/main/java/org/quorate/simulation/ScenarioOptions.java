@@ -109,6 +109,11 @@ final class ScenarioOptions {
         select(given, WrongRecordsScenario::of);
     }
 
+    @Option(names = "--rules", description = "Random rules between services, with many orders and updates.")
+    void rules(boolean given) {
+        select(given, RulesScenario::of);
+    }
+
     private void select(boolean given, LongFunction<Simulation> scenario) {
         if (given) {
             selected = scenario;

@@ -29,6 +29,7 @@ class SeedsTest {
             new Seeds("replicated services", 60, ReplicatedScenario::of),
             new Seeds("stored values", 60, StoredValuesScenario::of),
             new Seeds("wrong records", 60, WrongRecordsScenario::of),
+            new Seeds("rules and orders", 100, RulesScenario::of),
             new Seeds("redundancy alone", 8, RedundancyScenario::alone));
 
     @ParameterizedTest(name = "{0}")

@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.rgmanager.RgEvent;
@@ -32,6 +33,8 @@ import org.quorate.wire.RefusedException;
 
 /** {@code clusvcadm}: starts, stops and moves services. clusvcadm(8). */
 public final class Clusvcadm {
+    private static final Set<ServiceRequest> ORDERS = Set.of(ServiceRequest.ENABLE, ServiceRequest.DISABLE,
+            ServiceRequest.FREEZE, ServiceRequest.UNFREEZE);
     private static final Duration ANSWER = Duration.ofSeconds(30);
     /** A service takes as long to start as its agents like. */
     private static final Duration END = Duration.ofDays(1);
@@ -277,7 +280,8 @@ public final class Clusvcadm {
             out.println((asked != 0 && asked != ended.owner() ? "Warning: " : "") + name + " is now running on "
                     + owner);
         }
-        if (ended.result() != ServiceResult.SUCCESS) {
+        // An order that has succeeded comes with a reason only if it could not be stored.
+        if (ended.result() != ServiceResult.SUCCESS || ORDERS.contains(wanted)) {
             sayWhy(ended);
         }
         if (ended.result() == ServiceResult.NO_QUORUM) {

@@ -101,6 +101,12 @@ public record ServiceSettings(String name, Element use, Element definition) {
         return Amounts.parse(definition.attribute("needs", ""));
     }
 
+    /** A service that finds no room stops those with a lower number. */
+    public int importance() {
+        String text = definition.attribute("importance", "").strip();
+        return text.matches("[+-]?[0-9]{1,9}") ? Integer.parseInt(text) : 0;
+    }
+
     /** All elements of its instances: those outside {@code primary}, at any depth. */
     public Stream<Element> instanceElements() {
         return use.children().stream().filter(child -> hasInstances() && !child.name().equals(PRIMARY))

@@ -121,6 +121,7 @@ final class ServiceSections {
                 transition_throttling | s 0.. | 5 | old never | how long events are gathered after a change
                 central_processing | flag | 0 | now | one node places all services, using event scripts
                 stop_failure | word wait fence | wait | now newer | whether a node that cannot stop a service is fenced
+                keep_orders | flag | 0 | now newer | disable, enable, freeze and lock outlast a stop of all nodes
                 disabled | flag | 0 | now | prevent rgmanager from running
                 reboot_on_pid_exhaustion | flag | 0 | old never newer | reboot when no process can be created
                 log_level | 0 to 7 | 5 | old now | obsolete; use the logging element

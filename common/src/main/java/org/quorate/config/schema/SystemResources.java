@@ -32,6 +32,7 @@ final class SystemResources {
                 apart_mode | word hard soft | hard | live newer | soft: share a node if there is no other
                 require | text | - | live newer | checks or node attributes that its node must pass
                 needs | text | - | live newer | what it takes of its node's capacity, such as memory=8G cpu=2
+                importance | int -1000000..1000000 | 0 | live newer | without room, it stops services with less
                 hardrecovery | truth | 0 | live | accepted for compatibility with RHCS 3.0.12, ignored
                 """).usedOnce().over("lvm 1/9", "fs 2/8", "clusterfs 3/7", "netfs 4/6", "nfsexport 5/5",
                         "nfsclient 6/4", "ip 7/2", "smb 8/3", "script 9/1");
@@ -72,6 +73,7 @@ final class SystemResources {
                 apart_mode | word hard soft | hard | live newer | same as for service
                 require | text | - | live newer | same as for service
                 needs | text | - | live newer | same as for service
+                importance | int -1000000..1000000 | 0 | live newer | same as for service
                 hardrecovery | truth | 0 | live | accepted for compatibility with RHCS 3.0.12, ignored
                 """).usedOnce();
     }

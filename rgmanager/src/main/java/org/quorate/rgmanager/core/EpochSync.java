@@ -4,7 +4,6 @@ import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
 import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +26,6 @@ import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
-import org.quorate.rgmanager.core.worker.Assignments;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
@@ -35,7 +33,7 @@ import org.quorate.time.Moment;
 
 /**
  * The synchronisation of the managers' service records in a new epoch: each reports what it knows, and when all reports
- * are there all conclude the same from them. Then each does its share of what has to be done.
+ * are there all conclude the same from them.
  */
 public final class EpochSync {
     /** The time that a manager gets in each epoch, however long it was silent before. */
@@ -46,7 +44,8 @@ public final class EpochSync {
     private final Workers workers;
     private final RecordUpdates records;
     private final ManagerLifecycle lifecycle;
-    private final DeferredPlacements deferred;
+    private final Reconciler reconciler;
+    private final Orders orders;
     private final EventMaster events;
     private final Maintenance maintenance;
     private final Notices notices;
@@ -67,8 +66,8 @@ public final class EpochSync {
     private int configVersion;
 
     EpochSync(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records,
-            ManagerLifecycle lifecycle, DeferredPlacements deferred, EventMaster events, Maintenance maintenance,
-            Replication replication) {
+            ManagerLifecycle lifecycle, Reconciler reconciler, EventMaster events, Maintenance maintenance,
+            Replication replication, Orders orders) {
         this.replication = replication;
         this.maintenance = maintenance;
         notices = new Notices(context);
@@ -77,7 +76,8 @@ public final class EpochSync {
         this.workers = workers;
         this.records = records;
         this.lifecycle = lifecycle;
-        this.deferred = deferred;
+        this.reconciler = reconciler;
+        this.orders = orders;
         this.events = events;
     }
 
@@ -95,7 +95,7 @@ public final class EpochSync {
             exchange = Optional.of(new ReportExchange(context.members().managers()));
             context.tell(new GroupMessage.Report(fresh, known, context.records().all(), List.copyOf(adopted),
                     workers.busy(), context.records().locked(), context.records().lockings(), context.wallSeconds(),
-                    events.unhandled(), context.history().numbers(), GroupMessage.Report.BATCHES,
+                    events.unhandled(), context.history().numbers(), GroupMessage.Report.RECONCILES,
                     context.configuration().maintained().contains(context.self()),
                     replication.attributes().storage().report()));
             context.members().managers().keySet().forEach(node -> awaitedSince.putIfAbsent(node, context.now()));
@@ -192,6 +192,7 @@ public final class EpochSync {
         context.agreed(true);
         fresh = false;
         met |= complete.managers().size() > 1 && !context.members().isTakingOver();
+        context.members().former(complete.former());
         maintenance.agreed(complete);
         replication.agreed(complete);
         notices.agreed(complete);
@@ -200,11 +201,12 @@ public final class EpochSync {
                 .forEach(s -> notices.changed(before.get(s), context.record(s)));
         learnHistory(complete);
         concluded.forEach(c -> conclude(complete, c.service(), c.what(), c.why()));
-        var assignments = new Assignments(context);
-        for (var service : assignments.notAutomatic()) {
+        orders.agreed(complete).forEach(c -> conclude(complete, c.service(), c.what(), c.why()));
+        for (var service : context.services().stream().filter(context.targets()::isNotAutomatic).toList()) {
             context.records().conclude(service, r -> r.in(DISABLED, complete.wallSeconds()));
             conclude(complete, service, "disabled", "it was never started, and autostart is off");
         }
+        reconciler.agreed(complete);
         records.remember();
         workers.each(Worker::agreed);
         peerCalls.onAgreed();
@@ -214,16 +216,9 @@ public final class EpochSync {
                 "rgmanager has just started")));
         // What was found to have ended needs a place as well, though the managers are the same.
         events.agreed(complete, !concluded.isEmpty());
-        if (complete.isNews() || !concluded.isEmpty()) {
-            deferred.holdBack();
-            if (!context.central()) {
-                evaluate(complete, assignments, concluded.stream().map(ReportExchange.Conclusion::service).toList());
-            }
-        }
         tellOfMembers(complete.managers());
         known.clear();
         known.putAll(complete.managers());
-        context.members().settled().forEach(records::markDown);
         if (lifecycle.is(Phase.LEAVING)) {
             lifecycle.leave();
         }
@@ -262,32 +257,12 @@ public final class EpochSync {
         new Decisions(context).conclude(service, what, why, complete.wallSeconds());
     }
 
-    private void evaluate(ReportExchange complete, Assignments assignments, List<ServiceName> ended) {
-        var newcomers = new ArrayList<>(complete.managers().keySet());
-        newcomers.removeIf(m -> complete.managers().get(m).equals(known.get(m)));
-        context.say(Weight.DETAIL, "epoch " + context.members().epoch() + ": managers on nodes "
-                + complete.managers().keySet() + (newcomers.isEmpty() ? "" : ", new ones " + newcomers));
-        newcomers.forEach(deferred::joined);
-        if (context.records().locked()) {
-            context.say(Weight.EVENT, "starts are locked: services stay as they are");
-            return;
-        }
-        deferred.passOverBusy(newcomers);
-        var busy = complete.busy();
-        var atRest = context.services().stream().filter(s -> !busy.contains(s)).toList();
-        var places = assignments.places(atRest, "members changed", complete.historians());
-        workers.assign(places);
-        var placed = new TreeSet<>(places.stream().map(Assignments.Assignment::service).toList());
-        ended.stream().filter(service -> !placed.contains(service)).forEach(deferred::stopDependents);
-        workers.assign(assignments.moves(newcomers));
-    }
-
     /** Nothing that was agreed on counts any more: this manager is like one that has just started. */
     void forget() {
         fresh = true;
         known.clear();
         adopted.clear();
-        deferred.forget();
+        reconciler.forget();
         replication.forget();
         events.forget("the cluster may not act");
         context.records().forget();

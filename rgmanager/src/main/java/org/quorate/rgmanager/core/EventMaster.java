@@ -1,12 +1,13 @@
 package org.quorate.rgmanager.core;
 
 import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
-import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -19,6 +20,7 @@ import org.quorate.rgmanager.core.central.BuiltInRules;
 import org.quorate.rgmanager.core.central.CentralEvent;
 import org.quorate.rgmanager.core.central.ScriptCodes;
 import org.quorate.rgmanager.core.central.TriggerMatching;
+import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -42,6 +44,8 @@ final class EventMaster {
     private final TriggerMatching matching;
     /** Undecided events, oldest first. Occurrences stay until handled; other items leave when they begin. */
     private final List<Item> queue = new ArrayList<>();
+    /** The services for which something may be due, in their order; only on the master. They wait for all events. */
+    private final SequencedSet<ServiceName> due = new LinkedHashSet<>();
     /** The one event being processed; present only on the master. */
     private Optional<EventRun> inHand = Optional.empty();
     /** The queue item of {@link #inHand}; present exactly when that is. */
@@ -68,7 +72,7 @@ final class EventMaster {
     EventMaster(CoreContext context, PeerCalls peerCalls) {
         this.context = context;
         this.peerCalls = peerCalls;
-        rules = new BuiltInRules(context, this::isToRecover, this::becameIdle);
+        rules = new BuiltInRules(context, this::isToRecover);
         matching = new TriggerMatching(context);
         version = context.configuration().version();
         context.stopsWaitIn(service -> queue.stream().anyMatch(one -> one instanceof Item.Asked(_, var user)
@@ -116,11 +120,9 @@ final class EventMaster {
         queue.remove(new Item.Occurred(what));
     }
 
-    /** Something of a service could not be decided about when it happened, and can be now. */
-    void becameIdle(ServiceName service) {
-        if (context.master() == context.self()) {
-            own(new CentralEvent.BecameIdle(service));
-        }
+    /** The reconciler finds something due for a service. */
+    void due(ServiceName service) {
+        due.add(service);
     }
 
     /** A member is in maintenance from now on, or no more. */
@@ -208,12 +210,28 @@ final class EventMaster {
     private void goOn() {
         while (inHand.isEmpty() || inHand.get().isDone()) {
             inHand.ifPresent(this::finish);
-            var next = queue.stream().filter(this::isReady).findFirst();
+            var next = queue.stream().filter(this::isReady).findFirst().or(this::nextDue);
             if (next.isEmpty()) {
                 return;
             }
             begin(next.get());
         }
+    }
+
+    private Optional<Item> nextDue() {
+        while (!due.isEmpty()) {
+            var service = due.removeFirst();
+            if (isDue(service)) {
+                return Optional.of(new Item.Own(new CentralEvent.Due(service)));
+            }
+            context.changes().touch(service);
+        }
+        return Optional.empty();
+    }
+
+    private boolean isDue(ServiceName service) {
+        var target = context.targets().of(service);
+        return !target.isAtRest() && !(target instanceof Target.Mark);
     }
 
     private boolean isReady(Item waiting) {
@@ -223,8 +241,6 @@ final class EventMaster {
         return switch (waiting) {
             // What a failed node ran may be started elsewhere once it is fenced.
             case Item.Occurred(var what) -> what.node() == 0 || what.up() || !context.members().isVictim(what.node());
-            case Item.Own(CentralEvent.BecameIdle(ServiceName service)) -> !context.isUnderWay(service)
-                    && !context.record(service).frozen() && !rules.waitsForFencing(service);
             case Item.Own _, Item.Asked _ -> true;
         };
     }
@@ -274,21 +290,17 @@ final class EventMaster {
                 handled(what);
                 context.tell(new GroupMessage.Handled(what));
             }
-            case Item.Asked(var question, var user) -> {
-                peerCalls.answer(question, answer(user, run));
-                if (isLeftStopped(user)) {
-                    becameIdle(user.service());
-                }
-            }
+            case Item.Asked(var question, var user) -> peerCalls.answer(question, answer(user, run));
             case Item.Own _ -> { /* nobody waits for it */ }
         }
         item = Optional.empty();
-    }
-
-    /** It was only stopped to be started again, which has to wait until starts are not locked. */
-    private boolean isLeftStopped(CentralEvent.User user) {
-        boolean runsOn = user.request() == ServiceRequest.RESTART || user.request() == ServiceRequest.RELOCATE;
-        return runsOn && context.records().locked() && context.record(user.service()).is(STOPPED);
+        for (var service : rules.concerned(run.event())) {
+            if (run.isOverruled() && isDue(service) && !rules.awaitsPolicy(service)) {
+                // The reconciler would otherwise do what the script has decided against.
+                context.halt(service);
+            }
+            context.changes().touch(service);
+        }
     }
 
     private Answer answer(CentralEvent.User user, EventRun run) {
@@ -315,6 +327,7 @@ final class EventMaster {
         queue.stream().filter(Item.Asked.class::isInstance).map(Item.Asked.class::cast).toList().forEach(asked ->
                 peerCalls.answer(asked.question(), new Answer(ServiceResult.NOT_HERE, 0, why)));
         queue.removeIf(i -> !(i instanceof Item.Occurred));
+        due.clear();
     }
 
     /** Nothing may be decided any more. */
@@ -323,6 +336,7 @@ final class EventMaster {
         inHand = Optional.empty();
         item = Optional.empty();
         queue.clear();
+        due.clear();
         master = false;
     }
 }

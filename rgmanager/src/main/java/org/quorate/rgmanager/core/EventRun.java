@@ -61,6 +61,8 @@ final class EventRun {
     private boolean inCall;
     /** Whether all triggers have run or the event was given up; never reset. */
     private boolean done;
+    /** Whether a script has ended the processing before the built-in rules; never reset. */
+    private boolean overruled;
     /** The latest result of a trigger: a node id, 0, or a negative code of clusvcadm(8). */
     private int result;
 
@@ -90,6 +92,11 @@ final class EventRun {
     /** Whether nothing is left to be done about it. */
     boolean isDone() {
         return done;
+    }
+
+    /** Whether a script has kept the built-in rules from running. */
+    boolean isOverruled() {
+        return overruled;
     }
 
     /** What came out: a node id, 0, or a code of clusvcadm(8). */
@@ -284,6 +291,7 @@ final class EventRun {
             objection = code < 0 ? "event script " + with.trigger().name() + " does not allow it" : "";
         });
         if (with.calls().isEnough()) {
+            overruled = true;
             left.clear();
         }
         nextTrigger();

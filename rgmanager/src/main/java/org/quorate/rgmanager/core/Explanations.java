@@ -2,9 +2,9 @@ package org.quorate.rgmanager.core;
 
 import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 import static org.quorate.api.rgmanager.ServiceState.STOPPING;
-import static org.quorate.api.rgmanager.ServiceState.UNINITIALIZED;
 
 import java.util.List;
 import java.util.Locale;
@@ -17,13 +17,12 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
-import org.quorate.rgmanager.core.domain.Score;
+import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.StopOrder;
 import org.quorate.rgmanager.core.policy.Suitability;
 import org.quorate.rgmanager.core.replication.Replication;
-import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.tree.Threshold;
 import org.quorate.rgmanager.core.tree.TreeNode;
@@ -64,7 +63,7 @@ final class Explanations {
     }
 
     private String waitsFor() {
-        return context.calls().awaitedBy(service).or(this::waitsForDependents).orElseGet(this::waitsToStart);
+        return context.calls().awaitedBy(service).or(this::waitsForDependents).orElseGet(this::target);
     }
 
     private Optional<String> waitsForDependents() {
@@ -72,40 +71,37 @@ final class Explanations {
                 .map(dependent -> "the stop of " + dependent + ", which depends on it");
     }
 
-    private String waitsToStart() {
-        boolean wanted = context.agreed() && !record.is(DISABLED, UNINITIALIZED, FAILED) && !record.frozen();
-        return wanted ? new StartBlocker(service, context).obstacle().orElseGet(this::nobodyStartsIt) : "";
+    /** The service's {@link Target} in words, and what this member sees in the way of a start. */
+    private String target() {
+        if (!context.agreed() || context.isUnit(service)) {
+            return context.agreed() && !record.is(DISABLED, FAILED) && !record.frozen() ? blocker().or(() ->
+                    Replication.whyDown(context, context.configuration().replicated().serviceOf(service))).orElse("")
+                    : "";
+        }
+        return switch (context.targets().of(service)) {
+            case Target.Stay() -> record.is(STARTED) && !record.frozen() ? blocker().orElse("") : "";
+            case Target.Start(int node, var why) -> blocker().or(this::lacking)
+                    .orElse("its start on " + context.nameOf(node) + ": " + why);
+            case Target.Move(int node, _, var why) -> "its move to " + context.nameOf(node) + ": " + why;
+            case Target.Stop(_, var why) -> "its stop: " + why;
+            case Target.MakeRoom(int node, var others, _) -> others.getLast() + " to give way on "
+                    + context.nameOf(node);
+            case Target.Mark _ -> "";
+            case Target.Wait(var reason, var what, _) -> switch (reason) {
+                case REFUSED, RETRY, BUSY -> lacking().or(this::blocker).orElse(what);
+                case FROZEN, LOCKED, FENCING, UNATTENDED, HALTED, DEPENDENCY, MEMBER, NO_NODE -> what;
+            };
+        };
     }
 
-    /** Who has removed the cause of a failure expects it to start by itself. */
-    private String nobodyStartsIt() {
-        if (context.isUnit(service)) {
-            return Replication.whyDown(context, context.configuration().replicated().serviceOf(service)).orElse("");
-        }
-        var lacking = context.configuration().root(service).flatMap(TreeNode::lacking);
-        if (record.is(STOPPED) && lacking.isPresent()) {
-            return lacking.get() + " on " + context.nameOf(context.self())
-                    + "; install it and restart rgmanager there, or enable the service on a node that has it";
-        }
-        boolean atRest = record.is(STOPPED) && record.transition() != 0 && !context.locked();
-        boolean nowhere = context.online().stream()
-                .allMatch(n -> context.score(service, n, context.online()) == Score.ILLEGAL);
-        var maintained = context.online().stream().filter(context::isMaintained).findFirst();
-        if (atRest && nowhere && maintained.isPresent()) {
-            return "a node that can run it: " + new RefusalReasons(service, context).maintained(maintained.get());
-        }
-        if (record.is(STOPPED) && nowhere && context.configuration().relations().concern(service)) {
-            return "a node that its rules allow; it starts as soon as there is one";
-        }
-        var retry = context.retries().due(service, context.records().version(service));
-        if (atRest && retry.isPresent()) {
-            return new MemberChoice(context).dependencyMet(service)
-                    ? "the next attempt to start it, in " + Math.max(0, context.now().until(retry.get()).toSeconds())
-                            + " s; clusvcadm -e " + service + " tries now, and -d ends the attempts"
-                    : new RefusalReasons(service, context).dependency();
-        }
-        return atRest ? "clusvcadm -e " + service + ", or a membership change; it does not start by itself"
-                : "";
+    private Optional<String> blocker() {
+        return new StartBlocker(service, context).obstacle();
+    }
+
+    private Optional<String> lacking() {
+        return context.configuration().root(service).flatMap(TreeNode::lacking).filter(_ -> record.is(STOPPED))
+                .map(why -> why + " on " + context.nameOf(context.self())
+                        + "; install it and restart rgmanager there, or enable the service on a node that has it");
     }
 
     private Explanation.Node node(Suitability node) {

@@ -5,13 +5,11 @@ import static org.quorate.api.rgmanager.ServiceRequest.CONDITIONAL_STOP;
 import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
 import static org.quorate.api.rgmanager.ServiceRequest.INIT;
 import static org.quorate.api.rgmanager.ServiceRequest.STOP;
-import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 import static org.quorate.api.rgmanager.ServiceState.FAILED;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +17,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
@@ -26,7 +25,9 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.change.ChangeScope;
+import org.quorate.rgmanager.core.change.Delta;
 import org.quorate.rgmanager.core.change.ServiceDelta;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
@@ -34,7 +35,6 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.tracking.Watchlist;
-import org.quorate.rgmanager.core.worker.Assignments;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.StatusChecks;
 import org.quorate.rgmanager.core.worker.Worker;
@@ -54,7 +54,7 @@ final class Reconfiguration {
 
     private final CoreContext context;
     private final Workers workers;
-    private final Runnable inUse;
+    private final Consumer<ServiceConfiguration> inUse;
     /** The newest configuration whose change has not begun; never older than the one in use. */
     private Optional<ServiceConfiguration> wanted = Optional.empty();
     /** The services of the running change, or else of the wanted one; empty without either, and after giveUp. */
@@ -69,12 +69,8 @@ final class Reconfiguration {
     private final SortedMap<ServiceName, ServiceRequest> awaited = new TreeMap<>();
     /** Those of {@link #awaited} not passed to their workers yet; empty between events. */
     private final SortedMap<ServiceName, ServiceRequest> notGivenOut = new TreeMap<>();
-    /** New or wholly stopped services, to be placed after the change; rebuilt when UP begins. */
-    private final List<ServiceName> fresh = new ArrayList<>();
-    /** Services stopped entirely since a partial stop failed; moved to {@link #fresh} when UP begins. */
-    private final List<ServiceName> stoppedWhole = new ArrayList<>();
-    /** Services that a change disabled, not an administrator, with the manager that is to revive each. */
-    private final SortedMap<ServiceName, Disabler> disabled = new TreeMap<>();
+    /** The services that a change has stopped here, each with the epoch in which it was last freed; 0 before that. */
+    private final SortedMap<ServiceName, Long> stopped = new TreeMap<>();
     /** By service, what of it still runs here when the old configuration has been stopped where it changed. */
     private final SortedMap<ServiceName, SortedSet<Part>> stuck = new TreeMap<>();
     /** Services that run here without what the configuration in use added to them. */
@@ -83,27 +79,21 @@ final class Reconfiguration {
     private ServiceConfiguration next;
     /** Goes NONE, DOWN, UP, NONE; an emergency resets it. */
     private Phase phase = Phase.NONE;
-    /** Whether a finished change has yet to place its services, which waits for agreement. */
-    private boolean followUp;
-    /** The epoch of the last follow-up; its writes are repeated in a new one, as they may be lost. */
-    private long writtenIn;
-    private final Watchlist revived;
+    private final Watchlist toFree;
 
     private enum Phase { NONE, DOWN, UP }
-
-    /** Whose change has disabled a service: the manager with this number of joining on this node. */
-    private record Disabler(int node, long joining) {}
 
     /**
      * Nothing is going on.
      *
-     * @param inUse run as soon as another configuration is the one in use
+     * @param inUse given the former configuration as soon as another is the one in use
      */
-    Reconfiguration(CoreContext context, Workers workers, Runnable inUse) {
+    Reconfiguration(CoreContext context, Workers workers, Consumer<ServiceConfiguration> inUse) {
         this.inUse = inUse;
         this.context = context;
         this.workers = workers;
-        revived = context.changes().watch("revived", service -> disabled.containsKey(service) && !isToRevive(service));
+        toFree = context.changes().watch("stopped for a change", service -> phase == Phase.NONE && context.agreed()
+                && stopped.containsKey(service) && stopped.get(service) != context.members().epoch());
     }
 
     /** Another configuration is in force; of several the last counts. */
@@ -173,15 +163,14 @@ final class Reconfiguration {
 
     /** Something happened: perhaps nothing is under way any more that a change would disturb. */
     void look() {
-        follow();
         if (phase == Phase.NONE && scope.isPresent() && obstacles().findAny().isEmpty()) {
             down();
         }
+        free();
     }
 
     private void down() {
         assert awaited.isEmpty() : "a change begins while the last one waits for " + awaited;
-        assert stoppedWhole.isEmpty() : "the last change left " + stoppedWhole + " behind";
         next = wanted.orElseThrow();
         wanted = Optional.empty();
         phase = Phase.DOWN;
@@ -205,7 +194,7 @@ final class Reconfiguration {
                         ? "" : " and unmanaged until it is back in cluster.conf"));
             } else {
                 switch (marks.down(service)) {
-                    case DISABLE -> await(service, DISABLE, "it was removed or replaced");
+                    case DISABLE -> await(service, STOP, "it was removed or replaced");
                     case CONDITIONAL_STOP -> await(service, CONDITIONAL_STOP, "stopping its changed resources");
                     case LEAVE -> context.say(Weight.EVENT,
                             service + " was removed from cluster.conf and is left running");
@@ -264,14 +253,12 @@ final class Reconfiguration {
             // The next configuration does not know what is left of it.
             workers.of(service).keepConfiguration();
         }
-        if (job.request() == DISABLE && result == ServiceResult.SUCCESS) {
-            disabled.put(service, new Disabler(context.self(), joining(context.self())));
-            revived.add(service);
+        if (job.request() == STOP) {
+            stopped.put(service, 0L);
         }
         if (job.request() == CONDITIONAL_STOP && result != ServiceResult.SUCCESS) {
             // What is not stopped by the configuration that knows it would never be.
             await(service, STOP, "one of its resources could not be stopped");
-            stoppedWhole.add(service);
             giveOut();
         } else {
             goOn();
@@ -302,10 +289,11 @@ final class Reconfiguration {
         stuck.clear();
         old.services().forEach(service -> stuck.put(service, old.partsInUse(service)));
         context.configure(next);
-        inUse.run();
-        fresh.clear();
-        fresh.addAll(stoppedWhole);
-        stoppedWhole.clear();
+        inUse.accept(old);
+        // RHCS's event master starts all stopped services after an update.
+        next.services().stream().filter(service -> context.central() && !stopped.containsKey(service)
+                || !old.has(service) || isChanged(service) && delta.orElseThrow().up(service) == Delta.Up.INITIALIZE)
+                .forEach(context.records()::resume);
         for (var service : next.services().stream().filter(this::isChanged).toList()) {
             if (leftFrozen(context.record(service)) || delta.orElseThrow().rolls(service)) {
                 if (context.record(service).owner() == context.self()) {
@@ -316,7 +304,6 @@ final class Reconfiguration {
             }
             switch (delta.orElseThrow().up(service)) {
                 case INITIALIZE -> {
-                    fresh.add(service);
                     if (!context.parts().isTaken(service, next)) {
                         await(service, INIT, "it is new");
                     }
@@ -327,7 +314,7 @@ final class Reconfiguration {
                         grow(service);
                     }
                 }
-                case LEAVE -> fresh.add(service);
+                case LEAVE -> { /* the reconciler starts it */ }
             }
         }
         giveOut();
@@ -350,86 +337,35 @@ final class Reconfiguration {
 
     private void over() {
         phase = Phase.NONE;
-        followUp = true;
-        follow();
+        stopped.keySet().forEach(toFree::add);
         prepare();
         growing.forEach(service -> workers.of(service).growLater());
         growing.clear();
     }
 
-    /** What a change that is over brings with it can be written and asked for as soon as all members agree. */
-    private void follow() {
-        if (phase != Phase.NONE || !context.agreed()) {
-            return;
-        }
-        var back = revived.take();
-        var comeBackHere = back.stream().filter(this::isRevivedHere).toList();
-        back.forEach(disabled::remove);
-        // What was written in an epoch that ended may have been heard by nobody, or by others only.
-        boolean anew = writtenIn != context.members().epoch();
-        writtenIn = context.members().epoch();
-        if (anew || followUp) {
-            disabled.keySet().stream().filter(this::isRevivedHere).forEach(this::revive);
-        }
-        if (followUp) {
-            followUp = false;
-            new Assignments(context).notAutomatic().forEach(service -> write(service,
-                    context.record(service).in(DISABLED, context.wallSeconds()), false, false,
-                    "it was never started, and autostart is off"));
-            // Others may have come as far before, when nobody was to start it, and not look again.
-            place(fresh);
-        } else if (anew) {
-            place(comeBackHere);
+    /** Lets the services that a change has stopped start again. A write is lost with its epoch, and is repeated. */
+    private void free() {
+        for (var service : toFree.take()) {
+            var record = context.record(service);
+            boolean removed = !context.configuration().has(service);
+            // A removed service is new should it come again, and members with the old configuration must not start it.
+            if (!record.is(STOPPED) || (removed ? record.transition() == 0
+                    : stopped.get(service) != 0 && context.note(service).intent() != Intent.STOP)) {
+                stopped.remove(service);
+                continue;
+            }
+            stopped.put(service, context.members().epoch());
+            context.tell(new GroupMessage.Write(record.in(STOPPED, removed ? 0 : record.transition()),
+                    context.records().version(service) + 1, false, true, List.of(),
+                    removed ? Intent.STOP : Intent.RUN));
         }
     }
 
-    /** The event master hears of a new configuration too, and starts what is new; what was stopped here it is told. */
-    private void place(List<ServiceName> services) {
-        if (context.central()) {
-            services.stream().map(context::record).filter(r -> r.is(STOPPED) && r.lastOwner() == context.self())
-                    .forEach(r -> write(r.name(), r, false, true,
-                            "it changed and was stopped with its old definition"));
-        } else if (!context.records().locked() && !services.isEmpty()) {
-            workers.entrust(Assignments.alone(context).places(services, "it is new in the configuration"));
+    /** A service's record was replaced, so the stop of a change is not what holds it any more. */
+    void written(ServiceName service) {
+        if (stopped.getOrDefault(service, 0L) != 0) {
+            stopped.remove(service);
         }
-    }
-
-    /** A service's record was written by a member. */
-    void written(int from, ServiceRecord before, GroupMessage.Write write) {
-        var service = write.record().name();
-        if (write.record().is(DISABLED) && write.forChange()) {
-            disabled.put(service, new Disabler(from, joining(from)));
-        } else if (write.record().is(DISABLED) && !before.is(DISABLED)) {
-            disabled.remove(service);
-        }
-    }
-
-    private long joining(int node) {
-        return context.members().managers().getOrDefault(node, 0L);
-    }
-
-    /** Whoever disabled it does so when its change is over; if it dies before, so does everybody who knows of it. */
-    private boolean isRevivedHere(ServiceName service) {
-        var by = disabled.get(service);
-        return by.node() == context.self() || by.joining() != joining(by.node());
-    }
-
-    /** What was disabled since its old form went away is not what an administrator has disabled. */
-    private boolean isToRevive(ServiceName service) {
-        return context.record(service).is(DISABLED)
-                && (!context.configuration().has(service) || context.policy(service).autostart());
-    }
-
-    private void revive(ServiceName service) {
-        // One that went away altogether is new should it come again.
-        boolean isThere = context.configuration().has(service);
-        var stopped = context.record(service).in(STOPPED, isThere ? context.wallSeconds() : 0);
-        write(service, stopped, true, isThere, "it was removed or replaced, so its state is reset");
-    }
-
-    private void write(ServiceName service, ServiceRecord record, boolean event, boolean forChange, String why) {
-        context.tell(new GroupMessage.Write(record, context.records().version(service) + 1, event, forChange,
-                new Decisions(context).of(context.record(service), record, STOP, why)));
     }
 
     /** Nothing may run any more. What runs is stopped as it was started: by the configuration that was in use then. */
@@ -439,10 +375,8 @@ final class Reconfiguration {
         }
         awaited.clear();
         notGivenOut.clear();
-        disabled.clear();
-        stoppedWhole.clear();
+        stopped.clear();
         growing.clear();
-        followUp = false;
         phase = Phase.NONE;
         scope = Optional.empty();
         context.hold(held());

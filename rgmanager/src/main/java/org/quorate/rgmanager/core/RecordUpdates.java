@@ -2,7 +2,6 @@ package org.quorate.rgmanager.core;
 
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STARTING;
-import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.util.List;
 import java.util.Optional;
@@ -14,20 +13,17 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
-import org.quorate.rgmanager.core.policy.Evaluation;
-import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.policy.StopOrder;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.state.CoreContext;
-import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.Notices;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.StateChangeLog;
 import org.quorate.rgmanager.core.tracking.ServiceIndex;
-import org.quorate.rgmanager.core.worker.Assignments;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
@@ -36,8 +32,7 @@ import org.quorate.rgmanager.core.worker.Workers;
 final class RecordUpdates {
     private final CoreContext context;
     private final Workers workers;
-    private final Reconfiguration reconfiguration;
-    private final DeferredPlacements deferred;
+    private final Orders orders;
     private final StateChangeLog stateLog;
     private final Notices notices;
     private final EventMaster events;
@@ -53,12 +48,9 @@ final class RecordUpdates {
     private long keptRevision = -1;
     private final ServiceIndex<VersionedRecord> owned;
     private final ServiceIndex<Integer> kept;
-    private final ServiceIndex<ServiceName> leftAlone;
 
-    RecordUpdates(CoreContext context, Workers workers, Reconfiguration reconfiguration, DeferredPlacements deferred,
-            EventMaster events) {
-        this.deferred = deferred;
-        this.reconfiguration = reconfiguration;
+    RecordUpdates(CoreContext context, Workers workers, Orders orders, EventMaster events) {
+        this.orders = orders;
         this.context = context;
         this.events = events;
         this.workers = workers;
@@ -67,7 +59,6 @@ final class RecordUpdates {
         owned = new ServiceIndex<>(context.changes(), "owned",
                 service -> context.records().find(service).filter(one -> one.record().owner() == context.self()));
         kept = new ServiceIndex<>(context.changes(), "kept", this::keptEdition);
-        leftAlone = ServiceIndex.where(context.changes(), "left alone", new Evaluation(context)::isLeftAlone);
     }
 
     /** A member writes, perhaps this one; all members hear it at the same place among all messages. */
@@ -86,8 +77,7 @@ final class RecordUpdates {
             if (write.event() || !write.record().is(STARTED)) {
                 notices.changed(before, write.record());
             }
-            reconfiguration.written(from, before, write);
-            deferred.written(service);
+            orders.written(before, write);
             remember();
         }
         if (from == context.self()) {
@@ -95,9 +85,8 @@ final class RecordUpdates {
         }
         if (accepted) {
             keepStopOrder(before, write.record());
-            follow(from, write);
+            follow(write);
             if (before.frozen() && !write.record().frozen()) {
-                deferred.release(service);
                 endIfGone(write.record());
             }
         }
@@ -120,38 +109,15 @@ final class RecordUpdates {
         }
     }
 
-    private void follow(int from, GroupMessage.Write write) {
+    private void follow(GroupMessage.Write write) {
         var record = write.record();
         workers.find(record.name()).ifPresent(Worker::lookAtLock);
-        if (record.is(STOPPED) && write.forChange()) {
-            deferred.isFree(record.name());
+        if (write.event() && record.is(STARTED)) {
+            context.configuration().dependents(record.name()).forEach(context.records()::resume);
         }
-        if (!write.event()) {
-            return;
+        if (write.event() && context.central() && !context.configuration().replicated().isInstance(record.name())) {
+            events.written(record, write.version());
         }
-        deferred.holdBackDependents(record.name());
-        if (context.central()) {
-            if (!context.configuration().replicated().isInstance(record.name())) {
-                events.written(record, write.version());
-            }
-            return;
-        }
-        boolean exiting = record.is(STOPPED) && context.members().isExiting(record.lastOwner());
-        if (context.records().locked()) {
-            if (exiting) {
-                deferred.holdBack(record.name());
-            }
-            return;
-        }
-        if (exiting && from != context.self()) {
-            workers.assign(new Assignments(context).places(List.of(record.name()), "its member shuts down"));
-        }
-        if (record.is(STOPPED) && from == context.self() && write.forChange()) {
-            workers.entrust(Assignments.alone(context)
-                    .places(List.of(record.name()), "it is new in the configuration"));
-        }
-        workers.assign(new Assignments(context).dependents(record, leftAlone.entries().keySet()));
-        deferred.passOverDependents(record.name());
     }
 
     /** This is written down as running here. */
@@ -209,10 +175,10 @@ final class RecordUpdates {
     /** Starts are locked or unlocked by somebody. */
     void lockStarts(boolean locked) {
         if (context.records().locked() != locked) {
+            orders.give(OrderNames.LOCKED, locked);
             context.records().lock(locked);
             context.changes().touchAll();
             context.say(Weight.EVENT, locked ? "Resource groups locked" : "Resource groups unlocked");
-            deferred.release();
         }
     }
 
@@ -226,33 +192,8 @@ final class RecordUpdates {
         }
         if (awaited) {
             notices.fenced(node);
-            context.unstable().fenced(node, context.now());
+            context.targets().tracks().arrivals().fenced(node, context.now());
         }
         workers.each(Worker::lookAtLock);
-        if (context.agreed()) {
-            markDown(node);
-        }
-    }
-
-    private boolean isTakenOver(ServiceName service) {
-        return !context.records().locked() && !context.central()
-                && !new Assignments(context).starts(List.of(service), "").isEmpty();
-    }
-
-    /** What a fenced node ran and nobody is to take over is stopped, and one of the members says so. */
-    void markDown(int node) {
-        boolean first = context.online().stream().findFirst().filter(n -> n == context.self()).isPresent();
-        if (!first || context.presence(node) != Presence.GONE) {
-            return;
-        }
-        for (var written : context.records().all()) {
-            var record = written.record();
-            if (Evaluation.wentDown(record, node) && !isTakenOver(record.name())) {
-                var stopped = Evaluation.stopped(record, context.wallSeconds());
-                context.tell(new GroupMessage.Write(stopped, written.version() + 1, true, false,
-                        new Decisions(context).of(record, stopped, ServiceRequest.STOP,
-                                context.nameOf(node) + ", where it ran, is off")));
-            }
-        }
     }
 }

@@ -7,13 +7,17 @@ import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
 import static org.quorate.api.rgmanager.ServiceRequest.RESTART;
 import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
 import static org.quorate.api.rgmanager.ServiceRequest.UNFREEZE;
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 import static org.quorate.api.rgmanager.ServiceState.FAILED;
 import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
@@ -25,6 +29,7 @@ import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.change.ChangePreview;
 import org.quorate.rgmanager.core.change.RulePreview;
 import org.quorate.rgmanager.core.domain.Score;
+import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RefusalReasons;
@@ -33,7 +38,6 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.PeerCalls;
-import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.worker.Job;
@@ -46,12 +50,14 @@ final class RequestRouter {
     private static final int FORWARDS = 3;
     /** So long a client waits for the managers to agree. It takes them milliseconds, unless one of them hangs. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Set<ServiceRequest> ORDERS = EnumSet.of(ENABLE, DISABLE, ServiceRequest.FREEZE, UNFREEZE);
 
     private final CoreContext context;
     private final Workers workers;
     private final PeerCalls peerCalls;
     private final EventMaster events;
     private final Replication replication;
+    private final Answers answers;
     /** Unanswered requests that wait for agreement or for their own broadcast; at most for {@link #PATIENCE}. */
     private final List<Waiting> waiting = new ArrayList<>();
 
@@ -63,7 +69,8 @@ final class RequestRouter {
     private record Waiting(long client, RgRequest request, long toldIn) {}
 
     RequestRouter(CoreContext context, Workers workers, PeerCalls peerCalls, EventMaster events,
-            Replication replication) {
+            Replication replication, Answers answers) {
+        this.answers = answers;
         this.replication = replication;
         this.events = events;
         this.context = context;
@@ -106,6 +113,10 @@ final class RequestRouter {
             case RgRequest.Act act when context.isMaintained(act.target()) && isStart(act.request()) ->
                     reply(client, act, new Answer(ServiceResult.FAILURE, context.record(act.service()).owner(),
                             new RefusalReasons(act.service(), context).maintained(act.target())));
+            case RgRequest.Act act when needsRoom(act) -> {
+                enable(act.service());
+                answers.afterStart(client, act.service());
+            }
             case RgRequest.Act act when isForMaster(act) -> askMaster(client, act, FORWARDS);
             case RgRequest.Act act -> act(client, act);
         }
@@ -156,7 +167,7 @@ final class RequestRouter {
         }
         waiting.stream().filter(w -> w.toldIn() == context.members().epoch()).findFirst().ifPresent(asker -> {
             waiting.remove(asker);
-            answer(asker.client(), new RgReply.Locked(locked));
+            answers.confirm(asker.client(), new RgReply.Locked(locked));
         });
     }
 
@@ -236,6 +247,20 @@ final class RequestRouter {
             workers.of(act.service()).accept(new Job(act.request(), act.target(), act.domain() || elsewhere,
                     new Job.Origin.Client(client), asked(act.request())));
         }
+    }
+
+    /** Whether a service that is to be enabled can only run in place of less important ones. */
+    private boolean needsRoom(RgRequest.Act act) {
+        var record = context.record(act.service());
+        return act.request() == ENABLE && act.target() == 0 && record.is(STOPPED, DISABLED) && !record.frozen()
+                && !context.locked() && new MemberChoice(context).dependencyMet(act.service())
+                && context.targets().rooms(act.service()).isTaken(act.service());
+    }
+
+    /** Leaves the start to the reconciler, which makes room. */
+    private void enable(ServiceName service) {
+        context.tell(new GroupMessage.Write(context.record(service).in(STOPPED, context.wallSeconds()),
+                context.records().version(service) + 1, false, true, List.of()));
     }
 
     /** Nobody is served by an interruption where the service is to stay where it is. */
@@ -318,7 +343,7 @@ final class RequestRouter {
     void jobEnded(ServiceName service, Job job, Answer answer) {
         switch (job.origin()) {
             case Job.Origin.Self(), Job.Origin.Stray(), Job.Origin.Dependency(), Job.Origin.Change(),
-                    Job.Origin.Instance() -> sayUnlessWell(service, job, answer);
+                    Job.Origin.Instance(), Job.Origin.Reconciler() -> sayUnlessWell(service, job, answer);
             case Job.Origin.Client(long client) -> {
                 int holder = context.record(service).holder();
                 var act = new RgRequest.Act(job.request(), service, job.target(), job.domain());
@@ -361,10 +386,14 @@ final class RequestRouter {
             new Decisions(context).tellOnce(act.service(), "refused: " + act.request().words(),
                     answer.result().text() + ": " + answer.why());
         }
-        answer(client, new RgReply.Ended(answer.result(), answer.owner(), answer.why()));
+        if (answer.result() == ServiceResult.SUCCESS && ORDERS.contains(act.request())) {
+            answers.confirm(client, new RgReply.Ended(answer.result(), answer.owner(), ""));
+        } else {
+            answer(client, new RgReply.Ended(answer.result(), answer.owner(), answer.why()));
+        }
     }
 
     private void answer(long client, RgReply reply) {
-        context.put(new ServicesEffect.Answer(client, reply));
+        answers.give(client, reply);
     }
 }

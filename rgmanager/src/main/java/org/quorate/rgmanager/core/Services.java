@@ -8,6 +8,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
+import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
@@ -39,19 +40,18 @@ public final class Services {
     private final EventMaster events;
     private final RequestRouter router;
     private final RecordUpdates records;
-    private final DeferredPlacements deferred;
+    private final Orders orders;
+    private final Answers answers;
     private final Reconfiguration reconfiguration;
     private final ManagerLifecycle part;
-    private final StartRetries retries;
     private final StopFailureFencing fencing;
     private final FailedServiceRecovery failed;
-    private final PostponedMoves moves;
     private final Maintenance maintenance;
     private final EpochSync agreement;
     private final Emergency emergency;
     private final StartupRecovery leftBehind;
     private final Replication replication;
-    private final RuleKeeper rules;
+    private final Reconciler reconciler;
 
     /**
      * A manager that knows nothing yet.
@@ -78,19 +78,18 @@ public final class Services {
         });
         events = new EventMaster(context, peerCalls);
         replication = new Replication(context, workers, peerCalls);
-        rules = new RuleKeeper(context, workers, events);
-        router = new RequestRouter(context, workers, peerCalls, events, replication);
-        reconfiguration = new Reconfiguration(context, workers, this::remember);
-        deferred = new DeferredPlacements(context, workers, events);
-        records = new RecordUpdates(context, workers, reconfiguration, deferred, events);
+        orders = new Orders(context, replication.attributes());
+        answers = new Answers(context, orders);
+        reconciler = new Reconciler(context, workers, peerCalls, events);
+        router = new RequestRouter(context, workers, peerCalls, events, replication, answers);
+        reconfiguration = new Reconfiguration(context, workers, this::configured);
+        records = new RecordUpdates(context, workers, orders, events);
         part = new ManagerLifecycle(context, workers);
-        retries = new StartRetries(context, workers, events);
         fencing = new StopFailureFencing(context, workers);
         failed = new FailedServiceRecovery(context);
-        moves = new PostponedMoves(context, workers);
-        maintenance = new Maintenance(context, workers, deferred, events, fencing::isUnderWay);
-        agreement = new EpochSync(context, peerCalls, workers, records, part, deferred, events, maintenance,
-                replication);
+        maintenance = new Maintenance(context, events, fencing::isUnderWay);
+        agreement = new EpochSync(context, peerCalls, workers, records, part, reconciler, events, maintenance,
+                replication, orders);
         emergency = new Emergency(context, peerCalls, workers, records, reconfiguration, agreement, part);
         leftBehind = new StartupRecovery(context, workers, records, agreement, emergency, part);
     }
@@ -124,12 +123,9 @@ public final class Services {
             case ServicesEvent.CheckDue(var service) -> workers.of(service).checks().due();
             case ServicesEvent.ProcessExited(var service, var node) -> workers.of(service).processExited(node);
             case ServicesEvent.LockLate(var service, long number) -> workers.of(service).lockWait().late(number);
-            case ServicesEvent.StartDue(var service) -> workers.of(service).startDue();
-            case ServicesEvent.RetryDue(var service) -> retries.due(service);
             case ServicesEvent.RecoveryDue(), ServicesEvent.AgentsDue(), ServicesEvent.KeepersDue() -> {
                 // These are handled below, as after every event.
             }
-            case ServicesEvent.FailbackDue(var node) -> deferred.failbackDue(node);
             case ServicesEvent.WatchDue() -> watch();
             case ServicesEvent.CheckInTheWay(var service) -> workers.of(service).checks().endIfInTheWay();
             case ServicesEvent.PauseOver(var service, long number) -> workers.of(service).pauseOver(number);
@@ -148,7 +144,7 @@ public final class Services {
         }
         do {
             lookAtChanges();
-        } while (context.parts().hasWoken());
+        } while (context.parts().hasWoken() || reconciler.hasWork());
         if (!fencing.isUnderWay()) {
             part.endIfLeft();
         }
@@ -167,15 +163,14 @@ public final class Services {
         }
         router.look();
         reconfiguration.look();
-        deferred.look();
         failed.look();
-        retries.look();
-        moves.look();
         fencing.look();
         maintenance.look();
-        rules.look();
+        reconciler.look();
+        orders.look();
         replication.look();
         events.look();
+        answers.look();
     }
 
     /**
@@ -184,6 +179,13 @@ public final class Services {
      */
     public List<String> overlooked() {
         return Stream.concat(context.changes().overlooked().stream(), workers.overlooked().stream()).toList();
+    }
+
+    /** The services for which something is due or under way, a line each. For tests, like {@link #overlooked}. */
+    public List<String> unsettled() {
+        return context.services().stream().flatMap(service -> Stream.of(context.targets().of(service))
+                .filter(target -> !target.isAtRest() || target instanceof Target.Wait wait
+                        && wait.reason() == Target.Reason.BUSY).map(target -> service + ": " + target)).toList();
     }
 
     /** The state that this manager shares with the others, for predictions. */
@@ -206,8 +208,7 @@ public final class Services {
     private void jobEnded(ServiceName service, Job job, Answer answer) {
         replication.jobEnded(service, job, answer);
         router.jobEnded(service, job, answer);
-        deferred.ended(service, job.request(), answer.result());
-        moves.ended(service, job, answer);
+        reconciler.jobEnded(service, job, answer);
         reconfiguration.ended(service, job, answer.result());
         leftBehind.ended(service, answer.result());
     }
@@ -233,6 +234,7 @@ public final class Services {
             case GroupMessage.Report report -> agreement.reported(from, report);
             case GroupMessage.Write write -> {
                 records.written(from, write);
+                reconfiguration.written(write.record().name());
                 fencing.written(from, write);
             }
             case GroupMessage.Ask ask -> {
@@ -256,7 +258,8 @@ public final class Services {
             case GroupMessage.SetAttribute write -> replication.attributes().delivered(from, write);
             case GroupMessage.AttributesStored(var stamp) -> replication.attributes().storage().stored(from, stamp);
             case GroupMessage.ForceAttributes() -> {
-                context.say(Weight.WARNING, "no longer waiting for nodes that may have newer data: --force was given");
+                context.say(Weight.WARNING, "no longer waiting for nodes that may have newer stored values, because"
+                        + " of an administrator's order");
                 context.attributes().force();
                 context.nodesChanged();
             }
@@ -264,7 +267,7 @@ public final class Services {
                 context.say(Weight.EVENT, "Member " + from + " shutting down");
                 context.members().exits(from);
                 context.attributes().leaves(from);
-                context.nodesChanged();
+                context.changes().touchAll();
             }
         }
     }
@@ -278,10 +281,10 @@ public final class Services {
         context.calls().takeHeldUp().forEach(service -> workers.of(service).resume());
     }
 
-    private void remember() {
+    private void configured(ServiceConfiguration old) {
         context.history().keep(context.services());
         records.remember();
-        deferred.configured();
+        orders.removed(old.declared().stream().filter(service -> !context.configuration().has(service)));
     }
 
     private void configure(ServiceConfiguration next) {

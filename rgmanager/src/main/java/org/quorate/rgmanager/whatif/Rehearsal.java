@@ -63,12 +63,7 @@ final class Rehearsal {
             checks(configuration).forEach(check -> start.passes(node, check)
                     .ifPresent(passes -> tell(node, new ServicesEvent.CheckEnded(check, passes))));
         }
-        agreeOn(own -> start.heldBack(configuration).instead(own, membership.managers(), configuration));
-        agreeOn(start::released);
-    }
-
-    private void agreeOn(UnaryOperator<GroupMessage.Report> reports) {
-        seed = reports;
+        seed = own -> start.instead(own, membership.managers(), configuration);
         installEpoch();
         seed = UnaryOperator.identity();
         settle();

@@ -12,11 +12,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.Intent;
-import org.quorate.rgmanager.core.agreement.RecoveryNote;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.AttributeReport;
@@ -41,22 +39,6 @@ record StartingState(ManagerSnapshot state) {
     List<VersionedRecord> records() {
         return state.records().stream().map(one -> new VersionedRecord(atRest(one), one.version(), 0, one.note()))
                 .toList();
-    }
-
-    /**
-     * The same with nothing to start. To a new core, every node that the rules allow has just become free, so it would
-     * start services that the running ones leave stopped.
-     */
-    StartingState heldBack(ServiceConfiguration configuration) {
-        var stopped = new RecoveryNote(Intent.STOP, false, null, 0);
-        var all = new TreeMap<ServiceName, VersionedRecord>();
-        configuration.services()
-                .forEach(name -> all.put(name, new VersionedRecord(ServiceRecord.unwritten(name), 0, 0)));
-        records().forEach(one -> all.put(one.record().name(), one));
-        all.replaceAll((_, one) -> one.record().is(STOPPED)
-                ? new VersionedRecord(one.record(), one.version(), 0, stopped) : one);
-        return new StartingState(new ManagerSnapshot(state.managers(), state.silent(), state.victims(), state.locked(),
-                List.copyOf(all.values()), state.attributes(), state.complete()));
     }
 
     private ServiceRecord atRest(VersionedRecord written) {
@@ -96,16 +78,6 @@ record StartingState(ManagerSnapshot state) {
                 first.wallSeconds(), List.of(), List.of(), first.rules(), first.maintained(),
                 new AttributeReport(true, state.complete(), stored, Stamp.NONE, values.get(false),
                         first.attributes().keepers(), state.complete(), 0, List.of()));
-    }
-
-    /** A later report, without the marks of {@link #heldBack}. */
-    GroupMessage.Report released(GroupMessage.Report own) {
-        var real = records().stream().collect(Collectors.toMap(one -> one.record().name(), one -> one));
-        var records = own.records().stream().filter(one -> one.version() > 0).map(one -> Optional
-                .ofNullable(real.get(one.record().name())).filter(was -> was.version() == one.version()).orElse(one));
-        return new GroupMessage.Report(false, own.known(), records.toList(), own.running(), own.busy(), own.locked(),
-                own.lockings(), own.wallSeconds(), own.unhandled(), own.decided(), own.rules(), own.maintained(),
-                own.attributes());
     }
 
     /** Whether a check passes on a node; empty if it has no result. */

@@ -73,7 +73,7 @@ class DecisionsTest {
     @Test
     void aFailoverIsExplainedOnAllNodesAlsoByTheOneThatFailed() {
         pass(10);
-        assertThat(lines(2, APP).getLast()).matches("start on n1: (members changed|n1 joined and is preferred); n1 best"
+        assertThat(lines(2, APP).getLast()).matches("start on n1: it has not run yet; n1 best"
                 + " \\(priority 1 in failover domain d, the first that is online\\), n2 better \\(priority 2 in"
                 + " failover domain d, n1 has 1\\), n3 illegal \\(not in restricted failover domain d \\(n1, n2\\)\\)");
         world.crash(world.node(1));
@@ -85,9 +85,9 @@ class DecisionsTest {
                 .contains("n2 best (priority 2 in failover domain d, the first that is online)");
         pass(20);
         assertThat(lines(3, APP)).hasSizeGreaterThan(on3.size()).anyMatch(l -> l.equals(
-                "stop on n2: n1 joined and is preferred"));
+                "stop on n2: n1 can take it now and is preferred"));
         assertThat(lines(1, APP)).isEqualTo(lines(2, APP)).isEqualTo(lines(3, APP));
-        assertThat(lines(1, APP).getLast()).startsWith("start on n1: n1 joined and is preferred; ");
+        assertThat(lines(1, APP).getLast()).startsWith("start on n1: n1 can take it now and is preferred; ");
     }
 
     @Test
@@ -146,11 +146,13 @@ class DecisionsTest {
     void explainsWhyAServiceIsNotStarted() {
         pass(10);
         assertThat(lines(1, LATER)).containsExactly("disabled: it was never started, and autostart is off");
-        assertThat(lines(1, WEB)).containsExactly("not started: members changed; service:web depends on"
+        assertThat(lines(1, WEB)).containsExactly("not started: service:web depends on"
                 + " service:later, which is disabled; clusvcadm -e service:later first");
+        world.fencingIsAlwaysTold = true;
+        world.node(3).staysOff = true;
         world.crash(world.node(3));
         pass(1);
-        assertThat(lines(2, BOUND)).anyMatch(line -> line.startsWith("not started: members changed; n1 illegal (not in"
+        assertThat(lines(2, BOUND)).anyMatch(line -> line.startsWith("not started: n1 illegal (not in"
                 + " restricted failover domain three (n3)), n2 illegal (not in restricted failover domain three (n3)),"
                 + " n3 illegal (it "));
     }

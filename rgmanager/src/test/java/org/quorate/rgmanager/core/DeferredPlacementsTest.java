@@ -337,7 +337,7 @@ class DeferredPlacementsTest {
                     + "<service name='new'><ip address='10.0.0.2'/></service>"));
             for (int step = 0; step < 10_000 && world.node(owner).manager.isPresent(); step++) {
                 world.runUntil(world.now().plus(Duration.ofMillis(1)));
-                if (record(world, owner % 3 + 1, "web").is(ServiceState.DISABLED)) {
+                if (record(world, owner % 3 + 1, "web").is(ServiceState.STOPPED)) {
                     world.crash(world.node(owner));
                     died++;
                 }

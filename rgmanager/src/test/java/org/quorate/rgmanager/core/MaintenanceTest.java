@@ -177,6 +177,7 @@ class MaintenanceTest {
         var why = ((RgReply.Explained) world.answers.get(client)).explanation();
         assertThat(why.waitsFor()).contains("n3 is in maintenance", "ccs_tool maintenance n3 off");
         assertThat(why.nodes().getLast().why()).isEqualTo("in maintenance");
-        assertThat(why.decisions().getLast().why()).startsWith("n3 is in maintenance, and no other member can run it");
+        assertThat(why.decisions())
+                .anyMatch(decision -> decision.why().startsWith("n3 is in maintenance, and no other member can run"));
     }
 }

@@ -37,6 +37,8 @@ public final class Node {
     boolean wantsReboot;
     /** It does not boot again after its fencing. */
     boolean staysOff;
+    /** Its manager is not started. */
+    boolean managerWaits;
     /** The epoch that it was not part of any more. */
     long failedAt;
     /** Each machine and each manager lives once; what was to befall an earlier one does not befall the next. */
@@ -126,7 +128,7 @@ public final class Node {
     }
 
     void startManager() {
-        if (!up || manager.isPresent()) {
+        if (!up || manager.isPresent() || managerWaits) {
             return;
         }
         life++;

@@ -24,7 +24,11 @@ final class ServiceWorld {
     }
 
     ServiceWorld(long seed, int nodes, boolean central, String services) {
-        settings = central ? "central_processing='1'" : "";
+        this(seed, nodes, central ? "central_processing='1'" : "", services);
+    }
+
+    ServiceWorld(long seed, int nodes, String settings, String services) {
+        this.settings = settings;
         world = new World(new Random(seed), nodes, () -> Fixture.configuration(1, nodes, settings, services));
         world.fencingIsAlwaysTold = true;
     }

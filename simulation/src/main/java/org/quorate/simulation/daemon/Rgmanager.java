@@ -123,13 +123,23 @@ public final class Rgmanager {
 
     /** What it would show just now; nothing while the managers have not agreed. */
     public Optional<List<ServiceRecord>> records() {
-        return askNow(new RgRequest.ServicesQuery()) instanceof RgReply.Services(var ready, var records) && ready
-                ? Optional.of(records) : Optional.empty();
+        return !ended && askNow(new RgRequest.ServicesQuery()) instanceof RgReply.Services(var ready, var records)
+                && ready ? Optional.of(records) : Optional.empty();
     }
 
     /** Whether starts are locked, as it would show just now. */
     public boolean isLocked() {
         return askNow(new RgRequest.LockQuery()) instanceof RgReply.Locked(var locked) && locked;
+    }
+
+    /** The services for which it finds something due or under way, a line each. */
+    public List<String> unsettled() {
+        return core.unsettled();
+    }
+
+    /** A check of cluster.conf passes or fails on this node from now on. */
+    public void checked(String check, boolean passes) {
+        process.at(node.now(), () -> on(new ServicesEvent.CheckEnded(check, passes)));
     }
 
     /** Only for questions that are answered from what is known. */

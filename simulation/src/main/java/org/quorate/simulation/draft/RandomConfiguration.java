@@ -9,6 +9,9 @@ import org.quorate.time.Chance;
 
 /** A cluster.conf as chance wants it, and what becomes of it. Two to five nodes, rarely more, and a few services. */
 public final class RandomConfiguration {
+    /** The check that services may require. */
+    public static final String CHECK = "gateway";
+
     private final Chance chance;
     private final RandomServices drawing;
     private final int nodes;
@@ -16,10 +19,20 @@ public final class RandomConfiguration {
     private final List<Tag> shared = new ArrayList<>();
     private final List<Tag> services = new ArrayList<>();
     private final boolean central;
+    /** Whether services have rules between them, and nodes a capacity. */
+    private final boolean rules;
+    private final boolean keepsOrders;
+    /** The node id of the node in maintenance; 0 for none. */
+    private int maintained;
     private int version = 1;
 
     /** Draws one. */
     public RandomConfiguration(Chance chance) {
+        this(chance, false);
+    }
+
+    private RandomConfiguration(Chance chance, boolean rules) {
+        this.rules = rules;
         this.chance = chance;
         drawing = new RandomServices(chance);
         nodes = chance.permille(900) ? chance.between(2, 5) : chance.between(6, 8);
@@ -33,9 +46,20 @@ public final class RandomConfiguration {
         }
         int howMany = chance.permille(850) ? chance.between(1, 6) : chance.between(7, 12);
         for (int i = 0; i < howMany; i++) {
-            services.add(drawing.service(domains, shared, services));
+            addService();
         }
-        central = chance.permille(200);
+        central = chance.permille(rules ? 400 : 200);
+        keepsOrders = rules && chance.permille(600);
+    }
+
+    /** Draws one with every rule between services. */
+    public static RandomConfiguration withRules(Chance chance) {
+        return new RandomConfiguration(chance, true);
+    }
+
+    private void addService() {
+        var service = drawing.service(domains, shared, services);
+        services.add(rules ? drawing.withRules(service, services) : service);
     }
 
     private Tag domain(String name) {
@@ -72,12 +96,18 @@ public final class RandomConfiguration {
         var members = new ArrayList<Tag>();
         for (int node = 1; node <= nodes; node++) {
             var fence = Tag.of("fence", Map.of(), method("power", "pdu", node), method("blade", "chassis", node));
-            members.add(Tag.of("clusternode", Map.of("name", "node" + node, "nodeid", Integer.toString(node),
-                    "votes", "1"), fence));
+            var member = Tag.of("clusternode", Map.of("name", "node" + node, "nodeid", Integer.toString(node),
+                    "votes", "1"), fence);
+            members.add(!rules ? member : member.with("capacity", "cpu=" + (2 + node % 3 * 2))
+                    .with("maintenance", node == maintained ? "1" : "0"));
         }
         var rm = new Tag("rm", new TreeMap<>(Map.of("status_poll_interval", "2",
                 "central_processing", central ? "1" : "0")), List.of(
                 new Tag("failoverdomains", new TreeMap<>(), domains), new Tag("resources", new TreeMap<>(), shared)));
+        if (rules) {
+            rm = rm.with("keep_orders", keepsOrders ? "1" : "0")
+                    .with(Tag.of("check", Map.of("name", CHECK, "program", "true")));
+        }
         for (var service : services) {
             rm = rm.with(service);
         }
@@ -102,8 +132,8 @@ public final class RandomConfiguration {
     public void edit() {
         version++;
         int which = services.isEmpty() ? -1 : chance.between(0, services.size() - 1);
-        switch (which < 0 ? 1 : chance.between(1, 6)) {
-            case 1 -> services.add(drawing.service(domains, shared, services));
+        switch (which < 0 ? 1 : chance.between(1, rules ? 9 : 6)) {
+            case 1 -> addService();
             case 2 -> services.remove(which);
             case 3 -> services.set(which, services.get(which).with("recovery",
                     chance.oneOf(List.of("restart", "relocate", "disable"))));
@@ -112,6 +142,9 @@ public final class RandomConfiguration {
                     services.set(which, services.get(which).with("domain", chance.oneOf(domains).attribute("name")));
                 }
             }
+            case 7 -> services.set(which, drawing.withRules(services.get(which), services.subList(0, which)));
+            case 8 -> services.set(which, services.get(which).with("autostart", bit(500)));
+            case 9 -> maintained = chance.between(0, nodes);
             default -> services.set(which, editTree(services.get(which)));
         }
     }

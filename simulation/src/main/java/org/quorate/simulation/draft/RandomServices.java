@@ -45,6 +45,27 @@ final class RandomServices {
         return vm ? Tag.of("vm", attributes) : new Tag("service", attributes, parts(shared, 1));
     }
 
+    /** The same service with some more rules, which may name these others. */
+    Tag withRules(Tag service, List<Tag> others) {
+        var ruled = service;
+        for (String rule : List.of("with", "apart")) {
+            if (!others.isEmpty() && chance.permille(300)) {
+                var other = chance.oneOf(others);
+                ruled = ruled.with(rule, other.name() + ":" + other.attribute("name"));
+            }
+        }
+        if (chance.permille(300)) {
+            ruled = ruled.with("apart_mode", "soft");
+        }
+        if (chance.permille(400)) {
+            ruled = ruled.with("needs", "cpu=" + chance.between(1, 3));
+        }
+        if (chance.permille(200)) {
+            ruled = ruled.with("require", RandomConfiguration.CHECK);
+        }
+        return chance.permille(300) ? ruled.with("importance", Integer.toString(chance.between(-1, 2))) : ruled;
+    }
+
     private void recovery(Map<String, String> attributes) {
         if (chance.permille(800)) {
             attributes.put("recovery", chance.oneOf(RECOVERY));

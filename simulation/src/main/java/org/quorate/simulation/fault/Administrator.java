@@ -9,6 +9,7 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.simulation.daemon.Rgmanager;
 import org.quorate.simulation.daemon.SimulatedNode;
@@ -148,8 +149,10 @@ public final class Administrator {
         var world = scene.site().world();
         world.happened(new WorldEvent.Ordered(request, service.text()));
         manager.ask(new RgRequest.Act(request, service, target, false), reply -> {
-            if (reply instanceof RgReply.Ended(var result, _, _)) {
-                world.happened(new WorldEvent.OrderEnded(request, service.text(), result));
+            if (reply instanceof RgReply.Ended(var result, _, var why)) {
+                boolean warned = result == ServiceResult.SUCCESS && !why.isEmpty();
+                world.happened(new WorldEvent.OrderEnded(request, service.text(),
+                        warned ? ServiceResult.WARNING : result));
             }
         });
     }

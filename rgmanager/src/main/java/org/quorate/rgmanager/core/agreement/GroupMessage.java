@@ -30,7 +30,7 @@ public sealed interface GroupMessage {
      * @param wallSeconds its wall-clock time, for what is concluded from all reports
      * @param unhandled where one member decides for all: what happened and was not decided about yet
      * @param decided  how many decisions about each service it knows of, without the decisions
-     * @param rules    always {@link #BATCHES}, without which release 0.3.0 sends each message by itself
+     * @param rules    {@link #RECONCILES}; release 0.3.0 says 2, and sends each message by itself if another says less
      * @param maintained whether its node is in maintenance by its cluster.conf
      * @param attributes its table of node attributes
      */
@@ -38,8 +38,8 @@ public sealed interface GroupMessage {
             List<ServiceName> running, List<ServiceName> busy, boolean locked, long lockings,
             long wallSeconds, List<Occurrence> unhandled, List<Decided> decided, int rules,
             boolean maintained, AttributeReport attributes) implements GroupMessage {
-        /** The rules of a manager that reads several messages from one delivery. */
-        public static final int BATCHES = 2;
+        /** The rules of a manager that has a reconciler, and keeps orders. */
+        public static final int RECONCILES = 3;
 
         public Report {
             known = Collections.unmodifiableSortedMap(known == null ? new TreeMap<>() : new TreeMap<>(known));
@@ -58,8 +58,8 @@ public sealed interface GroupMessage {
      * @param record    what is to be written
      * @param version   one more than that of the record it is made from; void if somebody else wrote in between
      * @param event     whether services that depend on this one are to be looked at
-     * @param forChange whether it is disabled only while a change of cluster.conf is taken into use, or stopped to be
-     *                  started by the new one, or again
+     * @param forChange whether it is stopped for a change of cluster.conf, or freed when that is in use; release 0.3.0
+     *                  disables it meanwhile
      * @param decided   what was decided with it, for display
      * @param intent    the purpose of the write
      * @param failedStart whether it says that the start has failed; the service stays starting until its stop begins

@@ -6,7 +6,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 public enum Intent {
     /** The service is meant to run. */
     RUN,
-    /** An administrator stops it. */
+    /** It is to stay as it is until something changes: an administrator or a script says so, or its policy. */
     STOP,
     /** It is being disabled. */
     DISABLE,

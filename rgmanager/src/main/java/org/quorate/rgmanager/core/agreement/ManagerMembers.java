@@ -28,6 +28,8 @@ public final class ManagerMembers {
     private final SortedSet<Integer> exiting = new TreeSet<>();
     /** Members that get no services; the same for all members that agree, and empty where one of them is too old. */
     private final SortedSet<Integer> maintained = new TreeSet<>();
+    /** The managers of release 0.3.0, as of the last agreement. */
+    private List<Integer> former = List.of();
     /** Victims of the epoch before. cmand reports a fencing after the first epoch that lacks its victim. */
     private List<Integer> formerVictims = List.of();
     /** The current epoch as cmand installed it; NONE before the first. */
@@ -146,6 +148,21 @@ public final class ManagerMembers {
     /** The manager that runs plans; 0 for none. It is the one that joined first, so that a join ends no plan. */
     public int coordinator() {
         return online().stream().min(Comparator.comparing(managers::get)).orElse(0);
+    }
+
+    /** These managers are of release 0.3.0, and no others. */
+    public void former(List<Integer> nodes) {
+        former = nodes;
+    }
+
+    public List<Integer> former() {
+        return former;
+    }
+
+    /** The manager that does what falls to no other: the first that joined and is not of release 0.3.0; 0 for none. */
+    public int steward() {
+        return managers.keySet().stream().filter(node -> !former.contains(node) && !exiting.contains(node))
+                .min(Comparator.comparing(managers::get)).orElse(0);
     }
 
     /** Whether a node's manager is ending. */

@@ -54,13 +54,24 @@ public record RecoveryNote(Intent intent, boolean startDue, SortedMap<Integer, I
         if (before.is(FAILED) && record.is(STOPPED)) {
             return new RecoveryNote(intent, intent == Intent.RUN, null, fencedAt);
         }
+        if (write.forChange() && record.is(STOPPED, DISABLED)) {
+            // Its owner frees it when the next configuration is in use there. Others may still have the old one.
+            boolean held = record.is(STOPPED) && (before.is(STOPPING) || write.intent() == Intent.STOP);
+            return new RecoveryNote(held ? Intent.STOP : Intent.RUN, false, null, fencedAt);
+        }
         return switch (write.intent()) {
             case STOP, DISABLE -> new RecoveryNote(write.intent(), false, null, fencedAt);
             case FENCE -> new RecoveryNote(intent, startDue, failedStarts, record.transition());
             case UNKNOWN -> record.is(STOPPING) ? new RecoveryNote(Intent.UNKNOWN, startDue, failedStarts, fencedAt)
                     : in(record);
-            case RUN -> in(record);
+            case RUN -> before.is(STARTED, DISABLED) && !record.is(STARTED, DISABLED) ? meantToRun().in(record)
+                    : in(record);
         };
+    }
+
+    /** The note once something has changed in the cluster: a stop ends, and so does the pause after failed starts. */
+    RecoveryNote meantToRun() {
+        return new RecoveryNote(Intent.RUN, false, failedStarts, fencedAt);
     }
 
     /** The note once the service has this record, for whatever purpose. */

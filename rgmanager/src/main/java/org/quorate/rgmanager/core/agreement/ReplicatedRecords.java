@@ -1,5 +1,10 @@
 package org.quorate.rgmanager.core.agreement;
 
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -82,9 +87,25 @@ public final class ReplicatedRecords {
     /** Writes what all members conclude alike at the same point. */
     public void conclude(ServiceName service, UnaryOperator<ServiceRecord> change) {
         var next = change.apply(record(service));
-        records.put(service, new VersionedRecord(next, version(service) + 1, startOfOwner(next),
-                note(service).in(next)));
+        var note = record(service).is(DISABLED) ? note(service).meantToRun() : note(service);
+        records.put(service, new VersionedRecord(next, version(service) + 1, startOfOwner(next), note.in(next)));
         changed.accept(service);
+    }
+
+    /** Ends a service's stop that lasts until a change. All members do so alike, so the version stays. */
+    public void resume(ServiceName service) {
+        var written = records.get(service);
+        if (written != null && written.record().is(STOPPED, STARTED, RECOVERING)
+                && (written.note().intent() == Intent.STOP || written.note().startDue())) {
+            records.put(service, new VersionedRecord(written.record(), written.version(), written.start(),
+                    written.note().meantToRun()));
+            changed.accept(service);
+        }
+    }
+
+    /** The same for all services. */
+    public void resumeAll() {
+        List.copyOf(records.keySet()).forEach(this::resume);
     }
 
     /** The start of the owner's node, as of before when that is no member at present. */

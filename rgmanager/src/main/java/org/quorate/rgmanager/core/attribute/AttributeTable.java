@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -44,6 +43,9 @@ public final class AttributeTable {
     private Succession succession = Succession.NONE;
     /** The nodes that confirm writes now; empty until {@link #succession} has ended, and while incomplete. */
     private Optional<Keepers> keepers = Optional.empty();
+    /** Whether the voting record or a copy showed, at the last agreement, that there have been keepers. */
+    private boolean hadKeepers;
+    private final OrderView orders = new OrderView(this);
 
     public AttributeTable(int self) {
         this.self = self;
@@ -92,6 +94,8 @@ public final class AttributeTable {
                         || value.start() != 0 && value.start() == startOf.applyAsLong(value.node()))
                 .forEach(value -> values.put(value, value));
         passing = new Stamp(epoch, 0);
+        orders.judge(startOf);
+        hadKeepers = recorded.era() > 0 || stored.era() > 0;
         missed = read.missed();
         complete = missed.isEmpty();
         keeps = reports.getOrDefault(self, AttributeReport.NONE).keeps();
@@ -172,6 +176,13 @@ public final class AttributeTable {
         }
         if (write.forever()) {
             stored = stored.next();
+            if (write.node() == 0) {
+                orders.stored(write);
+            }
+            if (OrderNames.isOrder(write) && value(0, write.name(), false).equals(Optional.of(write.value()))) {
+                values.remove(NodeAttribute.of(0, write.name(), false, Optional.empty()));
+                passing = passing.next();
+            }
         } else {
             passing = passing.next();
         }
@@ -197,9 +208,22 @@ public final class AttributeTable {
 
     /** The value that lasts until a reboot, or else the stored one. */
     public Optional<String> value(int node, String name) {
-        return Stream.of(false, true)
-                .map(forever -> values.get(NodeAttribute.of(node, name, forever, Optional.empty())))
-                .filter(Objects::nonNull).findFirst().map(NodeAttribute::value);
+        return value(node, name, false).or(() -> value(node, name, true));
+    }
+
+    /** The value with one lifetime. */
+    public Optional<String> value(int node, String name, boolean forever) {
+        return Optional.ofNullable(values.get(NodeAttribute.of(node, name, forever, Optional.empty())))
+                .map(NodeAttribute::value);
+    }
+
+    public OrderView orders() {
+        return orders;
+    }
+
+    /** Whether this cluster is known to have stored values before. */
+    public boolean hasHadKeepers() {
+        return hadKeepers;
     }
 
     public Collection<NodeAttribute> all() {

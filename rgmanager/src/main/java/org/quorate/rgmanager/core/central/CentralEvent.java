@@ -83,11 +83,11 @@ public sealed interface CentralEvent {
         }
     }
 
-    /** A service that was busy during an earlier event has finished its request. */
-    record BecameIdle(ServiceName service) implements CentralEvent {
+    /** Something is due for a service, and no other event has brought it about. */
+    record Due(ServiceName service) implements CentralEvent {
         @Override
         public String line() {
-            return service + " is idle again";
+            return service + " is not as it should be";
         }
     }
 }

@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
-import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
+import org.quorate.rgmanager.core.placement.Targets;
 import org.quorate.rgmanager.core.policy.ClusterState;
 
 /** The cluster state that the event master may read. */
@@ -47,24 +47,9 @@ public interface MasterView extends ClusterState {
                 ServiceState.RECOVERABLE, ServiceState.UNINITIALIZED) ? 0 : record.owner();
     }
 
-    /** How much a service insists on running alone: 0 for not at all, 1 for the most. */
-    default int exclusivity(ServiceName service) {
-        if (!policy(service).exclusive()) {
-            return 0;
-        }
-        return Math.max(1, LeadingNumber.of(property(service, "exclusive").orElse("1")));
-    }
-
     /** Whether a service is only kept from starting, but not stopped, while what it depends on does not run. */
     default boolean dependsSoftly(ServiceName service) {
         return policy(service).dependsSoftly();
-    }
-
-    /** Whether an action is going on with a service on a member, the end of which will be written. */
-    default boolean isUnderWay(ServiceName service) {
-        var record = record(service);
-        return record.is(ServiceState.STARTING, ServiceState.STOPPING, ServiceState.RECOVERABLE,
-                ServiceState.MIGRATING) && isOnline(record.owner());
     }
 
     /** Whether a service runs and might not start again if it were stopped now. */
@@ -73,14 +58,14 @@ public interface MasterView extends ClusterState {
         return record.is(ServiceState.STARTED) && isOnline(record.owner()) && !record.frozen() && !victims().isEmpty();
     }
 
-    /** Whether a service was never started and is not to start by itself. */
-    default boolean waitsForItsAdministrator(ServiceName service) {
-        var record = record(service);
-        return record.is(ServiceState.STOPPED) && record.transition() == 0 && !policy(service).autostart();
+    /** Where a service may run now, the best first. */
+    default List<Integer> allowed(ServiceName service) {
+        return targets().ranking(service).nodes();
     }
 
-    /** How many services a member runs. */
-    default long load(int node) {
-        return declared().stream().filter(s -> ownerOf(s) == node).count();
-    }
+    /** What should happen to each service. */
+    Targets targets();
+
+    /** Has a service left as it is until something changes in the cluster, although something is due for it. */
+    void halt(ServiceName service);
 }

@@ -6,7 +6,6 @@ import static org.quorate.api.rgmanager.ServiceState.FAILED;
 import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.quorate.api.rgmanager.ServiceName;
@@ -54,7 +53,7 @@ final class Placing {
             return stopped(service, owner, _ -> then.apply(ScriptCodes.ERR_DOMAIN));
         }
         if (record.is(DISABLED) && !byUser || record.is(FAILED) || record.frozen()
-                || cluster.waitsForItsAdministrator(service) && !byUser) {
+                || cluster.targets().isNotAutomatic(service) && !byUser) {
             return then.apply(ScriptCodes.FAIL);
         }
         // It may be that no member takes what is to recover.
@@ -88,7 +87,8 @@ final class Placing {
         if (cluster.policy(service).migratable() && cluster.record(service).is(STARTED) && !byUser) {
             int target = nodes.getFirst();
             return orders.byOwner(MIGRATE, service, target,
-                    code -> code != ScriptCodes.SUCCESS && cluster.isMaintained(owner)
+                    code -> code != ScriptCodes.SUCCESS && !cluster.allowed(service).contains(owner)
+                           
                     && cluster.ownerOf(service) == owner
                             ? stopAndStart(service, nodes, then)
                             : then.apply(code == ScriptCodes.SUCCESS ? target : code));
@@ -103,24 +103,19 @@ final class Placing {
 
     /** Starts it; an exclusive one where nothing runs, or in place of one that insists less. */
     private EventStep start(ServiceName service, List<Integer> nodes, IntFunction<EventStep> then) {
-        if (cluster.exclusivity(service) == 0) {
+        if (!cluster.policy(service).exclusive()) {
             return orders.start(service, nodes, then);
         }
-        var empty = nodes.stream().filter(n -> cluster.load(n) == 0).toList();
+        var empty = nodes.stream().filter(n -> cluster.writtenLoad(n) == 0).toList();
         return orders.start(service, empty, code -> code == ScriptCodes.FAIL || code == ScriptCodes.ERR_DEPEND
                 || code == ServiceResult.EXCLUSIVE.code() ? displace(service, nodes, then) : then.apply(code));
     }
 
     private EventStep displace(ServiceName service, List<Integer> nodes, IntFunction<EventStep> then) {
-        var weaker = cluster.services().stream().filter(other -> !other.equals(service)
-                && cluster.exclusivity(other) > cluster.exclusivity(service)
-                && nodes.contains(cluster.ownerOf(other)))
-                .max(Comparator.comparingInt(cluster::exclusivity));
-        if (weaker.isEmpty()) {
-            return then.apply(ScriptCodes.ERR_DOMAIN);
-        }
-        int node = cluster.ownerOf(weaker.get());
-        return orders.interrupt(weaker.get(), code -> code == ScriptCodes.SUCCESS
-                ? orders.start(service, List.of(node), then) : then.apply(ScriptCodes.ERR_DOMAIN));
+        var room = cluster.targets().rooms(service).toFree(service, nodes)
+                .filter(one -> one.toStop(cluster).size() == 1 && one.occupants().size() == 1);
+        return room.map(one -> orders.interrupt(one.occupants().getFirst(), code -> code == ScriptCodes.SUCCESS
+                        ? orders.start(service, List.of(one.node()), then) : then.apply(ScriptCodes.ERR_DOMAIN)))
+                .orElseGet(() -> then.apply(ScriptCodes.ERR_DOMAIN));
     }
 }

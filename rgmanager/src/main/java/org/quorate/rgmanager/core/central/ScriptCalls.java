@@ -11,6 +11,8 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.central.EventStep.Loudness;
+import org.quorate.rgmanager.core.policy.MemberChoice;
+import org.quorate.rgmanager.core.policy.Ranking;
 import org.quorate.rgmanager.core.tree.Threshold;
 
 /** The functions that one run of an event script calls: a line each, answered by a line. */
@@ -67,21 +69,23 @@ public final class ScriptCalls {
                     .replaceAll("\\R", " "));
             case "service_start" -> rules.orders().start(service(words), NodeLists.subtract(nodes(words, 1),
                     nodes(words, 2)), this::code);
-            case "service_stop" -> rules.orders().stop(service(words), words.size() > 1 && !words.get(1).equals("0"),
-                    this::code);
+            case "service_stop" -> words.size() > 1 && !words.get(1).equals("0")
+                    ? rules.orders().stop(service(words), true, this::code)
+                    : rules.orders().halt(service(words), this::code);
             case "service_migrate" -> rules.orders().byOwner(ServiceRequest.MIGRATE, service(words),
                     Integer.parseInt(words.get(1)), this::code);
             case "service_freeze" -> byOwner(ServiceRequest.FREEZE, words);
             case "service_unfreeze" -> byOwner(ServiceRequest.UNFREEZE, words);
             case "service_convalesce" -> byOwner(ServiceRequest.CONVALESCE, words);
-            case "allowed_nodes" -> new EventStep.Reply(NodeLists.text(rules.allowed(service(words))));
+            case "allowed_nodes" -> new EventStep.Reply(NodeLists.text(cluster.allowed(service(words))));
             case "move_or_start" -> rules.placing().moveOrStart(service(words), nodes(words, 1),
                     event instanceof CentralEvent.User, this::code);
             case "union" -> fold(words, NodeLists::union);
             case "intersection" -> fold(words, NodeLists::intersection);
             case "delta" -> fold(words, NodeLists::delta);
             case "subtract" -> fold(words, NodeLists::subtract);
-            case "shuffle" -> new EventStep.Reply(NodeLists.text(rules.candidates().spread(nodes(words, 0))));
+            case "shuffle" -> new EventStep.Reply(NodeLists.text(nodes(words, 0).stream()
+                    .sorted(Ranking.byLoad(MemberChoice.ofAll(cluster))).toList()));
             case "debug", "info", "notice", "warning", "err", "crit", "alert", "emerg" -> new EventStep.Say(
                     Loudness.valueOf(function.toUpperCase(Locale.ROOT)),
                     line.strip().substring(function.length()).strip(), () -> new EventStep.Reply("0"));
@@ -165,7 +169,7 @@ public final class ScriptCalls {
         if (domain.isEmpty()) {
             return new EventStep.Reply("0 0 0 0");
         }
-        var nodes = rules.candidates().ofDomain(domain.get(), cluster.ownerOf(service));
+        var nodes = cluster.targets().ranking(service).domainNodes();
         return new EventStep.Reply(bit(domain.get().nofailback()) + " " + bit(domain.get().restricted()) + " "
                 + bit(domain.get().ordered()) + " " + NodeLists.text(nodes));
     }

@@ -53,7 +53,7 @@ public final class ScriptVariables {
                 put(variables, "node_id", node);
                 variables.put("node_name", name);
             }
-            case CentralEvent.BecameIdle(var service) -> {
+            case CentralEvent.Due(var service) -> {
                 put(variables, "event_type", EVENT_NONE);
                 variables.put("service_name", service.text());
             }

@@ -95,6 +95,16 @@ final class ServiceOperations {
                 : then.apply(ServiceResult.NO_SERVICE.code());
     }
 
+    /** Stops a service, which then stays stopped until something changes in the cluster. */
+    EventStep halt(ServiceName service, IntFunction<EventStep> then) {
+        return stop(service, false, code -> {
+            if (code == ScriptCodes.SUCCESS && cluster.isStartDue(service)) {
+                cluster.halt(service);
+            }
+            return then.apply(code);
+        });
+    }
+
     /**
      * Stops a service in order to start it, or another one, again. A healthy one keeps running while there are
      * victims, because its locks may stay frozen until they are fenced.

@@ -16,13 +16,11 @@ final class UserRequests {
     private final MasterView cluster;
     private final ServiceOperations orders;
     private final Placing placing;
-    private final Candidates candidates;
 
-    UserRequests(MasterView cluster, ServiceOperations orders, Placing placing, Candidates candidates) {
+    UserRequests(MasterView cluster, ServiceOperations orders, Placing placing) {
         this.cluster = cluster;
         this.orders = orders;
         this.placing = placing;
-        this.candidates = candidates;
     }
 
     EventStep carryOut(User user, IntFunction<EventStep> then) {
@@ -80,13 +78,13 @@ final class UserRequests {
     private EventStep restart(ServiceName service, IntFunction<EventStep> then) {
         int owner = cluster.ownerOf(service);
         return orders.interrupt(service, code -> code == ScriptCodes.SUCCESS
-                ? placing.moveOrStart(service, NodeLists.first(owner, candidates.allowed(service)), true, then)
+                ? placing.moveOrStart(service, NodeLists.first(owner, cluster.allowed(service)), true, then)
                 : then.apply(code == ScriptCodes.FAIL ? ScriptCodes.ERR_ABORT : code));
     }
 
     /** The members that may run it, the one asked for at the front. */
     private EventStep preferred(User user, Function<List<Integer>, EventStep> then) {
-        var nodes = candidates.allowed(user.service());
+        var nodes = cluster.allowed(user.service());
         if (user.target() == 0 || user.domain() || nodes.contains(user.target())) {
             return then.apply(user.domain() ? nodes : NodeLists.first(user.target(), nodes));
         }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.rgmanager.core.agreement.RecoveryNote;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.tree.Threshold;
 import org.quorate.time.Moment;
@@ -79,8 +80,33 @@ public interface ClusterState {
         return List.of();
     }
 
-    /** Whether a stopped service is going to be started again, because a failure stopped it. */
+    /** The part of a service's past that its recovery depends on. */
+    default RecoveryNote note(ServiceName service) {
+        return RecoveryNote.NONE;
+    }
+
+    /** Whether a service is stopped, and would be started again without an order. */
     default boolean isStartDue(ServiceName service) {
+        return false;
+    }
+
+    /** The value of the administrator's order with one of the {@code OrderNames}, if one is in force. */
+    default Optional<String> order(String name) {
+        return Optional.empty();
+    }
+
+    /** Whether a node without a manager may have stored later orders than all managers. */
+    default boolean mayKnowLaterOrders(int node) {
+        return false;
+    }
+
+    /** Whether a member's manager is of release 0.3.0, which reacts to events and keeps no orders. */
+    default boolean isFormer(int node) {
+        return false;
+    }
+
+    /** Whether a change of configuration holds a service on this member. */
+    default boolean reconfiguring(ServiceName service) {
         return false;
     }
 
@@ -141,17 +167,12 @@ public interface ClusterState {
 
     /** How its failover domain and its rules rate a member, were just these members online. */
     default Score score(ServiceName service, int node, List<Integer> online) {
-        return new NodeScores(this, service).of(node, online);
+        return MemberChoice.ofAll(this).ranking(service, online).score(node);
     }
 
     /** Why it has that opinion; to be read behind the member's name. */
     default String scoreWhy(ServiceName service, int node, List<Integer> online) {
-        return new NodeScores(this, service).why(node, online);
-    }
-
-    /** Whether its failover domain lets nobody else run it. */
-    default boolean restricted(ServiceName service) {
-        return configuration().restricted(service);
+        return MemberChoice.ofAll(this).ranking(service, online).why(node);
     }
 
     /** How often the service was restarted here, if that is limited. */

@@ -2,6 +2,7 @@ package org.quorate.rgmanager.core.policy;
 
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STARTING;
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.util.List;
 import java.util.Optional;
@@ -10,8 +11,6 @@ import java.util.function.IntToLongFunction;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.rgmanager.core.domain.Placement;
-import org.quorate.rgmanager.core.domain.Placement.Candidate;
 import org.quorate.rgmanager.core.domain.Score;
 
 /** Which members a service may run on, and which of them is the best. */
@@ -19,15 +18,15 @@ public final class MemberChoice {
     private final ClusterState cluster;
     private final Function<ServiceName, ServiceRecord> records;
     private final IntToLongFunction loads;
-    private final Function<ClusterState, PlacementRules> rules;
+    private final PlacementRules rules;
 
     /** Chooses by what these surroundings say, and by what this member has asked to be written. */
     public MemberChoice(ClusterState cluster) {
-        this(cluster, cluster::expected, cluster::expectedLoad, PlacementRules::expected);
+        this(cluster, cluster::expected, cluster::expectedLoad, PlacementRules.of(cluster, cluster::expected));
     }
 
     private MemberChoice(ClusterState cluster, Function<ServiceName, ServiceRecord> records, IntToLongFunction loads,
-            Function<ClusterState, PlacementRules> rules) {
+            PlacementRules rules) {
         this.rules = rules;
         this.cluster = cluster;
         this.records = records;
@@ -36,20 +35,45 @@ public final class MemberChoice {
 
     /** Chooses by what is written alone: all members choose the same. */
     public static MemberChoice ofAll(ClusterState cluster) {
-        return new MemberChoice(cluster, cluster::record, cluster::writtenLoad, PlacementRules::written);
+        return new MemberChoice(cluster, cluster::record, cluster::writtenLoad, PlacementRules.written(cluster));
     }
 
     /**
-     * The best of some members. Of equally good ones it is the last. An exclusive service that runs is itself in its
-     * own way.
+     * The same choice, had some services gone elsewhere.
+     *
+     * @param nodes    the node id of each of them, 0 for none; null for all other services
+     * @param moreLoad what that adds to the load of each member
+     */
+    public MemberChoice supposing(Function<ServiceName, Integer> nodes, IntToLongFunction moreLoad) {
+        Function<ServiceName, ServiceRecord> supposed = service -> {
+            var record = records.apply(service);
+            Integer node = nodes.apply(service);
+            return node == null ? record : record.ownedBy(node).in(node == 0 ? STOPPED : STARTING, record.transition());
+        };
+        return new MemberChoice(cluster, supposed, node -> load(node) + moreLoad.applyAsLong(node),
+                PlacementRules.of(cluster, supposed));
+    }
+
+    public PlacementRules rules() {
+        return rules;
+    }
+
+    /** The order of these members for a service. */
+    public Ranking ranking(ServiceName service, List<Integer> considered) {
+        return new Ranking(cluster, this, service, considered);
+    }
+
+    /**
+     * The best of some members for a request. An exclusive service that runs is itself in its own way.
      *
      * @param considered node ids; the others count as not online
      * @param excluded   never chosen; also the answer where there is none
      */
     public int best(ServiceName service, List<Integer> considered, int excluded) {
-        var candidates = considered.stream().map(node -> new Candidate(node,
-                cluster.score(service, node, considered), load(node) > 0, runsExclusive(node)));
-        return Placement.best(candidates.toList(), excluded, cluster.policy(service).exclusive());
+        boolean exclusive = cluster.policy(service).exclusive();
+        return ofAll(cluster).ranking(service, considered).nodesByScore().stream()
+                .filter(node -> node != excluded && !(exclusive ? load(node) > 0 : runsExclusive(node))).findFirst()
+                .orElse(excluded);
     }
 
     /** Whether what a member runs leaves room for a service: exclusive ones want to be alone. */
@@ -60,7 +84,7 @@ public final class MemberChoice {
     /** Why a member has no room for a service; empty if it has. It is asked again when a start is written. */
     public Optional<String> againstRoom(ServiceName service, int node) {
         var replicated = cluster.configuration().replicated();
-        var byRule = rules.apply(cluster).against(service, node);
+        var byRule = rules.against(service, node);
         if (byRule.isPresent() || replicated.isInstance(service)) {
             return byRule;
         }

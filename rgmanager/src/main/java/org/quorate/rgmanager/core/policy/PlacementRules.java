@@ -1,20 +1,24 @@
 package org.quorate.rgmanager.core.policy;
 
 import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.config.placement.Amounts;
+import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 
 /**
@@ -40,16 +44,22 @@ public final class PlacementRules {
         return new PlacementRules(cluster, cluster::record, cluster::usedCapacity);
     }
 
-    /** Also by what this member has asked to be written, so that two starts here cannot take the same room. */
-    public static PlacementRules expected(ClusterState cluster) {
-        return new PlacementRules(cluster, cluster::expected, node -> cluster.configuration().relations()
-                .needsOf(service -> cluster.expected(service).holder() == node));
+    /** By other records than the written ones. */
+    static PlacementRules of(ClusterState cluster, Function<ServiceName, ServiceRecord> records) {
+        return new PlacementRules(cluster, records, node -> cluster.configuration().relations()
+                .needsOf(service -> records.apply(service).holder() == node));
     }
 
     /** Why a service must not run on a node. */
     public Optional<String> against(ServiceName service, int node) {
         return relations.concern(service) ? againstCompany(service, node).or(() -> unmet(service, node))
                 : Optional.empty();
+    }
+
+    /** Whether only the services that run on a node keep this one from it. */
+    boolean lacksOnlyRoom(ServiceName service, int node) {
+        return against(service, node).isPresent() && awayFromLeader(service, node, _ -> false)
+                .or(() -> missingInstance(service, node)).or(() -> unmet(service, node)).isEmpty();
     }
 
     /** Why a service must leave the node on which it runs. */
@@ -59,18 +69,18 @@ public final class PlacementRules {
     }
 
     private Optional<String> againstCompany(ServiceName service, int node) {
-        var company = awayFromLeader(service, node, List.of()).or(() -> missingInstance(service, node));
+        var company = awayFromLeader(service, node, _ -> false).or(() -> missingInstance(service, node));
         // Nothing that runs is evicted for room, and a soft dependency holds up only a start.
         if (records.apply(service).holder() == node) {
             return company.filter(_ -> !cluster.policy(service).dependsSoftly()
                     || others(service, node).anyMatch(other -> againstCompany(service, other).isEmpty()));
         }
-        return company.or(() -> besideRival(service, node)).or(() -> withoutCapacity(service, node));
+        return company.or(() -> besideRival(service, node)).or(() -> withoutCapacity(relations.of(service).needs, node));
     }
 
     /** While the leader does not run, its being a dependency keeps the follower from starting. */
-    private Optional<String> awayFromLeader(ServiceName service, int node, Collection<ServiceName> movingToo) {
-        return relations.of(service).leaders.stream().filter(leader -> !movingToo.contains(leader)).map(records)
+    private Optional<String> awayFromLeader(ServiceName service, int node, Predicate<ServiceName> movingToo) {
+        return relations.of(service).leaders.stream().filter(movingToo.negate()).map(records)
                 .filter(leader -> leader.is(STARTED) && leader.owner() != node).findFirst()
                 .map(leader -> "with " + leader.name() + ", which runs on " + cluster.nameOf(leader.owner()));
     }
@@ -96,8 +106,7 @@ public final class PlacementRules {
                 .map(rival -> "apart from " + rival + ", which runs on " + cluster.nameOf(node));
     }
 
-    private Optional<String> withoutCapacity(ServiceName service, int node) {
-        var needs = relations.of(service).needs;
+    private Optional<String> withoutCapacity(SortedMap<String, Long> needs, int node) {
         var taken = needs.isEmpty() ? needs : used.apply(node);
         for (var need : needs.entrySet()) {
             long capacity = relations.capacity(node, need.getKey());
@@ -119,7 +128,7 @@ public final class PlacementRules {
                 failedRequirement(service, other).isEmpty() && againstCompany(service, other).isEmpty()));
     }
 
-    private Optional<String> failedRequirement(ServiceName service, int node) {
+    Optional<String> failedRequirement(ServiceName service, int node) {
         for (String name : relations.of(service).required) {
             var value = cluster.attribute(node, relations.isCheck(name) ? AttributeNames.check(name) : name);
             if (value.filter(PlacementRules::meets).isEmpty()) {
@@ -141,36 +150,58 @@ public final class PlacementRules {
                 && cluster.configuration().allows(service, other));
     }
 
-    /** Why a service had better run elsewhere than on a node. */
-    public Optional<String> avoids(ServiceName service, int node) {
-        boolean there = runsOn(service, node);
-        return softRival(service, node).or(() -> there ? Optional.empty() : strandedFollower(service, node));
-    }
-
     /** Why a start on this node should be left to another: a soft rival has come first, and there is a free one. */
     public Optional<String> yields(ServiceName service, int node) {
-        return softRival(service, node).filter(_ -> others(service, node)
-                .anyMatch(other -> against(service, other).isEmpty() && avoids(service, other).isEmpty()));
+        return softRival(service, node).filter(_ -> others(service, node).anyMatch(other -> against(service, other)
+                .or(() -> softRival(service, other)).or(() -> strandedFollower(service, other)).isEmpty()));
     }
 
-    private Optional<String> softRival(ServiceName service, int node) {
+    Optional<String> softRival(ServiceName service, int node) {
         return relations.of(service).avoided.entrySet().stream()
                 .filter(rival -> runsOn(rival.getKey(), node) && (rival.getValue() || !runsOn(service, node)))
                 .findFirst().map(rival -> "prefers to be apart from " + rival.getKey() + ", which runs on "
                         + cluster.nameOf(node));
     }
 
-    private Optional<String> strandedFollower(ServiceName leader, int node) {
+    /** Why the services that are with a leader, directly or not, cannot all run on a node beside it. */
+    Optional<String> strandedFollower(ServiceName leader, int node) {
+        if (relations.of(leader).followers.isEmpty()) {
+            return Optional.empty();
+        }
+        var group = groupOf(leader);
+        var absent = group.stream().filter(member -> records.apply(member).holder() != node).toList();
+        // Of two running leaders of one follower only the later moves, or they could swap their nodes for ever.
+        Predicate<ServiceName> moving = other -> group.contains(other)
+                || runsOn(leader, node) && cluster.configuration().startOrder().compare(leader, other) < 0;
+        return group.stream().skip(1).flatMap(follower -> againstFollower(follower, node, moving)
+                        .map(why -> follower + ", which is with it, cannot run there: " + why).stream()).findFirst()
+                .or(() -> withoutCapacity(relations.needsOf(absent), node)
+                        .map(why -> "together with the services that are with it, it " + why));
+    }
+
+    private Optional<String> againstFollower(ServiceName follower, int node, Predicate<ServiceName> moving) {
+        if (!cluster.configuration().allows(follower, node)) {
+            return Optional.of("its failover domain does not allow " + cluster.nameOf(node));
+        }
+        return awayFromLeader(follower, node, moving).or(() -> missingInstance(follower, node))
+                .or(() -> besideRival(follower, node).filter(_ -> !runsOn(follower, node)))
+                .or(() -> failedRequirement(follower, node));
+    }
+
+    /** A leader, and then all that are with it and would be started there. */
+    private SequencedSet<ServiceName> groupOf(ServiceName leader) {
         var group = new LinkedHashSet<>(List.of(leader));
         var open = new ArrayDeque<>(group);
         while (!open.isEmpty()) {
-            relations.of(open.pop()).followers.stream().filter(follower -> !records.apply(follower).is(DISABLED))
-                    .filter(group::add).forEach(open::add);
+            relations.of(open.pop()).followers.stream().filter(this::isWanted).filter(group::add).forEach(open::add);
         }
-        return group.stream().skip(1).filter(follower -> !cluster.configuration().allows(follower, node)
-                        || awayFromLeader(follower, node, group).or(() -> missingInstance(follower, node))
-                                .or(() -> besideRival(follower, node)).or(() -> unmet(follower, node)).isPresent())
-                .findFirst().map(follower -> follower + ", which is with it, cannot run on " + cluster.nameOf(node));
+        return group;
+    }
+
+    private boolean isWanted(ServiceName follower) {
+        var record = records.apply(follower);
+        return !record.is(DISABLED, FAILED) && !(record.is(STOPPED) && (record.frozen()
+                || cluster.note(follower).intent() == Intent.STOP));
     }
 
     private boolean runsOn(ServiceName service, int node) {

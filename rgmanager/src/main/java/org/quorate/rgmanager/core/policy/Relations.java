@@ -125,6 +125,11 @@ public final class Relations {
         return Stream.of(own.followers, own.apart, own.avoided.keySet()).flatMap(Collection::stream);
     }
 
+    /** The services on whose node this one runs. */
+    public List<ServiceName> leadersOf(ServiceName service) {
+        return Collections.unmodifiableList(of(service).leaders);
+    }
+
     /** The services without a primary whose instances this one needs. */
     public Stream<ServiceName> instancesNeededBy(ServiceName service) {
         return Stream.concat(of(service).besideInstances.stream(), of(service).afterInstances.stream());
@@ -149,9 +154,12 @@ public final class Relations {
 
     /** What the services that meet a condition need together. */
     public SortedMap<String, Long> needsOf(Predicate<ServiceName> counted) {
+        return needsOf(needing.stream().filter(counted).toList());
+    }
+
+    SortedMap<String, Long> needsOf(List<ServiceName> services) {
         var sum = new TreeMap<String, Long>();
-        needing.stream().filter(counted)
-                .forEach(service -> of(service).needs.forEach((name, amount) -> sum.merge(name, amount, Long::sum)));
+        services.forEach(service -> of(service).needs.forEach((name, amount) -> sum.merge(name, amount, Long::sum)));
         return sum;
     }
 

@@ -19,6 +19,7 @@ import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.placement.ServiceSettings;
+import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
 import org.quorate.rgmanager.core.domain.FailoverDomains;
 import org.quorate.rgmanager.core.domain.Score;
@@ -72,6 +73,7 @@ public final class ServiceConfiguration {
     private final List<ServiceName> declared;
     private final ReplicatedServices replicated;
     private final Relations relations;
+    private final Importance importance;
     private final CheckSlots slots;
     private final EventTriggers triggers;
     private final Recipients recipients;
@@ -93,6 +95,7 @@ public final class ServiceConfiguration {
                 Optional.ofNullable(settings.get(replicated.serviceOf(service).text())), replicated)));
         services.forEach(this::index);
         exclusives = services.stream().filter(service -> policy(service).exclusive()).toList();
+        importance = new Importance(this, settings);
         triggers = EventTriggers.read(cluster);
         recipients = Recipients.read(cluster);
         var limit = cluster.rm().statusChildMax();
@@ -196,6 +199,28 @@ public final class ServiceConfiguration {
 
     public Relations relations() {
         return relations;
+    }
+
+    public Importance importance() {
+        return importance;
+    }
+
+    /** How much a service insists on running alone: 0 for not at all, 1 for the most. */
+    public int exclusivity(ServiceName service) {
+        return policy(service).exclusive() ? Math.max(1, LeadingNumber.of(property(service, "exclusive").orElse("1")))
+                : 0;
+    }
+
+    /** The order in which services get their nodes: by importance, and under central processing by priority. */
+    public Comparator<ServiceName> startOrder() {
+        return importance.order().thenComparingInt(service -> central()
+                        ? LeadingNumber.of(property(service, "priority").orElse("0")) : 0)
+                .thenComparingInt(service -> positions.getOrDefault(service, -1));
+    }
+
+    /** Whether the administrator's orders outlast a stop of all nodes. */
+    public boolean keepsOrders() {
+        return cluster.rm().keepOrders();
     }
 
     /** Those of these services that it has, each once, in the order of the tree. */
@@ -364,11 +389,6 @@ public final class ServiceConfiguration {
     /** Whether its failover domain lets a service run on a node at all. */
     public boolean allows(ServiceName service, int node) {
         return domainOf(service).filter(domain -> domain.restricted() && domain.node(nameOf(node)).isEmpty()).isEmpty();
-    }
-
-    /** Whether only members of its failover domain may run a service. */
-    public boolean restricted(ServiceName service) {
-        return domainOf(service).map(FailoverDomain::restricted).orElse(false);
     }
 
     /** The failover domain of a service, if it has one and that exists. */

@@ -79,7 +79,7 @@ public final class AttributeStorage {
     }
 
     /** Whether every later read quorum finds a copy of at least this age. */
-    boolean isConfirmed(Stamp stamp) {
+    public boolean isConfirmed(Stamp stamp) {
         return mayStore() && table.keepers().filter(keepers ->
                 having(stamp).stream().filter(keepers.nodes()::contains).count() >= keepers.disks()).isPresent();
     }

@@ -12,6 +12,8 @@ import org.quorate.rgmanager.core.agreement.ReportExchange;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.AttributeTable;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.attribute.OrderNames;
+import org.quorate.rgmanager.core.attribute.OrderView;
 import org.quorate.rgmanager.core.attribute.Stamp;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -53,7 +55,8 @@ public final class AttributeWrites {
     /** An agent's write; {@code then} hears whether it is delivered, and stored if it lasts forever. */
     void writeForAgent(NodeAttribute attribute, Consumer<Boolean> then) {
         boolean fits = attribute.deleted() || attribute.name().length() + attribute.value().length() <= LONGEST
-                && (table.all().size() < MOST_VALUES || table.value(attribute.node(), attribute.name()).isPresent());
+                && (table.all().stream().filter(value -> !OrderNames.isOrder(value)).count() < MOST_VALUES
+                        || table.value(attribute.node(), attribute.name()).isPresent());
         if (fits && !AttributeNames.isOwn(attribute.name())) {
             write(attribute, then);
         } else {
@@ -79,6 +82,16 @@ public final class AttributeWrites {
             if (context.agreed()) {
                 context.tell(new GroupMessage.SetAttribute(ids, attribute));
             }
+        }
+    }
+
+    /** Stores a value of the whole cluster, unless the same write is on its way. It is sent even if it changes none. */
+    public void store(NodeAttribute attribute) {
+        var last = undelivered.reversed().values().stream().map(Write::attribute).filter(attribute::hasKeyOf)
+                .findFirst();
+        if (!last.equals(Optional.of(attribute))) {
+            undelivered.put(++ids, new Write(attribute, _ -> { }));
+            context.tell(new GroupMessage.SetAttribute(ids, attribute));
         }
     }
 
@@ -126,7 +139,10 @@ public final class AttributeWrites {
     private void writeAgain() {
         var writes = List.copyOf(undelivered.values());
         undelivered.clear();
-        writes.forEach(write -> write(write.attribute(), write.then()));
+        // The steward of the new epoch stores the orders as they are then.
+        writes.stream().filter(write -> !OrderNames.isOrder(write.attribute())
+                        && !write.attribute().name().equals(OrderView.WITNESSES))
+                .forEach(write -> write(write.attribute(), write.then()));
     }
 
     /** The group delivers a write, perhaps one of this node. */
@@ -147,6 +163,7 @@ public final class AttributeWrites {
 
     private boolean apply(NodeAttribute attribute) {
         context.nodesChanged();
+        OrderNames.serviceOf(attribute.name()).ifPresent(context.changes()::touch);
         return table.write(attribute, context.members().startOf(attribute.node()));
     }
 

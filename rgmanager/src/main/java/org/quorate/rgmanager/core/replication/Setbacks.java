@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.policy.RetrySchedule;
 import org.quorate.rgmanager.core.state.CoreContext;
-import org.quorate.rgmanager.core.state.RetrySchedule;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
 

@@ -40,8 +40,9 @@ public final class RequestPlans {
      * Begins a request.
      *
      * @param target node id of the member asked for, 0 for none
-     * @param domain with ENABLE: whether the failover domain chooses the member; with DISABLE: whether who asks has
-     *               seen to it that nothing of the service runs; with a stop, see {@link Intent#of}
+     * @param domain with ENABLE: whether the failover domain chooses the member; with START: whether the reconciler
+     *               has chosen this one; with DISABLE: whether who asks has seen to it that nothing of the service
+     *               runs; with a stop, see {@link Intent#of}
      */
     public RequestStep begin(ServiceRequest request, ServiceName service, int target, boolean domain) {
         var context = new ServiceContext(service, cluster);
@@ -94,7 +95,7 @@ public final class RequestPlans {
                 yield target == 0 || target == cluster.self() ? starting.start(request)
                         : new RequestStep.Ask(target, request, answer -> answer);
             }
-            default -> starting.start(request);
+            default -> starting.start(request, domain);
         };
     }
 

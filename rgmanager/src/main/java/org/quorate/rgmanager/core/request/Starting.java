@@ -20,7 +20,6 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.domain.Score;
-import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.walk.Operation;
 
@@ -42,16 +41,21 @@ final class Starting {
      * @param asked START, ENABLE, RESTART or START_RECOVER
      */
     RequestStep start(ServiceRequest asked) {
-        if (context.policy().migratable()) {
-            return InstanceLookup.of(context).look(found -> found, () -> startIfFit(asked));
-        }
-        return startIfFit(asked);
+        return start(asked, asked == ENABLE);
     }
 
-    private RequestStep startIfFit(ServiceRequest asked) {
+    /** The same; a member that was {@code chosen} need not have the best score, as the best may have no room. */
+    RequestStep start(ServiceRequest asked, boolean chosen) {
+        if (context.policy().migratable()) {
+            return InstanceLookup.of(context).look(found -> found, () -> startIfFit(asked, chosen));
+        }
+        return startIfFit(asked, chosen);
+    }
+
+    private RequestStep startIfFit(ServiceRequest asked, boolean chosen) {
         if (asked != RESTART && asked != START_RECOVER) {
             Score score = context.cluster().score(context.name(), context.self(), context.cluster().online());
-            if (asked == ENABLE ? score == Score.ILLEGAL : score != Score.BEST) {
+            if (chosen ? score == Score.ILLEGAL : score != Score.BEST) {
                 return Answer.because(ServiceResult.FAILURE,
                         context.reasons().mayNotRun(context.self(), context.cluster().online()));
             }
@@ -146,7 +150,7 @@ final class Starting {
     /** A start that nobody has asked for also gives way to a soft apart. */
     private Optional<String> taken(ServiceRequest asked) {
         return taken().or(() -> asked == ServiceRequest.START
-                ? PlacementRules.expected(context.cluster()).yields(context.name(), context.self()) : Optional.empty());
+                ? context.choice().rules().yields(context.name(), context.self()) : Optional.empty());
     }
 
     private ServiceRecord starting(ServiceRecord record) {

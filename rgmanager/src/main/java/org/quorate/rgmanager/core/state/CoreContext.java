@@ -16,11 +16,16 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.DecisionHistory;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.agreement.ManagerMembers;
+import org.quorate.rgmanager.core.agreement.RecoveryNote;
 import org.quorate.rgmanager.core.agreement.ReplicatedRecords;
 import org.quorate.rgmanager.core.attribute.AttributeTable;
 import org.quorate.rgmanager.core.central.MasterView;
 import org.quorate.rgmanager.core.part.Part;
+import org.quorate.rgmanager.core.placement.Targets;
+import org.quorate.rgmanager.core.placement.Track;
+import org.quorate.rgmanager.core.placement.Tracks;
 import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
@@ -40,12 +45,11 @@ public final class CoreContext implements MasterView {
     private final ServiceChanges changes = new ServiceChanges();
     private final NodeLoads writtenLoads = new NodeLoads(changes, "written load", s -> runner(record(s)));
     private final NodeLoads expectedLoads = new NodeLoads(changes, "expected load", s -> runner(expected(s)));
-    private final UnstableNodes unstable = new UnstableNodes();
+    private final Targets targets = new Targets(this, new Tracks());
     private final PartLocks parts = new PartLocks(this);
     private final RunningAgents calls = new RunningAgents(this);
     private final ReplicatedRecords records;
     private final DecisionHistory history = new DecisionHistory();
-    private final RetrySchedule retries = new RetrySchedule();
     private final AttributeTable attributes;
     /** {@link #usedCapacity} of the nodes that it was asked for; cleared when a service with needs changes. */
     private final SortedMap<Integer, SortedMap<String, Long>> usedCapacities = new TreeMap<>();
@@ -80,6 +84,14 @@ public final class CoreContext implements MasterView {
     }
 
     private void recordChanged(ServiceName service) {
+        touchWithRelatives(service);
+        if (configuration.relations().hasNeeds(service)) {
+            usedCapacities.clear();
+        }
+    }
+
+    /** Touches a service, and those whose place depends on its own. */
+    public void touchWithRelatives(ServiceName service) {
         changes.touch(service);
         configuration.dependents(service).forEach(changes::touch);
         configuration.relations().affectedBy(service).forEach(changes::touch);
@@ -87,9 +99,6 @@ public final class CoreContext implements MasterView {
             var whole = configuration.replicated().serviceOf(service);
             changes.touch(whole);
             configuration.relations().affectedBy(whole).forEach(changes::touch);
-        }
-        if (configuration.relations().hasNeeds(service)) {
-            usedCapacities.clear();
         }
     }
 
@@ -158,6 +167,7 @@ public final class CoreContext implements MasterView {
         }
         configuration = next;
         usedCapacities.clear();
+        targets.tracks().all().forEach(Track::reopen);
         changes.touchAll();
         next.services().forEach(changes::touch);
         parts.configured();
@@ -206,8 +216,18 @@ public final class CoreContext implements MasterView {
         return units;
     }
 
-    public UnstableNodes unstable() {
-        return unstable;
+    @Override
+    public Targets targets() {
+        return targets;
+    }
+
+    @Override
+    public void halt(ServiceName service) {
+        var track = targets.tracks().of(service);
+        track.see(records.version(service), now);
+        track.write();
+        tell(new GroupMessage.Write(record(service), records.version(service) + 1, false, false, List.of(),
+                Intent.STOP));
     }
 
     public ManagerMembers members() {
@@ -238,7 +258,7 @@ public final class CoreContext implements MasterView {
         return !held.isEmpty();
     }
 
-    /** Whether no job of a service may begin, since what it is made of is about to change. */
+    @Override
     public boolean reconfiguring(ServiceName service) {
         return held.contains(service);
     }
@@ -301,14 +321,29 @@ public final class CoreContext implements MasterView {
         return members.victims();
     }
 
-    /** When the services that failed to start are tried again. */
-    public RetrySchedule retries() {
-        return retries;
+    @Override
+    public RecoveryNote note(ServiceName service) {
+        return records.note(service);
+    }
+
+    @Override
+    public Optional<String> order(String name) {
+        return members.former().isEmpty() ? attributes.orders().value(name) : Optional.empty();
+    }
+
+    @Override
+    public boolean mayKnowLaterOrders(int node) {
+        return attributes.hasHadKeepers() && attributes.missed().contains(node) && members.isMember(node);
+    }
+
+    @Override
+    public boolean isFormer(int node) {
+        return members.former().contains(node);
     }
 
     @Override
     public boolean isStartDue(ServiceName service) {
-        return record(service).is(ServiceState.STOPPED) && records.note(service).startDue();
+        return record(service).is(ServiceState.STOPPED) && records.note(service).intent() != Intent.STOP;
     }
 
     /** Registers a queue for {@link #isStopWaiting}. */

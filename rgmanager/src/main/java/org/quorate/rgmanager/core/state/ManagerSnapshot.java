@@ -8,6 +8,8 @@ import java.util.TreeSet;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.attribute.OrderNames;
+import org.quorate.rgmanager.core.attribute.OrderView;
 import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.policy.Promotion;
 
@@ -45,7 +47,13 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
         }
         var kept = new ArrayList<NodeAttribute>();
         for (var one : context.attributes().all()) {
-            if (scores.contains(one.name()) && Promotion.isScore(one.value())
+            if (OrderNames.isOrder(one)) {
+                context.order(one.name())
+                        .ifPresent(value -> kept.add(NodeAttribute.of(0, one.name(), false, Optional.of(value))));
+            } else if (one.name().equals(OrderView.WITNESSES)) {
+                // The nodes of a prediction have other starts, and only the orders in force are kept.
+                continue;
+            } else if (scores.contains(one.name()) && Promotion.isScore(one.value())
                     || AttributeNames.isOwn(one.name()) && one.forever()) {
                 kept.add(one);
             } else if (switches.contains(one.name()) || AttributeNames.isOwn(one.name())) {

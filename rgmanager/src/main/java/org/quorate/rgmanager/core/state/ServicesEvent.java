@@ -128,17 +128,8 @@ public sealed interface ServicesEvent {
     /** A service's lock has been waited for quite long. */
     record LockLate(ServiceName service, long number) implements ServicesEvent {}
 
-    /** A start was put off since its VM may have been sent to a member that cannot be asked. */
-    record StartDue(ServiceName service) implements ServicesEvent {}
-
-    /** The delay before another attempt to start a service has passed. */
-    record RetryDue(ServiceName service) implements ServicesEvent {}
-
     /** A delay in the recovery of some service has passed; whoever waits for it knows by the time. */
     record RecoveryDue() implements ServicesEvent {}
-
-    /** The delay of the failback to an unstable node has passed. */
-    record FailbackDue(int node) implements ServicesEvent {}
 
     /** A waiting agent call may have its turn. */
     record AgentsDue() implements ServicesEvent {}
@@ -189,7 +180,7 @@ public sealed interface ServicesEvent {
     /** A {@code check} passes or fails on this node from now on. */
     record CheckEnded(String check, boolean passes) implements ServicesEvent {}
 
-    /** A delay of a replicated service has passed. */
+    /** A delay in the placement of a service, or in its plans, has passed. */
     record PlanDue(ServiceName service) implements ServicesEvent {}
 
     /** Stopping everything takes too long. */

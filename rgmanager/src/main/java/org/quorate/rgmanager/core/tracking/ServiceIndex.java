@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
 
 /**
@@ -31,11 +30,6 @@ public final class ServiceIndex<V> {
         this.valueOf = valueOf;
         stale = changes.watch(name, service -> !Objects.equals(valueOf.apply(service).orElse(null),
                 values.get(service)));
-    }
-
-    /** The services that meet a condition. */
-    public static ServiceIndex<ServiceName> where(ServiceChanges changes, String name, Predicate<ServiceName> test) {
-        return new ServiceIndex<>(changes, name, service -> Optional.of(service).filter(test));
     }
 
     /** A view, which the next reading changes. */

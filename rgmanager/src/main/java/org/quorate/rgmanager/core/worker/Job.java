@@ -60,6 +60,9 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
         /** This manager itself: nobody awaits an answer. */
         record Self() implements Origin {}
 
+        /** This manager's reconciler. */
+        record Reconciler() implements Origin {}
+
         /** This manager, since what the service depends on does not run; if it does again by then, nothing is due. */
         record Dependency() implements Origin {}
 
@@ -84,6 +87,15 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
         return new Job(request, target, false, new Origin.Self(), why);
     }
 
+    /** A job of this manager's reconciler. */
+    public static Job ofReconciler(ServiceRequest request, int target, String why) {
+        return new Job(request, target, request == ServiceRequest.START, new Origin.Reconciler(), why);
+    }
+
+    public boolean isOfReconciler() {
+        return origin instanceof Origin.Reconciler;
+    }
+
     /** The stop of resources that may run here against the service's record. */
     static Job forStrays() {
         return new Job(ServiceRequest.STOP, 0, false, new Origin.Stray(), "its record does not give it to this node");
@@ -95,12 +107,12 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
     }
 
     /** Whether it is only due as long as what the service depends on does not run. */
-    boolean isForDependency() {
+    public boolean isForDependency() {
         return origin instanceof Origin.Dependency;
     }
 
     boolean isOwn() {
         return origin instanceof Origin.Self || origin instanceof Origin.Stray || isForDependency()
-                || mayBeginDuringChange();
+                || isOfReconciler() || mayBeginDuringChange();
     }
 }

@@ -45,7 +45,7 @@ final class StepRunner {
     private ServiceRequest request = ServiceRequest.STATUS;
     /** The reason recorded with the job's writes and calls; a Because step replaces it. */
     private String cause = "";
-    /** Whether the job is a DISABLE made by a change of configuration, not by an administrator. */
+    /** Whether the job is a stop for a change of configuration. */
     private boolean forChange;
     /** The purpose of the job's writes. */
     private Intent intent = Intent.RUN;
@@ -55,8 +55,6 @@ final class StepRunner {
     private long expectations;
     /** The node id of the manager that sent the job; 0 if none did. */
     private int asking;
-    /** Whether this job deferred a start because the VM may be running elsewhere; reset by each job. */
-    private boolean putOff;
     /** Whether another member was asked to take over what failed here, since this job began. */
     private boolean relocating;
     /** The member that this job asked to expect the VM; reset by each job. */
@@ -100,11 +98,10 @@ final class StepRunner {
     void begin(Job job) {
         request = job.request();
         cause = job.why();
-        forChange = job.isForChange() && request == ServiceRequest.DISABLE;
+        forChange = job.isForChange() && request == ServiceRequest.STOP;
         intent = job.isForChange() ? Intent.RUN : Intent.of(request, context.central(), job.domain());
         expectations = permission.arrival().expectations();
         asking = job.origin() instanceof Job.Origin.Peer(var question) ? question.from() : 0;
-        putOff = false;
         relocating = false;
         expecting = Optional.empty();
         var plans = new RequestPlans(context);
@@ -266,7 +263,6 @@ final class StepRunner {
     }
 
     private RequestStep putOff(RequestStep.Alone alone, String why) {
-        putOff = true;
         decisions.tellOnce(service, "postpone the start on " + context.nameOf(context.self()), why);
         return alone.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, why));
     }
@@ -277,11 +273,6 @@ final class StepRunner {
             return;
         }
         go(granted ? alone.then().get() : putOff(alone, new RefusalReasons(service, context).mayHaveBeenSent()));
-    }
-
-    /** Whether the VM was not started since it may have been sent to a member that cannot be asked. */
-    boolean isPutOff() {
-        return putOff;
     }
 
     /** Node id of the member that was asked to expect the VM. */

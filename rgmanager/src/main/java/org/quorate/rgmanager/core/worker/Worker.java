@@ -4,13 +4,18 @@ import static org.quorate.api.rgmanager.ServiceRequest.ARRIVED;
 import static org.quorate.api.rgmanager.ServiceRequest.CONDITIONAL_START;
 import static org.quorate.api.rgmanager.ServiceRequest.EXPECT;
 import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
@@ -31,7 +36,6 @@ public final class Worker {
     private final StepRunner runner;
     private final MigrationTargets sending;
     private final EmergencyStop emergency;
-    private final PostponedStart postponed;
     private final StatusChecks checks;
     private final LockWait lockWait;
     private final Upkeep upkeep;
@@ -53,7 +57,6 @@ public final class Worker {
         permission = new RunPermission(service, context, tree::mayRun);
         sending = new MigrationTargets(service, context, peerCalls);
         lock = permission.lock();
-        postponed = new PostponedStart(service, context);
         runner = new StepRunner(service, context, peerCalls, permission, tree, this::answered);
         emergency = new EmergencyStop(service, context, runner, permission, tree,
                 success -> endings.stoppedInEmergency(service, success));
@@ -133,6 +136,11 @@ public final class Worker {
     public boolean isBusy() {
         boolean well = record().is(STARTED) && record().owner() == context.self();
         return queue.current().filter(j -> j.request() != STATUS || !well).isPresent();
+    }
+
+    /** Whether it does or will do anything but a routine check. */
+    public boolean hasRequests() {
+        return isBusy() || queue.hasWaiting(job -> job.request() != STATUS);
     }
 
     /** Whether an administrator's request to disable or stop the service waits. */
@@ -230,14 +238,26 @@ public final class Worker {
             return;
         }
         var begun = job.get();
-        if (begun.isForDependency() && new MemberChoice(context).dependencyMet(service)) {
-            runner.go(new Answer(ServiceResult.ABORTED, 0, "its dependency is running again"));
+        var overtaken = overtaken(begun);
+        if (overtaken.isPresent()) {
+            runner.go(new Answer(ServiceResult.ABORTED, 0, overtaken.get()));
             return;
         }
         if (begun.request() != STATUS) {
             context.say(Weight.DETAIL, begun.request().words() + " of " + service + ": " + begun.why());
         }
         runner.begin(begun);
+    }
+
+    /** Why a job that nobody has ordered is not due any more. */
+    private Optional<String> overtaken(Job job) {
+        if (job.isForDependency() && new MemberChoice(context).dependencyMet(service)) {
+            return Optional.of("its dependency is running again");
+        }
+        boolean settled = context.isOnline(record().owner()) || record().is(DISABLED, FAILED)
+                || record().is(STOPPED) && context.note(service).intent() == Intent.STOP;
+        return job.request() == ServiceRequest.START && job.domain() && settled
+                ? Optional.of("it is " + record().state().text()) : Optional.empty();
     }
 
     /** Whether resources that run against the record are to be stopped now. Nobody stops what is frozen. */
@@ -247,9 +267,6 @@ public final class Worker {
 
     private void answered(Answer answer) {
         var job = queue.finish(answer.result());
-        if (runner.isPutOff() && answer.result() != ServiceResult.SUCCESS) {
-            postponed.add(record());
-        }
         runner.expecting().ifPresent(sending::ended);
         if (job.request() == CONDITIONAL_START && answer.result() == ServiceResult.FAILURE) {
             // Its record says started, which must not last until the next regular check.
@@ -268,11 +285,6 @@ public final class Worker {
         } else {
             upkeep.run();
         }
-    }
-
-    /** The time of a postponed start has come. */
-    public void startDue() {
-        postponed.due(isIdle()).ifPresent(this::accept);
     }
 
     public void arrivalAnswered(long number, boolean granted, String why) {

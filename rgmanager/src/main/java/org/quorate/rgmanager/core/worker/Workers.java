@@ -1,6 +1,5 @@
 package org.quorate.rgmanager.core.worker;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -9,7 +8,6 @@ import java.util.function.Consumer;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
-import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.tracking.Watchlist;
 
 /** The workers of all services, and the jobs that they are given. */
@@ -59,10 +57,6 @@ public final class Workers {
         return workers.keySet().stream().filter(s -> workers.get(s).isBusy()).toList();
     }
 
-    public boolean isBusy(ServiceName service) {
-        return find(service).filter(Worker::isBusy).isPresent();
-    }
-
     public boolean isIdle() {
         return !working.hasAny();
     }
@@ -79,27 +73,5 @@ public final class Workers {
     /** Whether anything may run here. */
     public boolean holdsAny() {
         return workers.values().stream().anyMatch(Worker::mayRunHere);
-    }
-
-    /** Sees to it that this is done, here or by who is meant: nobody else need have thought of it. */
-    public void entrust(Collection<Assignments.Assignment> assignments) {
-        for (var a : assignments) {
-            if (a.member() == context.self()) {
-                of(a.service()).accept(a.job());
-            } else {
-                peerCalls.ask(a.member(), a.request(), a.service(), a.target(), false, a.why(), _ -> { });
-            }
-        }
-    }
-
-    /** Gives this member's share of what is to be done to its workers. */
-    public void assign(Collection<Assignments.Assignment> assignments) {
-        for (var a : assignments) {
-            if (a.member() == context.self()) {
-                of(a.service()).accept(a.job());
-            } else {
-                context.say(Weight.DETAIL, a.service() + " is left to " + context.nameOf(a.member()) + ": " + a.why());
-            }
-        }
     }
 }

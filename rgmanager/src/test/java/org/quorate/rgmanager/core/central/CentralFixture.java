@@ -6,12 +6,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.rgmanager.core.agreement.Intent;
+import org.quorate.rgmanager.core.agreement.RecoveryNote;
+import org.quorate.rgmanager.core.placement.Targets;
+import org.quorate.rgmanager.core.placement.Tracks;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
@@ -22,7 +28,8 @@ final class CentralFixture implements MasterView {
     private final ServiceConfiguration configuration;
     final Map<ServiceName, ServiceRecord> records = new LinkedHashMap<>();
     final Map<Integer, Presence> away = new LinkedHashMap<>();
-    final List<ServiceName> later = new ArrayList<>();
+    private final Targets targets = new Targets(this, new Tracks());
+    final SortedSet<ServiceName> halted = new TreeSet<>();
     final List<ServiceName> recoverLater = new ArrayList<>();
     final BuiltInRules rules;
     private final Map<String, ServiceResult> refusals = new LinkedHashMap<>();
@@ -36,7 +43,7 @@ final class CentralFixture implements MasterView {
         this.configuration = configuration;
         this.trace = trace;
         configuration.services().forEach(s -> records.put(s, ServiceRecord.unwritten(s)));
-        rules = new BuiltInRules(this, recoverLater::contains, later::add);
+        rules = new BuiltInRules(this, recoverLater::contains);
     }
 
     void refuse(int node, ServiceName service, ServiceResult result) {
@@ -87,9 +94,9 @@ final class CentralFixture implements MasterView {
         var record = records.get(service);
         switch (order.request()) {
             case START_REMOTE -> {
-                boolean alone = exclusivity(service) > 0 || configuration.services().stream()
-                        .anyMatch(s -> ownerOf(s) == order.member() && exclusivity(s) > 0);
-                if (alone && load(order.member()) > 0) {
+                boolean alone = policy(service).exclusive() || configuration.services().stream()
+                        .anyMatch(s -> ownerOf(s) == order.member() && policy(s).exclusive());
+                if (alone && writtenLoad(order.member()) > 0) {
                     return ServiceResult.EXCLUSIVE;
                 }
                 records.put(service, record.released().ownedBy(order.member()).in(ServiceState.STARTED, 1));
@@ -108,6 +115,26 @@ final class CentralFixture implements MasterView {
     @Override
     public ServiceConfiguration configuration() {
         return configuration;
+    }
+
+    @Override
+    public Targets targets() {
+        return targets;
+    }
+
+    @Override
+    public boolean isStartDue(ServiceName service) {
+        return record(service).is(ServiceState.STOPPED) && !halted.contains(service);
+    }
+
+    @Override
+    public void halt(ServiceName service) {
+        halted.add(service);
+    }
+
+    @Override
+    public RecoveryNote note(ServiceName service) {
+        return halted.contains(service) ? new RecoveryNote(Intent.STOP, false, null, 0) : RecoveryNote.NONE;
     }
 
     @Override

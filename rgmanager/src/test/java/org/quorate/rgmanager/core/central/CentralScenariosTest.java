@@ -76,17 +76,18 @@ class CentralScenariosTest {
             case "victim" -> stage.away.put(Integer.valueOf(words[1]), Presence.VICTIM);
             case "silent" -> stage.away.put(Integer.valueOf(words[1]), Presence.SILENT);
             case "set" -> set(words);
+            case "halted" -> stage.halt(service(words[1]));
             case "lock" -> stage.locked = true;
             case "waits" -> stage.recoverLater.add(service(words[1]));
             case "refuse" -> stage.refuse(Integer.parseInt(words[1]), service(words[2]),
                     ServiceResult.valueOf(words[3]));
             case "allowed" -> trace.add("  nodes "
-                    + NodeLists.text(stage.rules.allowed(service(words[1]))));
+                    + NodeLists.text(stage.allowed(service(words[1]))));
             case "node" -> happens(new CentralEvent.Node(Integer.parseInt(words[1]), "n" + words[1],
                     words[2].equals("up")));
             case "configuration" -> happens(new CentralEvent.Configuration(2));
             case "review" -> happens(new CentralEvent.Review("to see"));
-            case "idle" -> happens(new CentralEvent.BecameIdle(service(words[1])));
+            case "due" -> happens(new CentralEvent.Due(service(words[1])));
             case "service" -> happens(serviceEvent(words));
             case "user" -> happens(user(words));
             case "place" -> trace.add("  = " + stage.carryOut(stage.rules.placing().moveOrStart(service(words[1]),
@@ -118,11 +119,10 @@ class CentralScenariosTest {
         if (event instanceof CentralEvent.User) {
             trace.add("  = " + code + " (" + ScriptCodes.result(code).text() + ")");
         }
-        stage.later.forEach(s -> trace.add("  later: " + s));
-        stage.later.clear();
     }
 
     private void set(String[] words) {
+        stage.halted.remove(service(words[1]));
         boolean frozen = Arrays.asList(words).contains("frozen");
         int owner = words.length > 3 ? Integer.parseInt(words[3]) : 0;
         int last = words.length > 4 && !words[4].equals("frozen") ? Integer.parseInt(words[4]) : 0;

@@ -23,7 +23,7 @@ class SoftDependencyTest {
         var configuration = Fixture.configuration(2, "<service name=\"needed\"/><service name=\"it\""
                 + " depend=\"service:needed\" depend_mode=\"" + mode + "\"/>");
         var trace = TracedCommands.run(configuration, List.of("online 1 2", "set service:it " + it + " 0",
-                "set service:needed " + needed + " 0", "svcevent 1 service:needed " + needed));
+                "set service:needed " + needed + " 2", "svcevent 1 service:needed " + needed));
         assertThat(trace.stream().filter(l -> l.contains("QUEUE")).map(String::strip))
                 .isEqualTo(wanted.isEmpty() ? List.of() : List.of(wanted));
     }

@@ -14,8 +14,12 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.rgmanager.core.domain.Score;
+import org.quorate.rgmanager.core.placement.Target;
+import org.quorate.rgmanager.core.placement.Targets;
+import org.quorate.rgmanager.core.placement.Tracks;
 import org.quorate.rgmanager.core.policy.ClusterState;
-import org.quorate.rgmanager.core.policy.Evaluation;
+import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
@@ -201,32 +205,72 @@ final class TracedCluster {
         throw new IllegalArgumentException("no result " + code);
     }
 
-    /** A node evaluates all services since a member came or went. */
+    /** The targets of all services after a member has come or gone, as the original shows them on one node. */
     void evaluate(int node, int changed, boolean up) {
-        var evaluation = new Evaluation(around(node));
         for (ServiceName service : configuration.services()) {
             var record = records.get(service);
-            if (!up && Evaluation.wentDown(record, changed)) {
-                write(node, Evaluation.stopped(record, EPOCH + seconds), true);
+            // The original writes this before any takeover.
+            if (!up && record.owner() == changed && !record.is(ServiceState.FAILED)) {
+                write(node, record.released().in(ServiceState.STOPPED, EPOCH + seconds)
+                        .flagged(record.frozen(), false), true);
             }
-            judge(node, service, evaluation.onMember(service, changed, up));
+            var targets = new Targets(around(node), new Tracks());
+            targets.tracks().of(service).welcome(up ? List.of(changed) : List.of());
+            switch (targets.of(service)) {
+                case Target.Mark(var state, _) when state == ServiceState.DISABLED ->
+                    write(node, record.in(state, EPOCH + seconds), false);
+                case Target.Start _ -> queueStartIfBest(node, service);
+                case Target.Move(int to, boolean live, _) when record.owner() == node && to == changed ->
+                    queue(node, live ? ServiceRequest.MIGRATE : ServiceRequest.RELOCATE, service, to);
+                default -> queueInVain(node, service, node == changed || !up);
+            }
         }
     }
 
-    /** A node evaluates dependencies since a service came or went. */
+    /** The same after a service has come or gone. */
     void evaluate(int node, ServiceRecord event) {
-        var evaluation = new Evaluation(around(node));
-        configuration.services().forEach(s -> judge(node, s, evaluation.onService(s, event)));
+        // Some traces tell of an event that no record shows. A service with an event has been somewhere.
+        var written = records.get(event.name());
+        if (written.owner() == 0 && written.lastOwner() == 0) {
+            records.put(event.name(), written.ownedBy(node).released());
+        }
+        for (var service : configuration.services().stream()
+                .filter(one -> !configuration.policy(one).depend().isEmpty()).toList()) {
+            var target = new Targets(around(node), new Tracks()).of(service);
+            if (target instanceof Target.Start && event.is(ServiceState.STARTED)) {
+                queueStartIfBest(node, service);
+            } else if (target instanceof Target.Stop && records.get(service).owner() == node) {
+                queue(node, ServiceRequest.STOP, service, node);
+            }
+        }
+        records.put(event.name(), written);
     }
 
-    private void judge(int node, ServiceName service, Evaluation.Verdict verdict) {
-        switch (verdict) {
-            case Evaluation.Verdict.Leave() -> { /* nothing is wanted, nothing is traced */ }
-            case Evaluation.Verdict.Disable() ->
-                    write(node, records.get(service).in(ServiceState.DISABLED, EPOCH + seconds), false);
-            case Evaluation.Verdict.Queue(var request, int target) -> trace.accept("  [" + node + "] QUEUE "
-                    + request.words() + " " + service + " target=" + target);
+    /** In the original, all members with the best score race for the start. */
+    private void queueStartIfBest(int node, ServiceName service) {
+        var cluster = around(node);
+        if (cluster.score(service, node, online) == Score.BEST
+                && new MemberChoice(cluster).mayRunBeside(service, node)) {
+            queue(node, ServiceRequest.START, service, node);
         }
+    }
+
+    /** The original also asks for the start of what runs elsewhere, and for the stop of what can run nowhere. */
+    private void queueInVain(int node, ServiceName service, boolean looksAtAll) {
+        var record = records.get(service);
+        var choice = new MemberChoice(around(node));
+        if (record.frozen() || !choice.dependencyMet(service) || !choice.mayRunBeside(service, node)) {
+            return;
+        }
+        if (record.is(ServiceState.STOPPED) && choice.ranking(service, online).nodes().isEmpty()) {
+            queue(node, ServiceRequest.STOP, service, 0);
+        } else if (looksAtAll && record.owner() != node && online.contains(record.owner())) {
+            queueStartIfBest(node, service);
+        }
+    }
+
+    private void queue(int node, ServiceRequest request, ServiceName service, int target) {
+        trace.accept("  [" + node + "] QUEUE " + request.words() + " " + service + " target=" + target);
     }
 
     ClusterState around(int node) {

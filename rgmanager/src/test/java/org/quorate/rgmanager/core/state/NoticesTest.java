@@ -26,6 +26,7 @@ class NoticesTest {
 
     private void begin(String attributes, String notify) {
         world = new World(new Random(4), 3, () -> Fixture.configuration(1, 3, attributes, notify + WEB));
+        world.fencingIsAlwaysTold = true;
         pass(20);
     }
 

@@ -1,0 +1,204 @@
+package org.quorate.rgmanager.core;
+
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.api.rgmanager.ServiceState.STARTING;
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.Intent;
+import org.quorate.rgmanager.core.agreement.ReportExchange;
+import org.quorate.rgmanager.core.attribute.AttributeNames;
+import org.quorate.rgmanager.core.attribute.AttributeTable;
+import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.attribute.OrderNames;
+import org.quorate.rgmanager.core.attribute.OrderView;
+import org.quorate.rgmanager.core.replication.AttributeWrites;
+import org.quorate.rgmanager.core.state.CoreContext;
+
+/**
+ * Keeps the administrator's orders among the stored attributes, and brings the records into line with them after the
+ * managers have lost those. Every member reads an order from the write that carries it out, and one stores it.
+ *
+ * <p>Managers of release 0.3.0 would not conclude the same from the orders. While one is a member, the records count.
+ */
+final class Orders {
+    private final CoreContext context;
+    private final AttributeTable table;
+    private final AttributeWrites writes;
+    /** The orders that were given and may not be stored yet. */
+    private final SortedSet<String> unstored = new TreeSet<>();
+    /** Whether the steward has something to write, if it can. */
+    private boolean due;
+    /** Whether this manager has asked, since the last agreement, to go on without absent nodes. */
+    private boolean forced;
+
+    Orders(CoreContext context, AttributeWrites writes) {
+        this.context = context;
+        this.writes = writes;
+        table = context.attributes();
+    }
+
+    /** A record was replaced. */
+    void written(ServiceRecord before, GroupMessage.Write write) {
+        var record = write.record();
+        var service = record.name();
+        if (context.configuration().replicated().isInstance(service)) {
+            return;
+        }
+        boolean wasDisabled = before.is(DISABLED) || says(OrderNames.enabled(service), false);
+        if (write.intent() == Intent.DISABLE || record.is(DISABLED) && before.is(FAILED)) {
+            give(OrderNames.enabled(service), false);
+        } else if (record.is(STARTING) && wasDisabled || record.is(STOPPED) && before.is(DISABLED)) {
+            give(OrderNames.enabled(service), true);
+        }
+        if (record.frozen() != before.frozen()) {
+            give(OrderNames.frozen(service), record.frozen());
+        }
+    }
+
+    /** Gives an order. All members do so at the same point. */
+    void give(String name, boolean yes) {
+        // An incomplete table may yet be replaced by one that says the opposite.
+        if (!says(name, yes) || !table.isComplete()) {
+            give(name, yes ? OrderNames.YES : OrderNames.NO);
+        }
+    }
+
+    private void give(String name, String value) {
+        table.write(NodeAttribute.of(0, name, false, Optional.of(value)), 0);
+        unstored.add(name);
+        due = true;
+    }
+
+    private boolean says(String name, boolean yes) {
+        return table.orders().value(name).equals(Optional.of(yes ? OrderNames.YES : OrderNames.NO));
+    }
+
+    /** A configuration that lacks these services is in use: they are new if they come back. */
+    void removed(Stream<ServiceName> services) {
+        services.flatMap(service -> Stream.of(OrderNames.enabled(service), OrderNames.frozen(service))
+                        .filter(name -> says(name, name.equals(OrderNames.enabled(service)))))
+                .forEach(name -> give(name, ""));
+        due = true;
+    }
+
+    /** All managers have reported. Returns what the orders have changed in the records. */
+    List<ReportExchange.Conclusion> agreed(ReportExchange complete) {
+        forced = false;
+        due = true;
+        unstored.clear();
+        var orders = table.orders().all();
+        orders.stream().filter(order -> !order.forever()).forEach(order -> unstored.add(order.name()));
+        var services = orders.stream().flatMap(order -> OrderNames.serviceOf(order.name()).stream()).distinct();
+        if (!context.members().former().isEmpty()) {
+            Stream.concat(services, context.declared().stream()).distinct().forEach(this::readRecord);
+            correct(OrderNames.LOCKED, context.records().locked(), context.records().locked());
+            return List.of();
+        }
+        if (says(OrderNames.LOCKED, !context.records().locked())) {
+            context.records().lock(!context.records().locked());
+        }
+        var busy = complete.busy();
+        return services.filter(service -> !busy.contains(service))
+                .flatMap(service -> restore(service, complete.wallSeconds()).stream()).toList();
+    }
+
+    private void readRecord(ServiceName service) {
+        var record = context.record(service);
+        boolean enabled = context.note(service).intent() != Intent.DISABLE;
+        correct(OrderNames.enabled(service), enabled, record.transition() != 0
+                && enabled != context.policy(service).autostart());
+        correct(OrderNames.frozen(service), record.frozen(), record.frozen());
+    }
+
+    /** Makes an order say so, if there is one or it is {@code needed}. */
+    private void correct(String name, boolean yes, boolean needed) {
+        if (says(name, !yes) || needed && !says(name, yes)) {
+            give(name, yes);
+        }
+    }
+
+    /** The reconciler stops a service that runs against its order. */
+    private List<ReportExchange.Conclusion> restore(ServiceName service, long wallSeconds) {
+        var restored = new ArrayList<String>();
+        var record = context.record(service);
+        String enabled = OrderNames.enabled(service);
+        if (says(enabled, false) && record.is(STOPPED)) {
+            context.records().conclude(service, one -> one.in(DISABLED, wallSeconds));
+            restored.add("disabled");
+        } else if (says(enabled, true) && (record.is(DISABLED) || record.is(STOPPED) && record.transition() == 0)) {
+            context.records().conclude(service, one -> one.in(STOPPED, wallSeconds));
+            restored.add("enabled");
+        }
+        if (says(OrderNames.frozen(service), !record.frozen()) && record.is(STOPPED, STARTED, DISABLED)) {
+            context.records().conclude(service, one -> one.flagged(!record.frozen(), one.partial()));
+            restored.add(record.frozen() ? "unfrozen" : "frozen");
+        }
+        return restored.stream().map(what -> new ReportExchange.Conclusion(service, what, "that is the last order"))
+                .toList();
+    }
+
+    /** Stores what is not stored yet. */
+    void look() {
+        if (!due || !context.agreed() || context.members().steward() != context.self()) {
+            return;
+        }
+        if (!table.isComplete()) {
+            goOnUnlessDataIsAtStake();
+            return;
+        }
+        due = false;
+        var orders = table.orders().all();
+        if (table.orders().haveLapsed()) {
+            orders.stream().filter(NodeAttribute::forever).forEach(order -> store(order.name(), ""));
+        }
+        boolean witnessed = !context.configuration().keepsOrders() && !orders.isEmpty();
+        String witnesses = !witnessed ? "" : context.configuration().nodes().keySet().stream()
+                .filter(context.members()::isMember).map(node -> OrderView.witness(node, context.members()::startOf))
+                .collect(Collectors.joining(" "));
+        if (!table.value(0, OrderView.WITNESSES, true).orElse("").equals(witnesses)) {
+            store(OrderView.WITNESSES, witnesses);
+        }
+        orders.stream().filter(order -> !order.forever()).forEach(order -> store(order.name(), order.value()));
+    }
+
+    private void store(String name, String value) {
+        writes.store(NodeAttribute.of(0, name, true, Optional.of(value).filter(text -> !text.isEmpty())));
+    }
+
+    /** An absent node may have later orders. It must not keep a new one from lasting, unless it guards data too. */
+    private void goOnUnlessDataIsAtStake() {
+        if (!forced && !unstored.isEmpty() && context.members().former().isEmpty() && !guardsData()) {
+            forced = true;
+            context.tell(new GroupMessage.ForceAttributes());
+        }
+    }
+
+    private boolean guardsData() {
+        return !context.configuration().replicated().all().isEmpty()
+                || table.all().stream().anyMatch(value -> value.forever() && !AttributeNames.isOwn(value.name()));
+    }
+
+    /** Whether all orders that were given are on enough disks to outlast a power cut. */
+    boolean areStored() {
+        unstored.removeIf(name -> table.value(0, name, false).isEmpty() && writes.storage().isConfirmed(table.stamp()));
+        return unstored.isEmpty() || !context.members().former().isEmpty();
+    }
+
+    /** Why no order can be stored until something changes, if so. */
+    Optional<String> obstacle() {
+        return table.isComplete() || !guardsData() ? Optional.empty() : Optional.of(table.missed().stream()
+                .map(context::nameOf).collect(Collectors.joining(" or ")) + " may have newer stored values");
+    }
+}

@@ -1,0 +1,58 @@
+package org.quorate.rgmanager.core.attribute;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntToLongFunction;
+import java.util.stream.Stream;
+import org.quorate.config.xml.LeadingNumber;
+
+/**
+ * The administrator's orders in a table of attributes. An order is first a passing value, which needs no disk, and
+ * then becomes a stored one. So the passing value is always the later; an empty one withdraws the order.
+ */
+public final class OrderView {
+    /**
+     * The members that have seen the stored orders, each as {@code node:start}. With this value, the orders end when
+     * none of those is a member any more, because all nodes have stopped.
+     */
+    public static final String WITNESSES = "#witnesses";
+
+    private final AttributeTable table;
+    /** Whether the stored orders were given before all nodes stopped, and were not to outlast that. */
+    private boolean lapsed;
+
+    OrderView(AttributeTable table) {
+        this.table = table;
+    }
+
+    /** Judges the stored orders by which start of each node is a member now. */
+    void judge(IntToLongFunction startOf) {
+        lapsed = table.value(0, WITNESSES, true).filter(all -> Stream.of(all.split(" ")).noneMatch(witness ->
+                witness.equals(witness(LeadingNumber.of(witness), startOf)))).isPresent();
+    }
+
+    /** One word of {@link #WITNESSES}. */
+    public static String witness(int node, IntToLongFunction startOf) {
+        return node + ":" + startOf.applyAsLong(node);
+    }
+
+    /** A value of the whole cluster was stored. New witnesses are stored only after lapsed orders are deleted. */
+    void stored(NodeAttribute value) {
+        lapsed &= !value.name().equals(WITNESSES);
+    }
+
+    public boolean haveLapsed() {
+        return lapsed;
+    }
+
+    /** The order of this name that is in force. */
+    public Optional<String> value(String name) {
+        return table.value(0, name, false).or(() -> table.value(0, name, true).filter(_ -> !lapsed))
+                .filter(value -> !value.isEmpty());
+    }
+
+    /** The passing and the stored values of all orders, in force or not. */
+    public List<NodeAttribute> all() {
+        return table.all().stream().filter(OrderNames::isOrder).toList();
+    }
+}

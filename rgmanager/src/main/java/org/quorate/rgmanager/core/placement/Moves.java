@@ -1,0 +1,124 @@
+package org.quorate.rgmanager.core.placement;
+
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+import static org.quorate.rgmanager.core.placement.Target.STAY;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.rgmanager.core.agreement.Intent;
+import org.quorate.rgmanager.core.placement.Target.Move;
+import org.quorate.rgmanager.core.placement.Target.Reason;
+import org.quorate.rgmanager.core.placement.Target.Start;
+import org.quorate.rgmanager.core.placement.Target.Stay;
+import org.quorate.rgmanager.core.placement.Target.Stop;
+import org.quorate.rgmanager.core.placement.Target.Wait;
+import org.quorate.rgmanager.core.policy.ClusterState;
+import org.quorate.rgmanager.core.policy.Ranking;
+import org.quorate.rgmanager.core.policy.Ranking.Fit;
+import org.quorate.rgmanager.core.request.RefusalReasons;
+import org.quorate.time.Moment;
+
+/** The {@link Target} of a service that runs. */
+final class Moves {
+    private final Targets targets;
+    private final ClusterState cluster;
+    private final ServiceName service;
+    private final Track track;
+    private final int owner;
+
+    Moves(Targets targets, ServiceName service) {
+        this.targets = targets;
+        this.service = service;
+        cluster = targets.cluster();
+        track = targets.tracks().of(service);
+        owner = cluster.record(service).owner();
+    }
+
+    Target target() {
+        // An event script has decided against what was due.
+        var due = cluster.note(service).intent() == Intent.STOP ? STAY : dependency().orElseGet(this::place);
+        if (due instanceof Stay) {
+            return due;
+        }
+        boolean forDependency = due instanceof Stop(var cause, _) && cause == Stop.Cause.DEPENDENCY;
+        return targets.hold(service).orElseGet(() -> forDependency || cluster.victims().isEmpty() ? due
+                : new Wait(Reason.FENCING, new RefusalReasons(service, cluster).couldNotRestart()));
+    }
+
+    /** The stop for a hard dependency that is down, or the wait for one whose fate is open. */
+    private Optional<Target> dependency() {
+        var policy = cluster.policy(service);
+        if (policy.dependsSoftly()) {
+            return Optional.empty();
+        }
+        var lacking = policy.depend().stream().map(cluster::record)
+                .filter(other -> !other.is(STARTED) || targets.tracks().planned(other.name()).isPresent()).toList();
+        if (lacking.stream().anyMatch(this::isDown)) {
+            return Optional.of(new Stop(Stop.Cause.DEPENDENCY, "its dependency is not running"));
+        }
+        return lacking.stream().findFirst().map(other -> new Wait(Reason.BUSY, "the operation on " + other.name()
+                + ", on which it depends"));
+    }
+
+    /** A dependency that an update or a cold start has just brought in gets its first chance to start. */
+    private boolean isDown(ServiceRecord dependency) {
+        if (dependency.is(STOPPED) && dependency.lastOwner() == 0) {
+            var its = targets.of(dependency.name());
+            return !(its instanceof Start || its instanceof Wait(var reason, _, _)
+                    && (reason == Reason.MEMBER || reason == Reason.BUSY || reason == Reason.REFUSED));
+        }
+        return dependency.is(STOPPED, DISABLED, FAILED) || dependency.is(RECOVERING) && !cluster.central();
+    }
+
+    private Target place() {
+        if (!targets.hasPreferences(service) && !cluster.isMaintained(owner)) {
+            return STAY;
+        }
+        var ranking = targets.ranking(service);
+        var others = targets.rooms(service).free(service, ranking).filter(node -> node != owner);
+        return ranking.fit(owner) == Fit.BARRED ? departure(ranking, others.findFirst()) : improvement(ranking, others);
+    }
+
+    /** A VM that cannot be migrated is stopped and started. */
+    private Target departure(Ranking ranking, Optional<Integer> next) {
+        String why = cluster.nameOf(owner) + (cluster.isMaintained(owner) ? " is " : ": ") + ranking.why(owner);
+        return next.<Target>map(node -> new Move(node, isMigratable() && !track.hasMigrationFailed(), why))
+                .orElseGet(() -> new Stop(Stop.Cause.NO_NODE, why + ", and no other member can run it: "
+                        + new RefusalReasons(service, cluster).scores()));
+    }
+
+    /** A preference is not worth the outage of a VM that cannot be migrated. */
+    private Target improvement(Ranking ranking, Stream<Integer> others) {
+        var better = others.filter(node -> track.judged(node) == Fit.BARRED || freesFollower(ranking, node))
+                .filter(ranking::isBetterThanOwner).toList();
+        if (better.isEmpty() || track.hasMigrationFailed()) {
+            return STAY;
+        }
+        return better.stream().filter(node -> probation(node).isEmpty()).findFirst()
+                .<Target>map(node -> new Move(node, isMigratable(), ranking.fit(owner) == Fit.STRANDS_FOLLOWER
+                        ? cluster.nameOf(owner) + ": " + ranking.why(owner)
+                        : cluster.nameOf(node) + " can take it now and is preferred"))
+                .orElseGet(() -> new Wait(Reason.MEMBER, cluster.nameOf(better.getFirst()) + " to stay a member; it"
+                        + " keeps failing soon after it joins", probation(better.getFirst())));
+    }
+
+    /** Whether a follower could run on a node and cannot here, and one of the two is new. */
+    private boolean freesFollower(Ranking ranking, int node) {
+        return ranking.fit(owner) == Fit.STRANDS_FOLLOWER && ranking.fit(node) != Fit.STRANDS_FOLLOWER
+                && (track.judged(owner) != Fit.STRANDS_FOLLOWER || track.judged(node) == Fit.STRANDS_FOLLOWER);
+    }
+
+    private Optional<Moment> probation(int node) {
+        return targets.tracks().arrivals().probation(node, cluster.now()).filter(_ -> !cluster.central());
+    }
+
+    private boolean isMigratable() {
+        return cluster.policy(service).migratable();
+    }
+}

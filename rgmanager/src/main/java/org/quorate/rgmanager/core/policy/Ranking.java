@@ -1,0 +1,159 @@
+package org.quorate.rgmanager.core.policy;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.domain.FailoverDomain;
+import org.quorate.rgmanager.core.domain.Score;
+import org.quorate.rgmanager.core.policy.Ranking.Fit;
+
+/**
+ * The order of members for one service: by its rules, then its failover domain, then their load. The domain is asked as
+ * if only those members were online that the rules like best, so the next in line becomes the first.
+ */
+public final class Ranking {
+    private static final int NO_PRIORITY = 101;
+    private static final int OUTSIDE = 102;
+
+    private final ClusterState cluster;
+    private final MemberChoice choice;
+    private final ServiceName service;
+    private final List<Integer> considered;
+    /** The fit of each considered member that the failover domain allows; fixed after construction. */
+    private final SortedMap<Integer, Fit> fits = new TreeMap<>();
+    /** The members with the best fit that is not {@link Fit#BARRED}; immutable. */
+    private final List<Integer> preferred;
+
+    /** How far maintenance and the rules let a service use a member, the worst first. */
+    public enum Fit {
+        BARRED,
+        /** A service that is {@code with} it could not run there. */
+        STRANDS_FOLLOWER,
+        /** A soft {@code apart} speaks against it. */
+        BESIDE_RIVAL,
+        SUITS
+    }
+
+    /** Ranks these members; all others count as not online. */
+    Ranking(ClusterState cluster, MemberChoice choice, ServiceName service, List<Integer> considered) {
+        this.cluster = cluster;
+        this.choice = choice;
+        this.service = service;
+        this.considered = considered;
+        considered.stream().filter(node -> cluster.configuration().allows(service, node))
+                .forEach(node -> fits.put(node, judge(node)));
+        var best = fits.values().stream().max(Comparator.naturalOrder()).filter(fit -> fit != Fit.BARRED);
+        preferred = fits.keySet().stream().filter(node -> best.equals(Optional.of(fits.get(node)))).toList();
+    }
+
+    private Fit judge(int node) {
+        if (bar(node).isPresent()) {
+            return Fit.BARRED;
+        }
+        if (choice.rules().strandedFollower(service, node).isPresent()) {
+            return Fit.STRANDS_FOLLOWER;
+        }
+        return choice.rules().softRival(service, node).isPresent() ? Fit.BESIDE_RIVAL : Fit.SUITS;
+    }
+
+    private Optional<String> bar(int node) {
+        return cluster.isMaintained(node) ? Optional.of("in maintenance") : choice.rules().against(service, node);
+    }
+
+    public Fit fit(int node) {
+        return fits.getOrDefault(node, Fit.BARRED);
+    }
+
+    /**
+     * The members that the failover domain allows, and that are barred or strand a follower. One that only lacks room
+     * counts as the latter: room comes and goes with each restart of another service, and is no reason to fail back.
+     */
+    public SortedMap<Integer, Fit> shortcomings() {
+        var found = new TreeMap<>(fits);
+        found.values().removeIf(fit -> fit.compareTo(Fit.STRANDS_FOLLOWER) > 0);
+        found.replaceAll((node, fit) -> !cluster.isMaintained(node) && choice.rules().lacksOnlyRoom(service, node)
+                ? Fit.STRANDS_FOLLOWER : fit);
+        return found;
+    }
+
+    /** A member's score, as RHCS counts it. */
+    public Score score(int node) {
+        if (preferred.contains(node)) {
+            return cluster.configuration().score(service, node, preferred, cluster.record(service));
+        }
+        return fit(node) == Fit.BARRED ? Score.ILLEGAL : Score.GOOD;
+    }
+
+    /** Why a member has its score; to be read behind its name. */
+    public String why(int node) {
+        if (!fits.containsKey(node)) {
+            return cluster.isMaintained(node) ? bar(node).orElseThrow() : domainWords(node, considered);
+        }
+        var rules = choice.rules();
+        var against = bar(node).or(() -> rules.strandedFollower(service, node))
+                .or(() -> rules.softRival(service, node)).or(() -> rules.failedRequirement(service, node));
+        return !preferred.contains(node) ? against.orElseThrow()
+                : domainWords(node, preferred) + against.map(why -> "; but " + why).orElse("");
+    }
+
+    private String domainWords(int node, List<Integer> online) {
+        return cluster.configuration().scoreWhy(service, node, online, cluster.record(service));
+    }
+
+    /** The members that are not barred, the best first. */
+    public List<Integer> nodes() {
+        return sorted(order(byLoad(choice)));
+    }
+
+    /** The same by score alone, and of equal ones the last first. RHCS looks for the target of a request so. */
+    List<Integer> nodesByScore() {
+        return sorted(Comparator.<Integer, Score>comparing(this::score).thenComparing(node -> node).reversed());
+    }
+
+    private List<Integer> sorted(Comparator<Integer> order) {
+        return fits.keySet().stream().filter(node -> fit(node) != Fit.BARRED).sorted(order).toList();
+    }
+
+    private Comparator<Integer> order(Comparator<Integer> ties) {
+        boolean stays = cluster.configuration().domainOf(service)
+                .filter(domain -> domain.ordered() && !domain.nofailback()).isEmpty();
+        return Comparator.<Integer, Fit>comparing(this::fit, Comparator.reverseOrder())
+                .thenComparing(node -> !(stays && node == owner())).thenComparing(byDomain(ties));
+    }
+
+    /** All nodes of the failover domain, online or not, the best first. */
+    public List<Integer> domainNodes() {
+        return cluster.configuration().domainOf(service).stream().flatMap(domain -> domain.nodes().stream())
+                .map(FailoverDomain.Node::id).filter(node -> node > 0).distinct().sorted(byDomain(byLoad(choice)))
+                .toList();
+    }
+
+    private Comparator<Integer> byDomain(Comparator<Integer> ties) {
+        return Comparator.comparingInt(this::priority).thenComparing(node -> node != owner()).thenComparing(ties);
+    }
+
+    /** RHCS puts a node without a priority first, but last under central processing. */
+    private int priority(int node) {
+        return cluster.configuration().domainOf(service).flatMap(domain -> domain.node(cluster.nameOf(node)))
+                .map(entry -> entry.priority() == 0 && cluster.central() ? NO_PRIORITY : entry.priority())
+                .orElse(OUTSIDE);
+    }
+
+    /** The member that runs the fewest services first; of equal ones, the last. */
+    public static Comparator<Integer> byLoad(MemberChoice choice) {
+        return Comparator.<Integer>comparingLong(choice::load).thenComparing(Comparator.reverseOrder());
+    }
+
+    /** Whether a member is worth a move. RHCS moves to any earlier one under central processing, else by score. */
+    public boolean isBetterThanOwner(int node) {
+        return cluster.central() ? order((_, _) -> 0).compare(node, owner()) < 0
+                : score(node).compareTo(score(owner())) > 0;
+    }
+
+    private int owner() {
+        return cluster.record(service).owner();
+    }
+}

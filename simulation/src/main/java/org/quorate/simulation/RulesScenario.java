@@ -1,0 +1,46 @@
+package org.quorate.simulation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.util.List;
+import org.quorate.config.ClusterConfig;
+import org.quorate.simulation.draft.RandomConfiguration;
+import org.quorate.simulation.fault.Administrator;
+import org.quorate.simulation.fault.Fault;
+import org.quorate.simulation.fault.Faults;
+import org.quorate.simulation.invariant.OrdersHold;
+import org.quorate.simulation.policy.NothingElseRuns;
+import org.quorate.simulation.policy.TiesHold;
+import org.quorate.time.Chance;
+
+/** Random services with every rule between them, under all faults, many orders, and updates of rules and policies. */
+final class RulesScenario {
+    private RulesScenario() {}
+
+    static Simulation of(long seed) {
+        var configuration = RandomConfiguration.withRules(Chance.of(~seed));
+        var orders = new OrdersHold();
+        var remains = new NothingElseRuns();
+        return Scenario.checked(seed, " --rules", new String(configuration.document(), UTF_8))
+                .with(orders::watch).with(remains::watch).always(orders).faults(Faults.all())
+                .faults(Faults.ofServices()).faults(List.of(edits(configuration), checks(), orders()))
+                .servicesLeftAlone().eventually(orders, remains, new TiesHold());
+    }
+
+    private static Fault edits(RandomConfiguration configuration) {
+        return new Fault("edit", Duration.ofSeconds(30), scene -> {
+            configuration.edit();
+            scene.site().update(ClusterConfig.read(configuration.document()).config().orElseThrow());
+        });
+    }
+
+    private static Fault checks() {
+        return new Fault("check", Duration.ofSeconds(4), scene -> scene.chance().oneOf(scene.site().nodes()).rgmanager()
+                .ifPresent(manager -> manager.checked(RandomConfiguration.CHECK, scene.chance().permille(700))));
+    }
+
+    private static Fault orders() {
+        return new Fault("more orders", Duration.ofSeconds(8), scene -> new Administrator(scene, false).giveOrder());
+    }
+}

@@ -1,0 +1,117 @@
+package org.quorate.systemtest.replicated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Orders and placement on three nodes with default settings. The cases share the cluster, and build on each other. */
+@Tag("installed")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ReconcilerClusterTest {
+    private static final String SERVICES = """
+            <failoverdomains>
+              <failoverdomain name="first" ordered="1"><failoverdomainnode name="node1" priority="1"/>
+                <failoverdomainnode name="node2" priority="2"/></failoverdomain>
+              <failoverdomain name="pair" restricted="1"><failoverdomainnode name="node1"/>
+                <failoverdomainnode name="node2"/></failoverdomain>
+            </failoverdomains>
+            <check name="gw" program="test ! -e /run/no-gateway" interval="1" tko="1"/>
+            <service name="proxy" instances="all"/>
+            <service name="front" with="proxy" domain="first"><ip address="192.168.100.31"/></service>
+            <service name="queue"/>
+            <service name="vip" with="queue" require="gw"><ip address="192.168.100.32"/></service>
+            <service name="prod" domain="pair" apart="test" importance="1"><ip address="192.168.100.33"/></service>
+            <service name="test" domain="pair"><ip address="192.168.100.34"/></service>
+            <service name="old"><ip address="192.168.100.35"/></service>
+            <service name="manual" autostart="0"/>
+            <service name="db"/>""";
+
+    private Nodes nodes;
+
+    @BeforeAll
+    void boot(@TempDir Path folder) throws IOException {
+        nodes = new Nodes(folder, "reconciler");
+        nodes.awaitBoot();
+        nodes.addService(SERVICES);
+        nodes.sh(1, "ccs_tool set /cluster/rm/@keep_orders 1");
+        await("front", "node1 +started");
+        List.of("vip", "prod", "test", "old").forEach(service -> await(service, "node. +started"));
+    }
+
+    @AfterAll
+    void end() throws IOException {
+        if (nodes != null) {
+            nodes.close();
+        }
+    }
+
+    private String row(String service) {
+        return nodes.clustat().lines().map(String::strip).filter(line -> line.startsWith("service:" + service + " "))
+                .map(line -> line.split(" +", 2)[1]).findFirst().orElse("");
+    }
+
+    private void await(String service, String row) {
+        nodes.await(service + " " + row, () -> row(service).matches(row));
+    }
+
+    private int ownerOf(String service) {
+        return Integer.parseInt(row(service).replaceAll("\\D", ""));
+    }
+
+    @Test
+    @Order(1)
+    void leaderMovesWhenTheCheckOfItsFollowerFails() {
+        int before = ownerOf("queue");
+
+        nodes.sh(before, "touch /run/no-gateway");
+
+        await("vip", "node[^" + before + "] +started");
+        assertThat(ownerOf("queue")).isEqualTo(ownerOf("vip"));
+        nodes.sh(before, "rm /run/no-gateway");
+    }
+
+    @Test
+    @Order(2)
+    void maintenanceEvictsTheLessImportantAndItsEndBringsAllBack() {
+        nodes.sh(1, "ccs_tool maintenance node1 on");
+        await("prod", "node2 +started");
+        await("front", "node2 +started");
+        await("test", ".* stopped");
+        assertThat(nodes.sh(3, "clustat --why test")).contains("apart from service:prod");
+
+        nodes.sh(1, "ccs_tool maintenance node1 off");
+
+        await("front", "node1 +started");
+        await("test", "node1 +started");
+    }
+
+    @Test
+    @Order(3)
+    void ordersOutlastAPowerCutOfAllNodes() {
+        for (String order : List.of("-d old", "-e manual", "-Z db")) {
+            var answer = nodes.run(2, "clusvcadm " + order + " 2>&1");
+            assertThat(answer.text()).contains("Success").doesNotContain("not stored");
+        }
+
+        Nodes.ALL.forEach(node -> nodes.blade(node).powerOff());
+        Nodes.ALL.forEach(node -> nodes.blade(node).powerOn());
+
+        await("front", "node1 +started");
+        await("manual", "node. +started");
+        assertThat(row("old")).endsWith("disabled");
+        assertThat(row("db")).containsPattern("stopped +\\[Z]");
+        assertThat(Nodes.ALL).noneMatch(node -> nodes.sh(node, "ip -o address").contains("192.168.100.35/"));
+    }
+}
