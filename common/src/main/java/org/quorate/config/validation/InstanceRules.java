@@ -57,7 +57,9 @@ final class InstanceRules {
     }
 
     private void checkInstances(ServiceSettings service, Section section) {
-        for (String attribute : List.of("exclusive", "apart", "needs")) {
+        // The apart of a service with a primary is that of the primary.
+        for (String attribute : service.hasPrimary() ? List.of("exclusive", "needs")
+                : List.of("exclusive", "apart", "needs")) {
             if (section.text(attribute).filter(value -> !value.matches("|0|no")).isPresent()) {
                 section.error("instance-setting", section.subject() + " has instances, so " + attribute
                         + " cannot apply to it", "remove " + attribute + ", or restrict its failover domain");

@@ -37,6 +37,8 @@ class PlacementValidationTest {
         primary-misplaced  | <S='a' instances='all'><primary/><primary/></service>
         primary-misplaced  | <S='a' instances='all'><script name='s' file='/s'><primary/></script></service>
         instance-setting   | <S='a' instances='all' exclusive='1'/>
+        instance-setting   | <S='a' instances='all' apart='b'/><S='b'/>
+        ""                 | <S='a' instances='all' apart='b'><primary/></service><S='b'/>
         instance-name      | <S='a' instances='all'/><S='a@2'/>
         instance-name      | <S='a234567890123456789012345678901234567890123456789012345' instances='all'/>
         with-undefined     | <S='a' with='b'/>
