@@ -35,7 +35,7 @@ final class MembershipApi {
     private record Enrolment(String host, int port, String fingerprint, String secret) {}
 
     /** The agents are by node name, in the order of their node ids. */
-    private record NewCluster(String name, String transport, boolean atBoot, boolean startLater, boolean fenceAgents,
+    record NewCluster(String name, String transport, boolean atBoot, boolean startLater, boolean fenceAgents,
             Map<String, RicciClient.Address> agents) {}
 
     private record Import(Map<String, RicciClient.Address> agents) {}
@@ -117,7 +117,7 @@ final class MembershipApi {
         return cluster.state();
     }
 
-    private static ConfigText initial(NewCluster wanted) {
+    static ConfigText initial(NewCluster wanted) {
         ApiException.require(wanted.name(), "[\\w.-]{1,15}", "a cluster name has 1 to 15 letters, digits, or . _ -");
         var config = ConfigText.empty(wanted.name()).edit(edit -> {
             int id = 0;
@@ -125,6 +125,7 @@ final class MembershipApi {
                 edit.append(edit.root().child("clusternodes").orElseThrow(),
                         NewElement.of("clusternode").with("name", node).with("nodeid", String.valueOf(++id)));
             }
+            edit.set(edit.root().child("rm").orElseThrow(), "keep_orders", "1");
             var cman = edit.root().child("cman").orElseThrow();
             if (id == 2) {
                 edit.set(cman, "two_node", "1");

@@ -68,7 +68,7 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
         var devices = NewElement.of("fencedevices");
         edit.append(edit.root(), fencing.equals(FencePlan.NONE) ? devices
                 : devices.with(device("fencedevice", fencing.shared()).with("agent", fencing.agent())));
-        edit.append(edit.root(), NewElement.of("rm").with("stop_failure", "fence")
+        edit.append(edit.root(), NewElement.of("rm").with("stop_failure", "fence").with("keep_orders", "1")
                 .with(NewElement.of("failoverdomains")).with(NewElement.of("resources")));
 
         byte[] bytes = edit.bytes();
