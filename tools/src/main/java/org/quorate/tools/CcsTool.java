@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.quorate.tools.ccs.query.Queries;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.pacemaker.Import;
+import org.quorate.whatif.PredictorProcess;
 import org.quorate.wire.peer.ClusterKey;
 import org.quorate.wire.peer.ClusterKeyException;
 
@@ -108,7 +110,8 @@ public final class CcsTool {
             case "genkey" -> generateKey(arguments.isEmpty() ? paths.authKey() : Path.of(arguments.getFirst()));
             case "rekey" -> new Rekey(paths, out, err).run(arguments);
             case "query" -> Queries.run(paths, arguments, out, err);
-            case "import" -> new Import(OcfFolder.of(paths), System.in, out, err).run(arguments);
+            case "import" -> new Import(OcfFolder.of(paths), new PredictorProcess(paths, Duration.ZERO)::ask, System.in,
+                    out, err).run(arguments);
             default -> edit(command, arguments);
         };
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("installed")
 class TrioTest implements RequestCases, PolicyCases, VmCases, SafetyCases, UpdateCases, ReplicaCases,
-        FailedStartCases, WhatIfCases, CentralCases {
+        FailedStartCases, ImportCases, WhatIfCases, CentralCases {
     @TempDir
     private static Path folder;
     private static Trio trio;

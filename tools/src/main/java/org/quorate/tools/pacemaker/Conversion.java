@@ -16,6 +16,7 @@ import org.quorate.tools.pacemaker.cib.Corosync;
 import org.quorate.tools.pacemaker.cib.Resources;
 import org.quorate.tools.pacemaker.cib.Unreadable;
 import org.quorate.tools.pacemaker.cluster.ClusterSections;
+import org.quorate.tools.pacemaker.cluster.Node;
 import org.quorate.tools.pacemaker.cluster.Nodes;
 import org.quorate.tools.pacemaker.output.Note;
 import org.quorate.tools.pacemaker.output.Notes;
@@ -24,8 +25,8 @@ import org.quorate.tools.pacemaker.output.Printout;
 import org.quorate.tools.pacemaker.output.Tag;
 import org.quorate.tools.pacemaker.service.ServiceSection;
 
-/** A valid cluster.conf for a CIB, and the notes on how the two differ. */
-record Conversion(Printout printout, List<Note> notes) {
+/** A valid cluster.conf for a CIB, the notes on how the two differ, and the means to predict its failovers. */
+record Conversion(Printout printout, List<Note> notes, Failovers failovers) {
     /** Leaving a resource out can show the next error, as with three resources that must not share a value. */
     private static final int MOST_ROUNDS = 8;
 
@@ -59,13 +60,17 @@ record Conversion(Printout printout, List<Note> notes) {
         var nodes = new Nodes(cib, corosync, notes);
         var resources = new Resources(cib);
         List<Constraint> constraints = Constraints.read(cib, resources, notes.about(ServiceSection.class));
-        Tag cluster = new ClusterSections(cib, corosync, nodes, notes).tag(resources.all(), constraints, refused);
-        cluster.add(new ServiceSection(cib, nodes, notes).tag(resources.all(), constraints, refused));
+        var sections = new ClusterSections(cib, corosync, nodes, notes);
+        Tag cluster = sections.tag(resources.all(), constraints, refused);
+        var services = new ServiceSection(cib, nodes, notes).convert(resources.all(), constraints, refused);
+        cluster.add(services.rm());
+        cib.reportUnread(notes);
         List<Note> all = notes.all();
         cluster.comment("Imported from Pacemaker. " + (isComplete(all) ? "" : "INCOMPLETE: search for \"left out\". ")
                 + "Read the comments, and run ccs_config_validate on each node.");
         notes.explainRest(cluster);
-        return new Conversion(new Printout(cluster), all);
+        return new Conversion(new Printout(cluster), all, new Failovers(nodes.all().stream().map(Node::name).toList(),
+                sections.ranWithoutMajority(), services.expectation()));
     }
 
     private static List<Problem> errors(Printout printout, OcfFolder agents) {

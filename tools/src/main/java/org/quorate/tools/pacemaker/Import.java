@@ -16,6 +16,8 @@ import org.quorate.tools.pacemaker.cib.Corosync;
 import org.quorate.tools.pacemaker.cib.Unreadable;
 import org.quorate.tools.pacemaker.output.Note;
 import org.quorate.tools.pacemaker.output.Origin.Input;
+import org.quorate.whatif.Forecast;
+import org.quorate.whatif.Question;
 
 /** The command {@code ccs_tool import}. */
 public final class Import {
@@ -24,19 +26,30 @@ public final class Import {
             Prints a cluster.conf for a Pacemaker cluster, and changes nothing.
             cib.xml is the output of 'cibadmin -Q' or 'pcs cluster cib'; - reads standard input.
             What is approximated, ignored or left out is listed on standard error and in comments.
+            Standard error ends with what happens when each node fails.
 
-            Exit status: 0 success, 1 a resource or mandatory constraint is left out, or a file cannot be read.
+            Exit status: 0 success; 1 a resource or mandatory constraint is left out, a service would stay down
+            where Pacemaker runs it, or a file cannot be read.
             """;
     private static final int LARGEST_COROSYNC_CONF = 1 << 20;
 
     private final OcfFolder agents;
+    private final Predictor predictor;
     private final InputStream in;
     private final PrintStream out;
     private final PrintStream err;
 
+    /** The source of predictions, which runs the cores of the daemons. */
+    @FunctionalInterface
+    public interface Predictor {
+        /** The answer; the exception says in one line why there is none. */
+        Forecast ask(Question question) throws IOException;
+    }
+
     /** The agents are asked for their metadata, as the validator does. */
-    public Import(OcfFolder agents, InputStream in, PrintStream out, PrintStream err) {
+    public Import(OcfFolder agents, Predictor predictor, InputStream in, PrintStream out, PrintStream err) {
         this.agents = agents;
+        this.predictor = predictor;
         this.in = in;
         this.out = out;
         this.err = err;
@@ -89,7 +102,9 @@ public final class Import {
             return fail("cannot write to standard output");
         }
         err.print(lines);
-        return conversion.isComplete() ? 0 : 1;
+        boolean loses = conversion.failovers().print(conversion.printout().bytes(), predictor,
+                line -> err.println(Note.printable(line)));
+        return conversion.isComplete() && !loses ? 0 : 1;
     }
 
     private static String name(Input input, List<String> arguments) {

@@ -86,6 +86,12 @@ final class CibText {
         return primitive(id, "ocf:test:app", content);
     }
 
+    /** A primitive with a recurring check. */
+    static String monitored(String id, String agent, String... content) {
+        return primitive(id, agent, "<operations><op name='monitor' interval='10'/></operations>",
+                String.join("", content));
+    }
+
     static String group(String id, String... content) {
         return "<group id='" + id + "'>" + String.join("", content) + "</group>";
     }

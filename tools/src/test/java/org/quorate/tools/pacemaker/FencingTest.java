@@ -64,6 +64,20 @@ class FencingTest {
     }
 
     @Test
+    void aBackslashInAHostMapEscapesTheNextCharacter() {
+        var result = CibText.of(PDU.replace("n1:1;n2:2,3 n3=4", "n1:db\\ one;n2:a\\;b\\:c n3:[::1]")).imported();
+        assertThat(nodes(result)).containsExactly("n1 [fence [pdu [pdu port=db one]]]",
+                "n2 [fence [pdu [pdu port=a;b:c]]]", "n3 [fence [pdu [pdu port=[::1]]]]");
+        assertThat(result.err()).doesNotContain("pcmk_host_map");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n3:web one", "n3:", "n3", ":4"})
+    void reportsAHostMapThatIsNotAllPairs(String entry) {
+        assertThat(CibText.of(PDU.replace("n3=4", entry)).imported().err()).contains("pcmk_host_map is no NODE:PLUG");
+    }
+
+    @Test
     void levelsBecomeMethodsInTheOrderOfTheirIndex() {
         var result = CibText.of(PDU, board("b1", "")).section("""
                 <fencing-topology>
@@ -112,7 +126,25 @@ class FencingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"external/sbd, 0", "null, 0", "fence_kdump, 0", "external/vcenter, 1"})
+    @CsvSource({"external/riloe, hostlist=n2|ilo_hostname=b2|ilo_user=u|ilo_password=p, fence_ilo",
+        "external/ibmrsa-telnet, nodename=n2|ip_address=b2|username=u|password=p, fence_rsa"})
+    void translatesThePluginsOfOtherBoards(String plugin, String parameters, String agent) {
+        var result = CibText.of(primitive("i", "stonith:" + plugin, parameters(parameters))).imported();
+        assertThat(result.elements("fencedevice"))
+                .containsExactly("fencedevice name=i agent=" + agent + " ip=b2 username=u password=p");
+        assertThat(nodes(result)).containsExactly("n1", "n2 [fence [i [i]]]", "n3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hostlist=n1 n2, n1 [fence [p [p port=n1]]]", "hostlist=AUTO, n1 [fence [p [p port=n1]]]",
+        "hostlist=n1|outlet_config=/etc/outlets, n1"})
+    void translatesTheRackPduPluginOnlyIfOutletsAreNamedAfterNodes(String parameters, String node) {
+        assertThat(nodes(CibText.of(primitive("p", "stonith:external/rackpdu", parameters("pduip=pdu|" + parameters)))
+                .imported())).startsWith(node);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"external/sbd, 0", "null, 0", "external/ssh, 0", "fence_kdump, 0", "external/vcenter, 1"})
     void theWatchdogTakesOverWhereNoDeviceIsLeft(String type, int status) {
         var result = CibText.of(primitive("f", "stonith:" + type)).imported();
         assertThat(result.elements("fence_daemon")).containsExactly("fence_daemon watchdog=/dev/watchdog");

@@ -7,10 +7,10 @@ import static org.quorate.tools.pacemaker.CibText.colocation;
 import static org.quorate.tools.pacemaker.CibText.group;
 import static org.quorate.tools.pacemaker.CibText.location;
 import static org.quorate.tools.pacemaker.CibText.meta;
+import static org.quorate.tools.pacemaker.CibText.monitored;
 import static org.quorate.tools.pacemaker.CibText.order;
 import static org.quorate.tools.pacemaker.CibText.pairs;
 import static org.quorate.tools.pacemaker.CibText.parameters;
-import static org.quorate.tools.pacemaker.CibText.primitive;
 import static org.quorate.tools.pacemaker.CibText.promotable;
 import static org.quorate.tools.pacemaker.CibText.rule;
 
@@ -87,13 +87,14 @@ class GeneratedCibsTest {
         private String one() {
             String agent = random.nextInt(4) > 0 ? "ocf:test:app" : pick("lsb:same", "ocf:heartbeat:VirtualDomain",
                     "ocf:heartbeat:IPaddr2", "ocf:pacemaker:ping", "stonith:fence_xvm", "ocf:pacemaker:controld");
-            return primitive(id(), agent, options(), parameters("host_list=g"),
+            return monitored(id(), agent, options(), parameters("host_list=g"),
                     pairs("utilization", pick("", "", "cpu=1")));
         }
 
         private String options() {
             return random.nextInt(4) > 0 ? "" : meta(pick("target-role=Stopped", "ordered=false", "collocated=false",
-                    "clone-max=1", "clone-max=0", "migration-threshold=2"));
+                    "clone-max=1", "clone-max=0", "migration-threshold=2", "critical=false", "priority=5",
+                    "clone-max=2"));
         }
 
         private String constraint() {

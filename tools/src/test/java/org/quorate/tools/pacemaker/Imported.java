@@ -17,6 +17,8 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Problem;
 import org.quorate.tools.Sheet;
+import org.quorate.whatif.Forecast;
+import org.quorate.whatif.Prediction;
 
 /** One run of the command, on a machine without OCF agents unless a test gives some. */
 record Imported(int status, String out, String err) {
@@ -24,10 +26,16 @@ record Imported(int status, String out, String err) {
     private static final Set<String> WITH_IDS = Set.of("primitive", "group", "clone", "master", "bundle", "rsc_order",
             "rsc_colocation", "rsc_location", "rsc_ticket", "fencing-level", "alert");
 
+    /** Without predictions, since this module does not have the cores of the daemons. */
     static Imported run(OcfFolder agents, byte[] input, String... arguments) {
+        return run(agents, _ -> new Forecast("", new Prediction.Votes(true, 1, 1), 0, 0, List.of()), input, arguments);
+    }
+
+    static Imported run(OcfFolder agents, Import.Predictor predictor, byte[] input, String... arguments) {
         var out = new Sheet();
         var err = new Sheet();
-        int status = new Import(agents, new ByteArrayInputStream(input), out, err).run(List.of(arguments));
+        int status = new Import(agents, predictor, new ByteArrayInputStream(input), out, err)
+                .run(List.of(arguments));
         return new Imported(status, out.text(), err.text());
     }
 

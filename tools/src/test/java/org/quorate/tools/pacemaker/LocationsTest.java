@@ -6,10 +6,12 @@ import static org.quorate.tools.pacemaker.CibText.cloned;
 import static org.quorate.tools.pacemaker.CibText.group;
 import static org.quorate.tools.pacemaker.CibText.location;
 import static org.quorate.tools.pacemaker.CibText.meta;
+import static org.quorate.tools.pacemaker.CibText.order;
 import static org.quorate.tools.pacemaker.CibText.parameters;
 import static org.quorate.tools.pacemaker.CibText.primitive;
 import static org.quorate.tools.pacemaker.CibText.promotable;
 import static org.quorate.tools.pacemaker.CibText.rule;
+import static org.quorate.tools.pacemaker.CibText.with;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -64,6 +66,36 @@ class LocationsTest {
     }
 
     @Test
+    void aFollowerWithoutANodeDoesNotHoldBackItsLeader() {
+        assertThat(CibText.of(app("a"), app("b")).options("symmetric-cluster=false")
+                .constraints(location("a", "n2", "0"), with("b", "a"), order("a", "b")).imported()
+                .services()).containsExactly("a domain=only-n2 (a)", "b with=service:a autostart=0 (b)");
+    }
+
+    @Test
+    void exclusiveDiscoveryBansTheNodesThatItDoesNotName() {
+        String exclusive = " resource-discovery='exclusive'/>";
+        assertThat(domains(CibText.of(app("a")).constraints(location("a", "n1", "0").replace("/>", exclusive),
+                location("a", "n2", "0").replace("/>", exclusive), location("a", "n3", "100"))))
+                .containsExactly("only-n1-n2 restricted=1 [n1] [n2]");
+    }
+
+    @Test
+    void exclusiveDiscoveryByAChangingAttributeOpensNoNode() {
+        var result = CibText.of(app("a")).constraints(rule("a", "score='0'", "ready eq 1")
+                .replace("rsc='a'", "rsc='a' resource-discovery='exclusive'")).imported();
+        assertThat(result.services()).containsExactly("a autostart=0 (a)");
+        assertThat(result.kinds("a-rule")).contains("left out");
+    }
+
+    @Test
+    void aLeaderTakesOverThePreferencesOfFollowersWithInfluence() {
+        var cib = CibText.of(app("a"), app("b"), app("c"), app("d", meta("critical=false"))).constraints(with("b", "a"),
+                with("c", "b"), with("d", "a"), location("c", "n2", "10"), location("d", "n3", "100"));
+        assertThat(cib.imported().services()).startsWith("a domain=prefer-n2 (a)");
+    }
+
+    @Test
     void evaluatesRulesOnPermanentAttributes() {
         var cib = CibText.of(app("a")).node("n1", parameters("cores=8")).node("n2", parameters("cores=16"))
                 .constraints(rule("a", BAN, "cores not_defined", "cores lt 10"));
@@ -79,9 +111,16 @@ class LocationsTest {
     }
 
     @Test
-    void neverGivesACloneMoreInstancesThanItHad() {
-        assertThat(domains(CibText.of(cloned("c", meta("clone_max=2"), app("a")))
-                .constraints(location("c", "n3", "5")))).containsExactly("only-n1-n3 restricted=1 [n1] [n3]");
+    void cloneMaxBecomesANumberOfInstancesOnAnyAllowedNodes() {
+        var cib = CibText.of(cloned("c", meta("clone_max=2"), app("a"))).constraints(location("c", "n3", "5"));
+        assertThat(cib.imported().services()).containsExactly("c instances=2 domain=prefer-n3 (a)");
+        assertThat(domains(cib)).containsExactly("prefer-n3 ordered=1 nofailback=1 [n3 1] [n1 2] [n2 2]");
+    }
+
+    @Test
+    void aCloneCannotWaitForOneWithFewerInstances() {
+        assertThat(CibText.of(cloned("few", meta("clone-max=2"), app("a")), cloned("many", app("b")))
+                .constraints(order("few", "many")).imported().kinds("few-then-many")).containsExactly("left out");
     }
 
     @Test
@@ -140,11 +179,21 @@ class LocationsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"g1;reboot", "$(id)", "-f g1", ""})
+    @ValueSource(strings = {"g1;reboot", "$(id)", "-f g1"})
     void hostsThatAreNoPlainNamesNeverReachAShell(String hosts) {
         var result = CibText.of(primitive("p", "ocf:pacemaker:ping", parameters("host_list=" + hosts))).imported();
         assertThat(result.elements("check")).isEmpty();
         assertThat(result.kinds("p")).containsExactly("left out");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, ignored, a (a)", "-INFINITY, left out, a autostart=0 (a)"})
+    void aPingWithoutHostsHoldsBackOnlyWhatMustNotRunWithoutIt(String score, String kind, String service) {
+        var result = CibText.of(primitive("p", "ocf:pacemaker:ping"), app("a"))
+                .constraints(rule("a", "score='" + score + "'", "pingd not_defined")).imported();
+        assertThat(result.kinds("p")).containsExactly("ignored");
+        assertThat(result.kinds("a-rule")).containsExactly(kind);
+        assertThat(result.services()).containsExactly(service);
     }
 
     @ParameterizedTest

@@ -89,7 +89,7 @@ class ResourcesTest {
     @Test
     void pollsAsOftenAsTheFastestCheck() {
         assertThat(CibText.of(app("a", operations("name='monitor' interval='2'"))).imported().elements("rm").getFirst())
-                .startsWith("rm stop_failure=fence status_poll_interval=2 ");
+                .startsWith("rm stop_failure=fence keep_orders=1 status_poll_interval=2 ");
     }
 
     @ParameterizedTest
@@ -127,7 +127,8 @@ class ResourcesTest {
         return Stream.of("<bundle id='x'>" + app("inner") + "</bundle>",
                 primitive("x", "ocf:pacemaker:remote"), primitive("x", "ocf:pacemaker:controld"),
                 primitive("x", "ocf:pacemaker:ClusterMon"), primitive("x", "upstart:job"), primitive("x", "ocf:..:sh"),
-                cloned("x", meta("globally-unique=true"), app("inner")),
+                cloned("x", meta("globally-unique=true|clone-node-max=2"), app("inner")),
+                cloned("c", meta("globally-unique=true"), primitive("x", "ocf:heartbeat:IPaddr2", parameters("ip=a"))),
                 promotable("x", meta("master-max=2"), app("inner")),
                 cloned("c", primitive("x", "ocf:heartbeat:Filesystem", parameters("fstype=ext4"))),
                 app("x", parameters("ref=1")), app("x", parameters("two words=1")), app("x", parameters("key=lrm://")),

@@ -171,10 +171,81 @@ class ServicesTest {
     }
 
     @Test
+    void aUniqueCloneWithOneInstanceOnEachNodeKeepsItsNumbersBelowCloneMax() {
+        var result = CibText.of(cloned("c", meta("globally-unique=true|clone-max=2"), app("a"))).imported();
+        assertThat(result.services()).containsExactly("c instances=all domain=only-n1-n2 (a)");
+        assertThat(result.err()).contains("a lost instance is not taken over");
+    }
+
+    @Test
+    void aColocationBySiteNeverMergesServices() {
+        var result = new CibText(2).resources(app("a"), app("b")).constraints(order("a", "b"),
+                with("b", "a").replace("/>", " node-attribute='site'/>"), location("a", "n2", "-INFINITY"),
+                location("b", "n1", "-INFINITY")).imported();
+        assertThat(result.services()).startsWith("a domain=only-n1 (a)");
+        assertThat(result.kinds("b-with-a")).contains("left out");
+    }
+
+    @Test
     void negativeColocationsBecomeApart() {
         assertThat(CibText.of(app("a"), app("b"), app("c"), DRBD).constraints(colocation("b", "a", "-INFINITY"),
                 colocation("ms:Promoted", "c", "-5000")).imported().services())
                 .contains("b apart=service:a (b)", "c apart=service:ms apart_mode=soft (c)");
+    }
+
+    @Test
+    void theLeaderOfANegativeColocationOutranksTheFollowerAndItsDependents() {
+        assertThat(CibText.of(app("prod"), app("test"), app("dev"), app("ci")).constraints(
+                colocation("test", "prod", "-INFINITY"), colocation("dev", "ci", "-INFINITY"), order("test", "ci"))
+                .imported().services()).containsExactly("prod importance=2 (prod)", "test apart=service:prod (test)",
+                        "dev apart=service:ci (dev)", "ci depend=service:test importance=1 (ci)");
+    }
+
+    @Test
+    void saysSoIfNeitherOfTwoRivalsGivesWay() {
+        var result = CibText.of(app("a"), app("b"))
+                .constraints(colocation("a", "b", "-INFINITY"), colocation("b", "a", "-INFINITY")).imported();
+        assertThat(result.out()).doesNotContain("importance=");
+        assertThat(result.err()).contains("a: if it runs first, it keeps its node and b may stay down");
+    }
+
+    @Test
+    void priorityBecomesImportanceWhereCapacityCounts() {
+        String cpu = pairs("utilization", "cpu=1");
+        assertThat(CibText.of(app("a", cpu, meta("priority=10")), app("b", cpu, meta("priority=-1"))).node("n1", cpu)
+                .options("placement-strategy=utilization").imported().services())
+                .containsExactly("a needs=cpu=1 importance=10 (a)", "b needs=cpu=1 importance=-1 (b)");
+    }
+
+    @Test
+    void twoPrimariesAreKeptApart() {
+        var result = CibText.of(DRBD, promotable("ms2", app("drbd2")))
+                .constraints(colocation("ms2:Promoted", "ms:Promoted", "-INFINITY")).imported();
+        assertThat(result.services()).contains("ms2 instances=all apart=service:ms (drbd2 primary)");
+        assertThat(result.err()).contains("ms may stay down, because a primary neither displaces");
+    }
+
+    @Test
+    void neverOnAReplicaAddsNothingToWithThePrimary() {
+        var result = CibText.of(DRBD, app("ip")).constraints(with("ip", "ms:Promoted"),
+                colocation("ip", "ms:Unpromoted", "-INFINITY").replace("ip-with-ms", "never")).imported();
+        assertThat(result.services()).containsExactly("ms instances=all (drbd primary(ip))");
+        assertThat(result.kinds("never")).isEmpty();
+    }
+
+    @Test
+    void neverOnAReplicaAloneFollowsThePrimary() {
+        var result = CibText.of(DRBD, app("ip")).constraints(colocation("ip", "ms:Unpromoted", "-INFINITY")).imported();
+        assertThat(result.services()).containsExactly("ms instances=all (drbd primary)", "ip with=service:ms (ip)");
+        assertThat(result.kinds("ip-with-ms")).containsExactly("approximated");
+    }
+
+    @Test
+    void clonesOnDifferentNodesAreApartAlready() {
+        var result = new CibText(2).resources(cloned("c1", app("a")), cloned("c2", app("b"))).constraints(
+                location("c1", "n1", "-INFINITY"), location("c2", "n2", "-INFINITY"),
+                colocation("c1", "c2", "-INFINITY")).imported();
+        assertThat(result.kinds("c1-with-c2")).isEmpty();
     }
 
     @Test

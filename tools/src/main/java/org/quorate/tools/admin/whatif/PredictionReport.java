@@ -19,7 +19,7 @@ import org.quorate.whatif.Remark;
 import org.quorate.wire.Cbor;
 
 /** A prediction, as text and as JSON. */
-record PredictionReport(Prediction prediction) {
+public record PredictionReport(Prediction prediction) {
     private static final int MOST_NAMES = 3;
 
     private record Failure(String verdict, String error) {}
@@ -44,14 +44,24 @@ record PredictionReport(Prediction prediction) {
         prediction.unfenced().forEach(one -> lines.add(one.node() + " is not fenced. " + one.reason()));
         prediction.services().stream().filter(one -> all || !one.is(Fate.STAYS) && !one.is(Fate.DISABLED))
                 .sorted(Comparator.comparing(one -> !one.goesDown())).forEach(one -> {
-                    lines.add((one.service() + " " + fate(one) + (one.instances().isEmpty() ? ""
-                            : "; instances on " + String.join(", ", one.instances())) + ". " + one.reason()).strip());
+                    lines.add(line(one));
                     if (!one.detail().isEmpty()) {
                         lines.add("    " + one.detail());
                     }
                 });
         prediction.notes().forEach(note -> lines.add("Note: " + note));
         return lines.stream().map(PredictionReport::forNagios).collect(Collectors.joining("\n"));
+    }
+
+    /** What becomes of a service, and why. */
+    public static String line(Outcome outcome) {
+        return line(outcome, fate(outcome));
+    }
+
+    /** The same with other words for its fate. */
+    public static String line(Outcome outcome, String fate) {
+        return (outcome.service() + " " + fate + (outcome.instances().isEmpty() ? ""
+                : "; instances on " + String.join(", ", outcome.instances())) + ". " + outcome.reason()).strip();
     }
 
     /** To Nagios, a bar begins the performance data. */

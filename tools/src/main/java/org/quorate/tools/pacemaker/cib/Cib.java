@@ -9,10 +9,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Problem;
+import org.quorate.tools.pacemaker.output.Notes;
 import org.quorate.tools.pacemaker.output.Origin;
 
 /** The configuration section of a CIB. The status section describes a moment, and is not read. */
@@ -24,16 +26,18 @@ public final class Cib {
     /** Java matches a repeated group by recursion, one level for each character. */
     private static final int LONGEST_MATCHED = 255;
 
-    private final Element configuration;
+    private final Part configuration;
     /** What an id-ref can name, by element name and id. */
-    private final Map<String, Element> definitions = new HashMap<>();
+    private final Map<String, Part> definitions = new HashMap<>();
     private final Budget budget = new Budget();
     private final Values properties;
 
     /** Starts one reading, with its own budget, of what {@link #configuration} has returned. */
     public Cib(Element configuration) {
-        this.configuration = configuration;
-        index(configuration);
+        this.configuration = new Part(configuration, Optional.empty());
+        index(this.configuration);
+        // A tag is read when a constraint names it. The section itself says nothing.
+        this.configuration.children("tags"::equals);
         this.properties = sectionValues("crm_config", "cluster_property_set");
     }
 
@@ -71,24 +75,24 @@ public final class Cib {
         return new Unreadable(Origin.Input.CIB, line, "not a CIB: " + why + REMEDY);
     }
 
-    private void index(Element element) {
-        element.attribute("id").ifPresent(id -> definitions.putIfAbsent(element.name() + " " + id, element));
-        element.children().forEach(this::index);
+    private void index(Part part) {
+        part.written().attribute("id").ifPresent(id -> definitions.putIfAbsent(part.name() + " " + id, part));
+        part.content().forEach(this::index);
+    }
+
+    /** Reports all that has not been read. This is the last step of a conversion. */
+    public void reportUnread(Notes notes) {
+        Unread.report(configuration, notes);
     }
 
     /** The place of a section, or of the configuration if there is none. */
     public Origin origin(String section) {
-        return Origin.of(configuration.child(section).orElse(configuration)).named(section);
+        return Origin.of(configuration.written().child(section).orElse(configuration.written())).named(section);
     }
 
-    /** The sections of the configuration. */
-    public List<Element> sections() {
-        return configuration.children();
-    }
-
-    /** The elements in a section. */
-    public List<Element> section(String name) {
-        return configuration.children(name).flatMap(section -> section.children().stream()).toList();
+    /** The elements in a section whose names pass a test. */
+    public List<Part> section(String name, Predicate<String> wanted) {
+        return configuration.children(name).flatMap(section -> section.children(wanted).stream()).toList();
     }
 
     /** The cluster options. */
@@ -107,7 +111,8 @@ public final class Cib {
     }
 
     private Values sectionValues(String section, String kind) {
-        return configuration.child(section).map(found -> values(found, kind).asOptions()).orElse(Values.NONE);
+        return configuration.children(section).findFirst().map(found -> values(found, kind).asOptions())
+                .orElse(Values.NONE);
     }
 
     /** The limit on this reading's work. */
@@ -116,38 +121,53 @@ public final class Cib {
     }
 
     /** The pairs in an element's sets of one kind. The set with the highest score wins, and then the first. */
-    public Values values(Element owner, String kind) {
-        budget.steps(owner.children().size());
-        List<Element> sets = owner.children(kind).map(this::resolved)
-                .sorted(Comparator.comparingInt(set -> -Score.parse(set.attribute("score", "")).orElse(0))).toList();
-        if (sets.isEmpty()) {
-            return Values.NONE;
-        }
-        var all = new LinkedHashMap<String, String>();
-        sets.stream().filter(set -> set.child("rule").isEmpty()).flatMap(this::pairs).forEach(pair -> {
-            String name = pair.attribute("name", "");
-            // An nvpair that refers to another takes its value, and may give it a new name.
-            Element defined = resolved(pair);
-            defined.attribute("value").filter(value -> !value.equalsIgnoreCase("#default")).ifPresent(value -> {
-                budget.text(value);
-                all.putIfAbsent(name.isEmpty() ? defined.attribute("name", "") : name, value);
-            });
-        });
-        return new Values(all, sets.stream().filter(set -> set.child("rule").isPresent()).map(Origin::of).toList());
+    public Values values(Part owner, String kind) {
+        budget.steps(owner.content().size());
+        Map<Boolean, List<Part>> byRule = owner.content().stream().filter(set -> set.name().equals(kind))
+                .map(this::resolved).collect(Collectors.partitioningBy(set -> set.has("rule")));
+        var all = new LinkedHashMap<String, Values.Value>();
+        // Sorting one set would not read its score.
+        byRule.get(false).stream().map(set -> Map.entry(set, set.see().number("score").orElse(0)))
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder())).map(Map.Entry::getKey)
+                .flatMap(this::pairs).forEach(pair -> add(pair, all));
+        return new Values(all, !byRule.get(true).isEmpty());
+    }
+
+    /** An nvpair that refers to another takes its value, and may give it a new name. */
+    private void add(Part pair, Map<String, Values.Value> all) {
+        Part defined = pair.written().attribute("id-ref").flatMap(id -> definition("nvpair", id)).orElse(pair);
+        String name = pair.written().attribute("name").filter(own -> !own.isEmpty())
+                .orElse(defined.written().attribute("name", ""));
+        Runnable mark = () -> {
+            resolved(pair).see().attribute("value");
+            pair.attribute("name");
+            defined.attribute("name");
+        };
+        defined.written().attribute("value").filter(value -> !value.equalsIgnoreCase("#default"))
+                .ifPresentOrElse(value -> {
+                    budget.text(value);
+                    all.merge(name, new Values.Value(value, List.of(mark)), this::overriding);
+                }, mark);
+    }
+
+    private Values.Value overriding(Values.Value first, Values.Value later) {
+        budget.steps(first.marks().size());
+        return first.overriding(later);
     }
 
     /** Pacemaker 0.6 wrapped the pairs in {@code attributes}. */
-    private Stream<Element> pairs(Element set) {
-        budget.steps(set.children().size());
-        return Stream.concat(Stream.of(set), set.children("attributes")).flatMap(list -> list.children("nvpair"));
+    private Stream<Part> pairs(Part set) {
+        budget.steps(set.content().size());
+        return Stream.concat(Stream.of(set), set.children("attributes")).flatMap(list -> list.content().stream())
+                .filter(pair -> pair.name().equals("nvpair"));
     }
 
     /** The element that an {@code id-ref} names, or else the element itself. */
-    Element resolved(Element element) {
-        return element.attribute("id-ref").flatMap(id -> definition(element.name(), id)).orElse(element);
+    Part resolved(Part part) {
+        return part.attribute("id-ref", id -> definition(part.name(), id)).orElse(part);
     }
 
-    Optional<Element> definition(String name, String id) {
+    Optional<Part> definition(String name, String id) {
         return Optional.ofNullable(definitions.get(name + " " + id));
     }
 

@@ -17,12 +17,21 @@ public sealed interface Constraint {
     record Order(Origin origin, Resource first, String firstAction, Resource then, String thenAction,
             boolean mandatory, boolean symmetrical) implements Constraint {}
 
-    /** A follower on the same node as its leader, or with a negative score on another. */
-    record Colocation(Origin origin, Resource follower, Role followerRole, Resource leader, Role leaderRole, int score)
-            implements Constraint {}
+    /**
+     * A follower on the same node as its leader, or with a negative score on another.
+     *
+     * @param influence whether the leader may be moved for the follower's sake
+     * @param byName    whether it means the very node, and not all that share a node attribute with it
+     */
+    record Colocation(Origin origin, Resource follower, Role followerRole, Resource leader, Role leaderRole, int score,
+            boolean influence, boolean byName) implements Constraint {}
 
-    /** Scores for nodes. Naming one node is a rule too. */
-    record Location(Origin origin, Resource resource, Role role, Rule rule) implements Constraint {}
+    /**
+     * Scores for nodes. Naming one node is a rule too.
+     *
+     * @param exclusive whether the resource is banned from all nodes that no such constraint names
+     */
+    record Location(Origin origin, Resource resource, Role role, Rule rule, boolean exclusive) implements Constraint {}
 
     /**
      * A constraint that has no counterpart at all, such as a ticket.

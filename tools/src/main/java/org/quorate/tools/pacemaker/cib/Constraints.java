@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.config.xml.Element;
 import org.quorate.tools.pacemaker.output.Notes;
 import org.quorate.tools.pacemaker.output.Origin;
 
@@ -19,7 +18,7 @@ public final class Constraints {
     private final List<Constraint> found = new ArrayList<>();
 
     /** A resource set, or one side of a constraint without sets. */
-    private record ResourceSet(List<Resource> members, boolean sequential, Role role, String action, Element element) {
+    private record ResourceSet(List<Resource> members, boolean sequential, Role role, String action, Part element) {
         List<Resource> first() {
             return sequential && !members.isEmpty() ? List.of(members.getFirst()) : members;
         }
@@ -38,16 +37,17 @@ public final class Constraints {
     /** All constraints that have an effect in Pacemaker; the others get a note. */
     public static List<Constraint> read(Cib cib, Resources resources, Notes notes) {
         var reader = new Constraints(cib, resources, notes);
-        cib.section("constraints").forEach(reader::read);
+        cib.section("constraints", _ -> true).forEach(reader::read);
         return reader.found;
     }
 
-    private void read(Element element) {
-        var origin = Origin.of(element);
+    private void read(Part element) {
+        Origin origin = element.origin();
         int before = found.size();
-        if (element.attribute("rsc").or(() -> element.attribute("first")).or(() -> element.attribute("rsc-pattern"))
-                .isEmpty() && element.child("resource_set").isEmpty()) {
+        if (Stream.of("rsc", "first", "rsc-pattern").allMatch(name -> element.written().attribute(name).isEmpty())
+                && !element.has("resource_set")) {
             notes.leftOut(origin, "this form of constraint is unknown; run 'cibadmin --upgrade' and import again");
+            element.reported();
             return;
         }
         switch (element.name()) {
@@ -59,83 +59,96 @@ public final class Constraints {
         }
         if (found.size() == before) {
             notes.ignored(origin, "it has no effect: its score is 0, or it names too few existing resources");
-        } else if (element.child("lifetime").isPresent()) {
+            element.reported();
+        } else if (element.has("lifetime")) {
             notes.approximated(origin, "its lifetime is not converted, so it applies at all times");
+            element.children("lifetime").forEach(Part::reported);
         }
     }
 
-    private void unsupported(Element element, String why) {
-        var sets = Stream.concat(Stream.of(side(element, "rsc", "rsc-role", "")), sets(element).stream());
-        found.add(new Constraint.Unsupported(Origin.of(element), sets.flatMap(set -> set.members().stream()).toList(),
+    private void unsupported(Part element, String why) {
+        var sets = Stream.concat(Stream.of(side(element, "rsc", Role.STARTED, "")), sets(element, false).stream());
+        found.add(new Constraint.Unsupported(element.origin(), sets.flatMap(set -> set.members().stream()).toList(),
                 why));
+        element.reported();
     }
 
-    private void order(Element element, Origin origin) {
-        List<ResourceSet> sets = sets(element);
+    private void order(Part element, Origin origin) {
+        List<ResourceSet> sets = sets(element, true);
         if (sets.isEmpty()) {
             String action = element.attribute("first-action", "start");
-            sets = List.of(side(element, "first", "", action),
-                    side(element, "then", "", element.attribute("then-action", action)));
+            sets = List.of(side(element, "first", Role.STARTED, action),
+                    side(element, "then", Role.STARTED, element.attribute("then-action", action)));
         }
+        var whole = Strength.of(element, new Strength(true, true));
         for (int i = 0; i < sets.size(); i++) {
             ResourceSet set = sets.get(i);
             if (set.sequential()) {
-                Element kind = set.element().attribute("kind").isPresent() ? set.element() : element;
-                chain(set.members(), (first, then) -> found.add(order(kind, origin, first, set, then, set)));
+                var own = Strength.of(set.element(), whole);
+                chain(set.members(), (first, then) -> found.add(own.order(origin, first, set, then, set)));
             }
+            boolean any = !set.element().equals(element) && !set.element().is("require-all", true);
             if (i + 1 < sets.size()) {
                 ResourceSet next = sets.get(i + 1);
-                pairs(set.last(), next.first(), (a, b) -> found.add(order(element, origin, a, set, b, next)));
-                if (set.last().size() > 1 && !Values.truth(set.element().attribute("require-all", ""), true)) {
-                    notes.approximated(origin, "it waits for all resources of a set, not for any one of them");
+                pairs(set.last(), next.first(), (a, b) -> found.add(whole.order(origin, a, set, b, next)));
+                if (any && set.last().size() > 1) {
+                    notes.approximated(origin, "what follows a set stays down unless all of its resources run, not"
+                            + " just one of them");
                 }
             }
         }
     }
 
-    private static Constraint order(Element element, Origin origin, Resource first, ResourceSet firstSet,
-            Resource then, ResourceSet thenSet) {
-        boolean mandatory = element.attribute("kind")
-                .map(kind -> !kind.equalsIgnoreCase("Optional") && !kind.equalsIgnoreCase("Serialize"))
-                .orElseGet(() -> Score.parse(element.attribute("score", "")).orElse(1) != 0);
-        return new Constraint.Order(origin, first, firstSet.action(), then, thenSet.action(), mandatory,
-                Values.truth(element.attribute("symmetrical", ""), true));
+    /** The kind of an order. A set may have its own. */
+    private record Strength(boolean mandatory, boolean symmetrical) {
+        static Strength of(Part element, Strength otherwise) {
+            return new Strength(element.word("kind", "mandatory", "optional", "serialize").map("mandatory"::equals)
+                    .or(() -> element.number("score").map(score -> score != 0)).orElse(otherwise.mandatory),
+                    element.is("symmetrical", otherwise.symmetrical));
+        }
+
+        Constraint order(Origin origin, Resource first, ResourceSet firstSet, Resource then, ResourceSet thenSet) {
+            return new Constraint.Order(origin, first, firstSet.action(), then, thenSet.action(), mandatory,
+                    symmetrical);
+        }
     }
 
     /** Within a set, each resource follows the one before it. Between sets, each set follows the one after it. */
-    private void colocation(Element element, Origin origin) {
-        int score = Score.parse(element.attribute("score", "")).orElse(0);
-        List<ResourceSet> sets = sets(element);
+    private void colocation(Part element, Origin origin) {
+        int score = element.number("score").orElse(0);
+        List<ResourceSet> sets = sets(element, false);
         if (sets.isEmpty()) {
-            sets = List.of(side(element, "rsc", "rsc-role", ""), side(element, "with-rsc", "with-rsc-role", ""));
+            sets = List.of(side(element, "rsc", role(element, "rsc-role"), ""),
+                    side(element, "with-rsc", role(element, "with-rsc-role"), ""));
         }
         for (int i = 0; i < sets.size(); i++) {
             ResourceSet set = sets.get(i);
             if (set.sequential()) {
-                within(set, origin, Score.parse(set.element().attribute("score", "")).orElse(score));
+                within(set, element, set.element().number("score").orElse(score));
             }
             if (i + 1 < sets.size() && score != 0) {
                 ResourceSet next = sets.get(i + 1);
-                pairs(set.first(), next.last(), (follower, leader) -> found.add(
-                        new Constraint.Colocation(origin, follower, set.role(), leader, next.role(), score)));
+                pairs(set.first(), next.last(),
+                        (follower, leader) -> colocate(element, follower, set, leader, next, score));
             }
         }
-        if (!element.attribute("node-attribute", "#uname").equals("#uname")) {
+        if (!isByName(element)) {
             if (score < 0) {
                 notes.dropped(origin, Score.isAbsolute(score), "its resources are kept on different nodes only, which"
                         + " may have the same node-attribute; separate them by failover domains");
             } else {
-                notes.approximated(origin, "it means the same node, not any with the same node-attribute");
+                notes.approximated(origin, "its follower runs only on the very node of its leader, and stays down if"
+                        + " only another with the same node-attribute could take it");
             }
         }
     }
 
-    private void within(ResourceSet set, Origin origin, int score) {
+    private void within(ResourceSet set, Part constraint, int score) {
         BiConsumer<Resource, Resource> add = (leader, follower) ->
-                found.add(new Constraint.Colocation(origin, follower, set.role(), leader, set.role(), score));
+                colocate(constraint, follower, set, leader, set, score);
         List<Resource> members = set.members();
         if (score > 0) {
-            chain(set.element().attribute("ordering", "group").equalsIgnoreCase("group") ? members
+            chain(set.element().word("ordering", "group", "listed").orElse("group").equals("group") ? members
                     : members.reversed(), add);
         } else if (score < 0) {
             for (int i = 1; i < members.size(); i++) {
@@ -144,9 +157,20 @@ public final class Constraints {
         }
     }
 
-    private void location(Element element, Origin origin) {
-        var sets = new ArrayList<>(sets(element));
-        sets.add(side(element, "rsc", "role", ""));
+    private void colocate(Part constraint, Resource follower, ResourceSet followerSet, Resource leader,
+            ResourceSet leaderSet, int score) {
+        found.add(new Constraint.Colocation(constraint.origin(), follower, followerSet.role(), leader, leaderSet.role(),
+                score, constraint.is("influence", follower.isCritical()), isByName(constraint)));
+    }
+
+    private static boolean isByName(Part colocation) {
+        return colocation.attribute("node-attribute", "#uname").equals("#uname");
+    }
+
+    private void location(Part element, Origin origin) {
+        Role common = role(element, "role");
+        var sets = new ArrayList<>(sets(element, false));
+        sets.add(side(element, "rsc", common, ""));
         Optional<String> pattern = element.attribute("rsc-pattern");
         if (pattern.isPresent()) {
             boolean inverted = pattern.get().startsWith("!");
@@ -158,35 +182,45 @@ public final class Constraints {
             cib.budget().steps(resources.all().size());
             sets.add(new ResourceSet(resources.all().stream()
                     .filter(resource -> resource.top().equals(resource) && test.get().test(resource.id()) != inverted)
-                    .toList(), false, Role.of(element.attribute("role", "")), "", element));
+                    .toList(), false, common, "", element));
+        }
+        String discovery = element.word("resource-discovery", "always", "never", "exclusive").orElse("always");
+        if (!discovery.equals("always")) {
+            notes.approximated(origin, "despite resource-discovery, rgmanager may call the agent on any node, to stop"
+                    + " leftovers when it starts");
         }
         List<Rule> rules = Rule.of(cib, element);
         for (ResourceSet set : sets) {
-            Role role = set.role() == Role.STARTED ? Role.of(element.attribute("role", "")) : set.role();
+            Role role = set.role() == Role.STARTED ? common : set.role();
             cib.budget().items((long) set.members().size() * rules.size());
-            set.members().forEach(resource -> rules.forEach(rule ->
-                    found.add(new Constraint.Location(origin, resource, rule.role().orElse(role), rule))));
+            set.members().forEach(resource -> rules.forEach(rule -> found.add(new Constraint.Location(origin, resource,
+                    rule.role().orElse(role), rule, discovery.equals("exclusive")))));
         }
     }
 
-    private ResourceSet side(Element element, String attribute, String role, String action) {
-        return new ResourceSet(element.attribute(attribute).map(id -> named(element, id)).orElse(List.of()), false,
-                Role.of(element.attribute(role, "")), action.toLowerCase(Locale.ROOT), element);
+    private static Role role(Part element, String attribute) {
+        return element.attribute(attribute, Role::parse).orElse(Role.STARTED);
     }
 
-    private List<ResourceSet> sets(Element constraint) {
+    private ResourceSet side(Part element, String attribute, Role role, String action) {
+        return new ResourceSet(element.attribute(attribute).map(id -> named(element, id)).orElse(List.of()), false,
+                role, action.toLowerCase(Locale.ROOT), element);
+    }
+
+    /** The sets of an order have actions, and the others have roles. */
+    private List<ResourceSet> sets(Part constraint, boolean order) {
         return constraint.children("resource_set").map(cib::resolved).map(set -> new ResourceSet(
                 set.children("resource_ref").flatMap(ref -> named(constraint, ref.attribute("id", "")).stream())
                         .toList(),
-                Values.truth(set.attribute("sequential", ""), true), Role.of(set.attribute("role", "")),
-                set.attribute("action", "start").toLowerCase(Locale.ROOT), set)).toList();
+                set.is("sequential", true), order ? Role.STARTED : role(set, "role"),
+                order ? set.attribute("action", "start").toLowerCase(Locale.ROOT) : "", set)).toList();
     }
 
-    private List<Resource> named(Element constraint, String id) {
+    private List<Resource> named(Part constraint, String id) {
         cib.budget().items(1);
         List<Resource> named = resources.named(id);
-        if (named.isEmpty() && constraint.child("resource_set").isPresent()) {
-            notes.approximated(Origin.of(constraint), "it names " + id + ", which does not exist");
+        if (named.isEmpty() && constraint.has("resource_set")) {
+            notes.approximated(constraint.origin(), "it names " + id + ", which does not exist");
         }
         return named;
     }

@@ -3,7 +3,6 @@ package org.quorate.tools.pacemaker.cib;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,7 @@ public record Corosync(Values settings, Map<String, Integer> lines, List<Node> n
     public static Corosync parse(byte[] bytes) {
         var settings = new LinkedHashMap<String, String>();
         var lines = new LinkedHashMap<String, Integer>();
-        var nodes = new ArrayList<Node>();
+        var nodes = new LinkedHashMap<Origin, Map<String, String>>();
         var open = new ArrayDeque<String>();
         Map<String, String> node = new LinkedHashMap<>();
         int number = 0;
@@ -54,7 +53,7 @@ public record Corosync(Values settings, Map<String, Integer> lines, List<Node> n
                 open.addLast(line.substring(0, line.length() - 1).strip());
                 if (String.join(".", open).equals("nodelist.node")) {
                     node = new LinkedHashMap<>();
-                    nodes.add(new Node(origin(number, "nodelist.node"), new Values(node, List.of())));
+                    nodes.put(origin(number, "nodelist.node"), node);
                 }
             } else if (pair.length < 2 || open.isEmpty() || !pair[0].strip().matches(KEY)) {
                 throw malformed(number, "expected 'section {', 'name: value' or '}'");
@@ -72,7 +71,8 @@ public record Corosync(Values settings, Map<String, Integer> lines, List<Node> n
         if (settings.keySet().stream().noneMatch(path -> path.startsWith("totem."))) {
             throw malformed(0, "it has no totem section");
         }
-        return new Corosync(new Values(settings, List.of()), lines, nodes);
+        return new Corosync(Values.of(settings), lines,
+                nodes.entrySet().stream().map(entry -> new Node(entry.getKey(), Values.of(entry.getValue()))).toList());
     }
 
     private static String text(byte[] bytes) {
@@ -98,6 +98,6 @@ public record Corosync(Values settings, Map<String, Integer> lines, List<Node> n
 
     /** Whether a file was given. */
     public boolean isGiven() {
-        return !settings.all().isEmpty();
+        return !settings.names().isEmpty();
     }
 }

@@ -8,5 +8,9 @@ import org.quorate.tools.pacemaker.output.Origin;
  * @param options    its attributes and meta-attributes, without the defaults
  * @param parameters what the agent gets in this operation only
  */
-public record Operation(Origin origin, String name, Values options, Values parameters) {
+public record Operation(Part element, String name, Values options, Values parameters) {
+    /** Its place and id. */
+    public Origin origin() {
+        return element.origin();
+    }
 }

@@ -20,26 +20,32 @@ public final class Resource {
      * @param parameters with those of its parents
      */
     public record Settings(Agent agent, Values options, Values inherited, Values parameters, Values utilization,
-            List<Operation> operations, Optional<String> description) {}
+            List<Operation> operations) {}
 
+    private final Part element;
     private final Origin origin;
     private final Kind kind;
     private final Optional<Resource> parent;
     private final Settings settings;
     private final List<Resource> children = new ArrayList<>(0);
 
-    private Resource(Origin origin, Kind kind, Optional<Resource> parent, Settings settings) {
-        this.origin = origin;
+    private Resource(Part element, Kind kind, Optional<Resource> parent, Settings settings) {
+        this.element = element;
+        this.origin = element.origin();
         this.kind = kind;
         this.parent = parent;
         this.settings = settings;
     }
 
     /** Creates a resource as the last child of its parent. */
-    static Resource create(Origin origin, Kind kind, Optional<Resource> parent, Settings settings) {
-        var resource = new Resource(origin, kind, parent, settings);
+    static Resource create(Part element, Kind kind, Optional<Resource> parent, Settings settings) {
+        var resource = new Resource(element, kind, parent, settings);
         parent.ifPresent(above -> above.children.add(resource));
         return resource;
+    }
+
+    public Part element() {
+        return element;
     }
 
     public Origin origin() {
@@ -88,6 +94,22 @@ public final class Resource {
     /** Whether it is a promotable clone, or part of one. */
     public boolean isPromotable() {
         return enclosing(Kind.CLONE).filter(clone -> clone.settings.options().is("promotable", false)).isPresent();
+    }
+
+    /** Whether it is a clone whose instances differ by their numbers, or part of one. */
+    public boolean isUnique() {
+        return enclosing(Kind.CLONE).filter(clone -> clone.settings.inherited().is("globally-unique", false))
+                .isPresent();
+    }
+
+    /** Whether Pacemaker starts and stops it. */
+    public boolean isManaged() {
+        return settings.inherited().is("is-managed", true) && !settings.inherited().is("maintenance", false);
+    }
+
+    /** Whether its failure may move the resources that it is colocated with, unless a constraint says otherwise. */
+    public boolean isCritical() {
+        return settings.inherited().is("critical", true);
     }
 
     /** Whether its {@code target-role} is Stopped. */

@@ -9,15 +9,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.config.xml.Element;
 import org.quorate.tools.pacemaker.cib.Resource.Kind;
-import org.quorate.tools.pacemaker.output.Origin;
 
 /** The resources of a CIB, and the names by which constraints can refer to them. */
 public final class Resources {
-    /** Cluster options of Pacemaker 1 that later became resource defaults. */
-    private static final Map<String, String> OLD_DEFAULTS = Map.of("resource-stickiness", "default-resource-stickiness",
-            "is-managed", "is-managed-default");
     /** A resource takes about as much memory as so many values. */
     private static final int ITEMS_PER_RESOURCE = 8;
 
@@ -30,11 +25,11 @@ public final class Resources {
     /** Reads them. */
     public Resources(Cib cib) {
         this.cib = cib;
-        var old = new HashMap<String, String>();
-        OLD_DEFAULTS.forEach((name, property) -> cib.properties().get(property).ifPresent(v -> old.put(name, v)));
-        this.defaults = cib.defaults("rsc_defaults").or(new Values(old, List.of()));
-        cib.section("resources").stream().filter(element -> !element.name().equals("template"))
-                .forEach(element -> read(element, Optional.empty()));
+        // Pacemaker 1 had these two among the cluster options.
+        this.defaults = cib.defaults("rsc_defaults")
+                .or(cib.properties().only("default-resource-stickiness", "resource-stickiness"))
+                .or(cib.properties().only("is-managed-default", "is-managed"));
+        cib.section("resources", name -> !name.equals("template")).forEach(element -> read(element, Optional.empty()));
     }
 
     /** All of them in the order of the file, each before its children. */
@@ -47,8 +42,8 @@ public final class Resources {
         if (byId.containsKey(id)) {
             return List.of(byId.get(id));
         }
-        Optional<Element> defined = cib.definition("tag", id);
-        defined.ifPresent(tag -> cib.budget().steps(tag.children().size()));
+        Optional<Part> defined = cib.definition("tag", id);
+        defined.ifPresent(tag -> cib.budget().steps(tag.content().size()));
         List<Resource> found = defined.map(tag -> tag.children("obj_ref")
                 .flatMap(reference -> Stream.ofNullable(byId.get(reference.attribute("id", "")))).toList())
                 .orElse(byTemplate.getOrDefault(id, List.of()));
@@ -56,22 +51,25 @@ public final class Resources {
         return found;
     }
 
-    private void read(Element element, Optional<Resource> parent) {
+    private void read(Part element, Optional<Resource> parent) {
         cib.budget().items(ITEMS_PER_RESOURCE);
-        Kind kind = kind(element);
-        var resource = Resource.create(Origin.of(element), kind, parent, settings(element, parent));
+        Kind kind = kind(element.name());
+        var resource = Resource.create(element, kind, parent, settings(element, parent));
         all.add(resource);
         byId.putIfAbsent(resource.id(), resource);
-        element.attribute("template").ifPresent(id -> byTemplate.computeIfAbsent(id, _ -> new ArrayList<>())
+        element.written().attribute("template").ifPresent(id -> byTemplate.computeIfAbsent(id, _ -> new ArrayList<>())
                 .add(resource));
         if (kind != Kind.PRIMITIVE) {
-            element.children().stream().filter(child -> kind(child) != Kind.BUNDLE || child.name().equals("bundle"))
-                    .forEach(child -> read(child, Optional.of(resource)));
+            element.children(Resources::isResource).forEach(child -> read(child, Optional.of(resource)));
         }
     }
 
-    private static Kind kind(Element element) {
-        return switch (element.name()) {
+    static boolean isResource(String element) {
+        return kind(element) != Kind.BUNDLE || element.equals("bundle");
+    }
+
+    private static Kind kind(String element) {
+        return switch (element) {
             case "primitive" -> Kind.PRIMITIVE;
             case "group" -> Kind.GROUP;
             case "clone", "master", "master_slave" -> Kind.CLONE;
@@ -79,54 +77,55 @@ public final class Resources {
         };
     }
 
-    private Resource.Settings settings(Element element, Optional<Resource> parent) {
-        Optional<Element> template = element.attribute("template").flatMap(id -> cib.definition("template", id));
-        List<Element> sources = Stream.concat(Stream.of(element), template.stream()).toList();
-        Element typed = template.orElse(element);
-        var agent = new Agent(typed.attribute("class", "").toLowerCase(Locale.ROOT), typed.attribute("provider", ""),
-                typed.attribute("type", ""));
+    private Resource.Settings settings(Part element, Optional<Resource> parent) {
+        Optional<Part> template = element.attribute("template", id -> cib.definition("template", id));
+        List<Part> sources = Stream.concat(Stream.of(element), template.stream()).toList();
+        Part typed = template.orElse(element);
+        var agent = kind(element.name()) != Kind.PRIMITIVE ? new Agent("", "", "")
+                : new Agent(typed.attribute("class", "").toLowerCase(Locale.ROOT), typed.attribute("provider", ""),
+                        typed.attribute("type", ""));
 
         Values parameters = values(sources, "instance_attributes");
-        Values options = values(sources, "meta_attributes").asOptions();
         // Before Pacemaker 1.0, options were written among the parameters.
-        Optional<String> oldRole = parameters.get("target_role").or(() -> parameters.get("target-role"));
-        if (oldRole.isPresent()) {
-            options = options.or(new Values(Map.of("target-role", oldRole.get()), List.of()));
-        }
+        Values options = values(sources, "meta_attributes").asOptions()
+                .or(parameters.only("target_role", "target-role")).or(parameters.only("target-role", "target-role"));
         if (element.name().startsWith("master")) {
-            options = new Values(Map.of("promotable", "true"), List.of()).or(options);
+            options = Values.of(Map.of("promotable", "true")).or(options);
         }
         Values inherited = options.or(parent.map(above -> above.settings().inherited()).orElse(defaults));
         Values given = parameters.or(parent.map(Resource::parameters).orElse(Values.NONE));
-        parent.ifPresent(above -> above.parameters().all().values().forEach(cib.budget()::text));
-        cib.budget().items(inherited.all().size() + inherited.conditional().size() + given.conditional().size());
+        parent.ifPresent(above -> above.parameters().charge(cib.budget()));
+        cib.budget().items(inherited.names().size());
         return new Resource.Settings(agent, options, inherited, given, values(sources, "utilization"),
-                operations(sources), element.attribute("description"));
+                operations(sources));
     }
 
-    private Values values(List<Element> sources, String kind) {
+    private Values values(List<Part> sources, String kind) {
         return sources.stream().map(source -> cib.values(source, kind)).reduce(Values::or).orElseThrow();
     }
 
     /** A resource's operation replaces all of its template's with the same name and role. */
-    private List<Operation> operations(List<Element> sources) {
+    private List<Operation> operations(List<Part> sources) {
         var byKey = new LinkedHashMap<String, List<Operation>>();
-        for (Element source : sources) {
+        for (Part source : sources) {
             var own = new LinkedHashMap<String, List<Operation>>();
-            source.children("operations").map(cib::resolved).flatMap(list -> list.children("op")).forEach(op ->
-                    own.computeIfAbsent(op.attribute("name", "") + " " + Role.of(op.attribute("role", "")),
-                            _ -> new ArrayList<>()).add(operation(op)));
+            source.children("operations").map(cib::resolved).flatMap(list -> list.content().stream())
+                    .filter(op -> op.name().equals("op")).map(this::operation).forEach(op -> own.computeIfAbsent(
+                            op.name() + " " + Role.of(op.element().written().attribute("role", "")),
+                            _ -> new ArrayList<>()).add(op));
             own.forEach(byKey::putIfAbsent);
         }
         return byKey.values().stream().flatMap(List::stream).toList();
     }
 
-    private Operation operation(Element op) {
+    /** An operation stays unread until one of its options is asked for. */
+    private Operation operation(Part op) {
         cib.budget().items(1);
-        var written = new LinkedHashMap<String, String>();
-        op.attributes().forEach(attribute -> written.put(attribute.name(), attribute.value()));
-        return new Operation(Origin.of(op), op.attribute("name", ""),
-                new Values(written, List.of()).or(cib.values(op, "meta_attributes")).asOptions(),
+        var written = new LinkedHashMap<String, Values.Value>();
+        op.written().attributes().forEach(attribute -> written.put(attribute.name(), new Values.Value(attribute.value(),
+                List.of(() -> op.attribute("name"), () -> op.attribute(attribute.name())))));
+        return new Operation(op, op.written().attribute("name", ""),
+                new Values(written, false).or(cib.values(op, "meta_attributes")).asOptions(),
                 cib.values(op, "instance_attributes"));
     }
 }

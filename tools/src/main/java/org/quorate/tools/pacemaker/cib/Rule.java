@@ -12,63 +12,92 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.config.xml.Element;
 
 /** The condition and score of a location constraint. */
 public final class Rule {
     private final Budget budget;
-    private final Element element;
+    private final Condition condition;
+    private final Weight weight;
+    private final Optional<String> node;
     private final SortedSet<String> attributes = new TreeSet<>();
     private boolean evaluable = true;
 
-    private Rule(Budget budget, Element element) {
+    /** What holds for some nodes. */
+    private sealed interface Condition {}
+
+    /** An {@code expression}. */
+    private record Comparison(String attribute, String operation, String value, String type) implements Condition {}
+
+    /** A {@code rule}, of whose parts all must hold, or any. */
+    private record Junction(boolean any, List<Condition> parts) implements Condition {}
+
+    /** A condition on something else than node attributes. */
+    private record Unknown() implements Condition {}
+
+    /** The score where the condition holds, or the node attribute that has it, and the role that gets it. */
+    private record Weight(int score, Optional<String> attribute, Optional<Role> role) {}
+
+    private Rule(Budget budget, Condition condition, Weight weight, Optional<String> node) {
         this.budget = budget;
-        this.element = element;
-        element.attribute("score-attribute").ifPresent(attributes::add);
-        if (element.name().equals("rule")) {
-            inspect(element);
-        } else {
-            attributes.add("#uname");
-        }
+        this.condition = condition;
+        this.weight = weight;
+        this.node = node;
+        weight.attribute().ifPresent(attributes::add);
+        inspect(condition);
     }
 
     /** The rules of an {@code rsc_location}, or the one that its {@code node} stands for. */
-    static List<Rule> of(Cib cib, Element location) {
-        return location.attribute("node").isPresent() ? List.of(new Rule(cib.budget(), location))
-                : location.children("rule").map(cib::resolved).flatMap(rule -> byAttribute(rule, cib.budget()))
-                        .map(rule -> new Rule(cib.budget(), rule)).toList();
+    static List<Rule> of(Cib cib, Part location) {
+        Optional<String> node = location.attribute("node");
+        if (node.isPresent()) {
+            return List.of(new Rule(cib.budget(), new Comparison("#uname", "eq", node.get(), "string"),
+                    new Weight(location.number("score").orElse(0), Optional.empty(), Optional.empty()), node));
+        }
+        return location.children("rule").map(cib::resolved).flatMap(rule -> {
+            var weight = new Weight(rule.number("score").orElse(0), rule.attribute("score-attribute"),
+                    rule.attribute("role", Role::parse));
+            return byAttribute(condition(rule, cib.budget()), weight)
+                    .map(condition -> new Rule(cib.budget(), condition, weight, Optional.empty()));
+        }).toList();
+    }
+
+    private static Condition condition(Part part, Budget budget) {
+        budget.items(1);
+        if (part.name().equals("rule") && part.written().attribute("id-ref").isEmpty()) {
+            boolean any = part.word("boolean-op", "and", "or").or(() -> part.word("boolean_op", "and", "or"))
+                    .filter("or"::equals).isPresent();
+            List<Condition> parts = part.children(_ -> true).stream().map(child -> condition(child, budget)).toList();
+            return new Junction(any && !parts.isEmpty(), parts);
+        }
+        String attribute = part.attribute("attribute", "");
+        Optional<String> operation = part.word("operation", "defined", "not_defined", "eq", "ne", "lt", "lte", "gt",
+                "gte");
+        // %1 is a group of rsc-pattern, and a value-source is a parameter or option of the resource.
+        if (!part.name().equals("expression") || operation.isEmpty() || attribute.contains("%")
+                || !part.attribute("value-source", "literal").equals("literal")) {
+            part.reported();
+            return new Unknown();
+        }
+        return new Comparison(attribute, operation.get(), part.attribute("value", ""),
+                part.word("type", "string", "number", "integer", "version")
+                        .orElse(operation.get().matches("eq|ne") ? "string" : "number"));
     }
 
     /** A ban for any of several reasons is the same as one ban for each attribute, and those can be converted. */
-    private static Stream<Element> byAttribute(Element rule, Budget budget) {
-        if (!needsAnyPart(rule) || Score.parse(rule.attribute("score", "")).orElse(0) != -Score.INFINITY) {
-            return Stream.of(rule);
+    private static Stream<Condition> byAttribute(Condition condition, Weight weight) {
+        if (!(condition instanceof Junction(boolean any, var parts)) || !any || weight.score() != -Score.INFINITY) {
+            return Stream.of(condition);
         }
-        budget.items(rule.children().size());
-        return rule.children().stream().collect(Collectors.groupingBy(part -> part.attribute("attribute", ""),
-                LinkedHashMap::new, Collectors.toList())).values().stream()
-                .map(parts -> new Element(rule.name(), rule.attributes(), parts, "", rule.at()));
+        return parts.stream().collect(Collectors.groupingBy(
+                part -> part instanceof Comparison comparison ? comparison.attribute() : "", LinkedHashMap::new,
+                Collectors.toList())).values().stream().map(some -> new Junction(true, some));
     }
 
-    private static boolean needsAnyPart(Element rule) {
-        return rule.attribute("boolean-op", rule.attribute("boolean_op", "")).equalsIgnoreCase("or")
-                && !rule.children().isEmpty();
-    }
-
-    private void inspect(Element part) {
-        budget.steps(1);
-        switch (part.name()) {
-            case "rule" -> {
-                evaluable &= part.attribute("id-ref").isEmpty();
-                part.children().forEach(this::inspect);
-            }
-            case "expression" -> {
-                String attribute = part.attribute("attribute", "");
-                // %1 is a group of rsc-pattern, and a value-source is a parameter or option of the resource.
-                evaluable &= !attribute.contains("%") && part.attribute("value-source", "literal").equals("literal");
-                attributes.add(attribute);
-            }
-            default -> evaluable = false;
+    private void inspect(Condition part) {
+        switch (part) {
+            case Junction junction -> junction.parts().forEach(this::inspect);
+            case Comparison comparison -> attributes.add(comparison.attribute());
+            case Unknown _ -> evaluable = false;
         }
     }
 
@@ -84,57 +113,54 @@ public final class Rule {
 
     /** Its score; 0 if that comes from a node attribute. */
     public int score() {
-        return Score.parse(element.attribute("score", "")).orElse(0);
+        return weight.score();
     }
 
     /** The node, if the constraint names one instead of having a rule. */
     public Optional<String> node() {
-        return element.attribute("node");
+        return node;
     }
 
     Optional<Role> role() {
-        return element.attribute("role").map(Role::of);
+        return weight.role();
     }
 
     /** The score for a node with these attributes; empty if the condition is false. */
-    public OptionalInt score(Function<String, Optional<String>> node) {
-        boolean holds = node().map(name -> node.apply("#uname").filter(name::equalsIgnoreCase).isPresent())
-                .orElseGet(() -> holds(element, node));
-        if (!holds) {
+    public OptionalInt score(Function<String, Optional<String>> values) {
+        if (!holds(condition, values)) {
             return OptionalInt.empty();
         }
-        return OptionalInt.of(element.attribute("score-attribute")
-                .map(name -> Score.parse(node.apply(name).orElse("-INFINITY")).orElse(0)).orElseGet(this::score));
+        return OptionalInt.of(weight.attribute()
+                .map(name -> Score.parse(values.apply(name).orElse("-INFINITY")).orElse(0)).orElseGet(this::score));
     }
 
-    private boolean holds(Element part, Function<String, Optional<String>> node) {
+    private boolean holds(Condition part, Function<String, Optional<String>> values) {
         budget.steps(1);
-        if (part.name().equals("expression")) {
-            return compare(part, node.apply(part.attribute("attribute", "")));
-        }
-        Predicate<Element> holds = child -> holds(child, node);
-        return needsAnyPart(part) ? part.children().stream().anyMatch(holds) : part.children().stream().allMatch(holds);
+        Predicate<Condition> holds = child -> holds(child, values);
+        return switch (part) {
+            case Junction(boolean any, var parts) -> any ? parts.stream().anyMatch(holds)
+                    : parts.stream().allMatch(holds);
+            case Comparison comparison -> compare(comparison, values.apply(comparison.attribute()));
+            case Unknown _ -> false;
+        };
     }
 
-    private static boolean compare(Element expression, Optional<String> actual) {
-        String operation = expression.attribute("operation", "");
+    private static boolean compare(Comparison comparison, Optional<String> actual) {
+        String operation = comparison.operation();
         if (operation.equals("defined") || operation.equals("not_defined")) {
             return actual.isPresent() == operation.equals("defined");
         }
         if (actual.isEmpty()) {
             return operation.equals("ne");
         }
-        boolean equality = operation.equals("eq") || operation.equals("ne");
-        int order = order(actual.get(), expression.attribute("value", ""),
-                expression.attribute("type", equality ? "string" : "number"));
+        int order = order(actual.get(), comparison.value(), comparison.type());
         return switch (operation) {
             case "eq" -> order == 0;
             case "ne" -> order != 0;
             case "lt" -> order < 0;
             case "lte" -> order <= 0;
             case "gt" -> order > 0;
-            case "gte" -> order >= 0;
-            default -> false;
+            default -> order >= 0;
         };
     }
 

@@ -1,6 +1,5 @@
 package org.quorate.tools.pacemaker.cib;
 
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -8,77 +7,125 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.tools.pacemaker.output.Origin;
 
-/**
- * The name-value pairs of an element, from all its sets of one kind.
- *
- * @param all         in the order of the file
- * @param conditional the sets that apply only under a rule; their pairs are not included
- */
-public record Values(Map<String, String> all, List<Origin> conditional) {
+/** The name-value pairs of an element, from all its sets of one kind. Asking for a pair counts as reading it. */
+public final class Values {
     /** No pairs. */
-    public static final Values NONE = new Values(Map.of(), List.of());
+    public static final Values NONE = of(Map.of());
 
     private static final Set<String> TRUE = Set.of("true", "on", "yes", "y", "1");
     private static final Set<String> FALSE = Set.of("false", "off", "no", "n", "0");
 
-    public Values {
-        all = Collections.unmodifiableMap(all);
-        conditional = List.copyOf(conditional);
+    /** In the order of the file. */
+    private final Map<String, Value> pairs;
+    /** Whether there is also a set that applies only under a rule; its pairs are not included. */
+    private final boolean conditional;
+
+    /** A value, and the actions that mark it, and those that it overrides, as read in the CIB. */
+    record Value(String text, List<Runnable> marks) {
+        Value overriding(Value other) {
+            return new Value(text, Stream.concat(marks.stream(), other.marks.stream()).toList());
+        }
+
+        String read() {
+            marks.forEach(Runnable::run);
+            return text;
+        }
+    }
+
+    Values(Map<String, Value> pairs, boolean conditional) {
+        this.pairs = pairs;
+        this.conditional = conditional;
+    }
+
+    /** Pairs that are not in the CIB, or are read already. */
+    public static Values of(Map<String, String> texts) {
+        var pairs = new LinkedHashMap<String, Value>();
+        texts.forEach((name, text) -> pairs.put(name, new Value(text, List.of())));
+        return new Values(pairs, false);
     }
 
     /** A truth value as Pacemaker spells it. */
-    public static boolean truth(String text, boolean otherwise) {
+    static Optional<Boolean> truth(String text) {
         String word = text.strip().toLowerCase(Locale.ROOT);
-        return TRUE.contains(word) || otherwise && !FALSE.contains(word);
+        return TRUE.contains(word) || FALSE.contains(word) ? Optional.of(TRUE.contains(word)) : Optional.empty();
+    }
+
+    /** The names in the order of the file. Listing them reads nothing. */
+    public List<String> names() {
+        return List.copyOf(pairs.keySet());
+    }
+
+    /** All pairs in the order of the file. */
+    public Map<String, String> all() {
+        var all = new LinkedHashMap<String, String>();
+        pairs.forEach((name, value) -> all.put(name, value.read()));
+        return all;
     }
 
     /** The value of a name. */
     public Optional<String> get(String name) {
-        return Optional.ofNullable(all.get(name));
+        return get(name, _ -> true);
+    }
+
+    /** The value of a name, if it passes a test. Another value stays unread. */
+    public Optional<String> get(String name, Predicate<String> understood) {
+        return Optional.ofNullable(pairs.get(name)).filter(value -> understood.test(value.text())).map(Value::read);
     }
 
     /** The value of a name in lower case, or the default. */
     public String word(String name, String otherwise) {
-        return all.getOrDefault(name, otherwise).strip().toLowerCase(Locale.ROOT);
+        return get(name).orElse(otherwise).strip().toLowerCase(Locale.ROOT);
     }
 
     /** A truth value, or the default. */
     public boolean is(String name, boolean otherwise) {
-        return truth(all.getOrDefault(name, ""), otherwise);
+        return get(name, text -> truth(text).isPresent()).flatMap(Values::truth).orElse(otherwise);
     }
 
     /** A score or count. */
     public OptionalInt number(String name) {
-        return Score.parse(all.getOrDefault(name, ""));
+        return Score.parse(get(name, text -> Score.parse(text).isPresent()).orElse(""));
     }
 
     /** Whether values are missing here: they depend on a rule, or cibsecret keeps them in files. */
     public boolean isIncomplete() {
-        return !conditional.isEmpty() || all.containsValue("lrm://");
+        return conditional || pairs.values().stream().anyMatch(value -> value.text().equals("lrm://"));
     }
 
-    /** The names that are not among the given ones. */
+    /** The names that are not among the given ones, for the caller to pass on or report. They count as read. */
     public List<String> namesBesides(Set<String> known) {
-        return all.keySet().stream().filter(name -> !known.contains(name)).toList();
+        List<String> others = names().stream().filter(name -> !known.contains(name)).toList();
+        others.forEach(this::get);
+        return others;
     }
 
     /** These pairs, and the fallback's where a name is missing. */
     public Values or(Values fallback) {
-        if (fallback.all.isEmpty() && fallback.conditional.isEmpty()) {
+        if (fallback.pairs.isEmpty() && !fallback.conditional) {
             return this;
         }
-        var merged = new LinkedHashMap<>(all);
-        fallback.all.forEach(merged::putIfAbsent);
-        return new Values(merged, Stream.concat(conditional.stream(), fallback.conditional.stream()).toList());
+        var merged = new LinkedHashMap<>(pairs);
+        fallback.pairs.forEach((name, value) -> merged.merge(name, value, Value::overriding));
+        return new Values(merged, conditional || fallback.conditional);
+    }
+
+    /** One pair under another name, and no other. */
+    public Values only(String name, String newName) {
+        return pairs.containsKey(name) ? new Values(Map.of(newName, pairs.get(name)), false) : NONE;
+    }
+
+    /** Counts a copy of the values against the budget. */
+    void charge(Budget budget) {
+        pairs.values().forEach(value -> budget.text(value.text()));
     }
 
     /** The same as Pacemaker's own options, whose names have changed over time: in today's spelling. */
     Values asOptions() {
-        var renamed = new LinkedHashMap<String, String>();
-        all.forEach((name, value) -> renamed.putIfAbsent(current(name.replace('_', '-')), value));
+        var renamed = new LinkedHashMap<String, Value>();
+        pairs.forEach((name, value) -> renamed.merge(current(name.replace('_', '-')), value, Value::overriding));
         return new Values(renamed, conditional);
     }
 

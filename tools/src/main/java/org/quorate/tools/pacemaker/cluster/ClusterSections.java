@@ -3,10 +3,10 @@ package org.quorate.tools.pacemaker.cluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.quorate.config.xml.Element;
 import org.quorate.tools.pacemaker.cib.Cib;
 import org.quorate.tools.pacemaker.cib.Constraint;
 import org.quorate.tools.pacemaker.cib.Corosync;
+import org.quorate.tools.pacemaker.cib.Part;
 import org.quorate.tools.pacemaker.cib.Resource;
 import org.quorate.tools.pacemaker.cib.Seconds;
 import org.quorate.tools.pacemaker.cib.Values;
@@ -18,19 +18,16 @@ import org.quorate.tools.pacemaker.output.Tag;
 /** All of cluster.conf except {@code rm}. */
 public final class ClusterSections {
     private static final int LONGEST_NAME = 15;
-    private static final Set<String> SECTIONS = Set.of("crm_config", "nodes", "resources", "constraints",
-            "rsc_defaults", "op_defaults", "fencing-topology", "tags");
-    /** The options that are converted somewhere, and those that Pacemaker writes for itself. */
-    private static final Set<String> HANDLED = Set.of("cluster-name", "no-quorum-policy", "fencing-enabled",
-            "fencing-action", "fencing-watchdog-timeout", "symmetric-cluster", "placement-strategy", "maintenance-mode",
-            "stop-all-resources", "default-resource-stickiness", "default-action-timeout", "is-managed-default",
-            "have-watchdog", "dc-version", "cluster-infrastructure", "last-lrm-refresh", "expected-quorum-votes");
+    /** The cluster options that Pacemaker writes for itself. They ask for nothing. */
+    private static final List<String> BOOKKEEPING = List.of("dc-version", "cluster-infrastructure", "last-lrm-refresh",
+            "expected-quorum-votes");
 
     private final Cib cib;
     private final Values options;
     private final Corosync corosync;
     private final Nodes nodes;
     private final Notes notes;
+    private final Quorum quorum;
 
     /** Prepares the conversion. */
     public ClusterSections(Cib cib, Corosync corosync, Nodes nodes, Notes notes) {
@@ -39,6 +36,12 @@ public final class ClusterSections {
         this.corosync = corosync;
         this.nodes = nodes;
         this.notes = notes;
+        this.quorum = new Quorum(cib, corosync, nodes.all(), notes);
+    }
+
+    /** Whether Pacemaker would run services on nodes that have no majority of the nodes' votes. */
+    public boolean ranWithoutMajority() {
+        return quorum.ranWithoutMajority();
     }
 
     /**
@@ -49,9 +52,9 @@ public final class ClusterSections {
     public Tag tag(List<Resource> resources, List<Constraint> constraints, Map<Origin, String> refused) {
         var devices = new FenceDevices(cib, resources, refused, notes);
         var fencing = new Fencing(cib, nodes.all(), devices, constraints, notes);
-        boolean sbd = devices.hadSbd() || options.is("have-watchdog", false) || hasWatchdogTimeout();
+        boolean sbd = List.of(devices.hadSbd(), options.is("have-watchdog", false), hasWatchdogTimeout())
+                .contains(true);
         List<String> unfenced = fencing.unfenced();
-        var quorum = new Quorum(cib, corosync, nodes.all(), notes);
         // Two nodes that have devices do better with two_node, which rules out the watchdog.
         boolean majority = nodes.all().size() > 2 || quorum.hasArbiter();
         boolean watchdog = nodes.all().size() > 1 && (!unfenced.isEmpty() || sbd && majority);
@@ -71,7 +74,9 @@ public final class ClusterSections {
         cluster.add(nodes.tag(fencing, quorum.hasArbiter()));
         cluster.addUnlessEmpty(notes.about(Fencing.SUBJECT).explain(devices.tag()));
         otherOptions();
-        cib.sections().stream().filter(section -> !SECTIONS.contains(section.name())).forEach(this::otherSection);
+        otherSection("alerts", "nobody is told of failures, because alert agents expect Pacemaker's variables; use"
+                + " <notify> with a program or mail");
+        otherSection("acls", "there are no ACLs; root manages the cluster, and the web console has its own users");
         return cluster;
     }
 
@@ -112,19 +117,13 @@ public final class ClusterSections {
             notes.approximated(cib.property("placement-strategy"), "needs must fit into capacity, but do not decide"
                     + " among the nodes with room");
         }
-        List<String> others = options.namesBesides(HANDLED);
-        if (!others.isEmpty()) {
-            notes.ignored(cib.origin("crm_config"), "these options are not converted: " + String.join(", ", others));
-        }
-        options.conditional().forEach(set -> notes.ignored(set, "cluster options with a rule"));
+        BOOKKEEPING.forEach(options::get);
     }
 
-    private void otherSection(Element section) {
-        String why = switch (section.name()) {
-            case "alerts" -> "alert agents expect Pacemaker's variables; use <notify> with a program or mail";
-            case "acls" -> "there are no ACLs; root manages the cluster, and the web console has its own users";
-            default -> "the section " + section.name() + " is unknown";
-        };
-        section.children().forEach(element -> notes.ignored(Origin.of(element), why));
+    private void otherSection(String name, String why) {
+        for (Part element : cib.section(name, _ -> true)) {
+            notes.ignored(element.origin(), why);
+            element.reported();
+        }
     }
 }

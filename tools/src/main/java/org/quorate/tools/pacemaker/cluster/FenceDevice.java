@@ -31,6 +31,7 @@ final class FenceDevice {
     private final String agent;
     private final Values parameters;
     private final String action;
+    private final HostMap hostMap;
     /** The nodes that the resource lists, each with its plug if it has one. */
     private final Map<String, Optional<String>> listed = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
@@ -44,8 +45,10 @@ final class FenceDevice {
         this.action = parameters.word("pcmk_reboot_action", parameters.word("action", onlyOff ? "off" : usualAction));
         Optional<String> list = parameters.get("pcmk_host_list");
         words(list.orElse(""), "[\\s,;]+").forEach(node -> listed.put(node, Optional.empty()));
-        words(parameters.get("pcmk_host_map").orElse(""), "[\\s;]+").map(pair -> pair.split("[:=]", 2))
-                .filter(pair -> pair.length == 2).forEach(pair -> listed.put(pair[0], Optional.of(pair[1])));
+        this.hostMap = HostMap.parse(parameters.get("pcmk_host_map").orElse(""));
+        hostMap.plugs().forEach((node, plug) -> listed.put(node, Optional.of(plug)));
+        // These are the two ways in which a device's nodes are found here: by its lists, or else by their names.
+        parameters.get("pcmk_host_check", (listed.isEmpty() ? "dynamic-list" : "static-list")::equalsIgnoreCase);
     }
 
     private static Stream<String> words(String text, String separator) {
@@ -92,8 +95,8 @@ final class FenceDevice {
 
     /** Whether a node must be let back in before it can use its storage. */
     boolean unfences() {
-        return CUT_STORAGE.contains(agent) || parameters.word("provides", "").equals("unfencing")
-                || resource.settings().inherited().word("provides", "").equals("unfencing");
+        return parameters.or(resource.settings().inherited()).get("provides", "unfencing"::equalsIgnoreCase).isPresent()
+                || CUT_STORAGE.contains(agent);
     }
 
     /** Its use in a node's method, or with the action {@code on} in its {@code unfence}. */
@@ -116,7 +119,7 @@ final class FenceDevice {
         var passed = new LinkedHashMap<String, String>();
         List<String> lost = new ArrayList<>();
         for (String parameter : parameters.namesBesides(CONVERTED)) {
-            String value = parameters.all().get(parameter);
+            String value = parameters.get(parameter).orElseThrow();
             if (parameter.startsWith("pcmk_") || parameter.equals("stonith-timeout") || !isArgument(parameter)) {
                 lost.add(parameter);
             } else if (!value.equalsIgnoreCase("dynamic")) {
@@ -126,6 +129,10 @@ final class FenceDevice {
         if (!lost.isEmpty()) {
             notes.approximated(resource.origin(), "no counterpart for " + String.join(", ", lost)
                     + "; fenced(8) describes its own retries, time limits and delays");
+        }
+        if (hostMap.malformed()) {
+            notes.approximated(resource.origin(), "a part of pcmk_host_map is no NODE:PLUG, so a node may get no plug"
+                    + " or a wrong one, and fencing it fails; check the ports of its devices");
         }
         if (agent.equals("fence_scsi") && !passed.containsKey("key")) {
             notes.approximated(resource.origin(), "the nodes get other reservation keys; clear the old registrations"

@@ -39,19 +39,23 @@ final class FenceDevices {
             } else {
                 read(resource, notes.about(Fencing.SUBJECT));
             }
+            if (all.isEmpty() || !all.getLast().resource().equals(resource)) {
+                // It has become no device, and has a note that says so.
+                resource.element().reported();
+            }
         }
     }
 
     private void read(Resource resource, Notes general) {
         String type = resource.agent().type();
-        Optional<FencePlugins.Replacement> replacement = FencePlugins.replacement(type);
+        Optional<FencePlugins.Replacement> replacement = FencePlugins.replacement(type, resource.parameters());
         if (FencePlugins.isSbd(type)) {
             sbd = true;
             general.approximated(resource.origin(), "the watchdog replaces sbd, and uses no disk; disable sbd, which"
                     + " holds the device");
         } else if (FencePlugins.needsNoDevice(type)) {
-            general.approximated(resource.origin(), "the plugin " + type + " operates no device; the watchdog or"
-                    + " fence_ack_manual takes its place");
+            general.approximated(resource.origin(), "the plugin " + type + " operates no device, so its nodes rely on"
+                    + " their other devices, or else on the watchdog");
         } else if (resource.parameters().isIncomplete()) {
             general.leftOut(resource.origin(), "its parameters depend on a rule, or are kept by cibsecret");
         } else if (FencePlugins.isFenceAgent(type)) {

@@ -9,14 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.config.xml.Element;
 import org.quorate.tools.pacemaker.cib.Cib;
 import org.quorate.tools.pacemaker.cib.Constraint;
+import org.quorate.tools.pacemaker.cib.Part;
 import org.quorate.tools.pacemaker.cib.Resource;
 import org.quorate.tools.pacemaker.cib.Rule;
-import org.quorate.tools.pacemaker.cib.Score;
 import org.quorate.tools.pacemaker.output.Notes;
 import org.quorate.tools.pacemaker.output.Origin;
 import org.quorate.tools.pacemaker.output.Tag;
@@ -50,9 +51,9 @@ final class Fencing {
                 bans.computeIfAbsent(location.resource(), _ -> new ArrayList<>()).add(location.rule());
             }
         }
-        cib.section("fencing-topology").stream()
-                .sorted(Comparator.comparingInt(level -> Score.parse(level.attribute("index", "")).orElse(0)))
-                .forEach(this::level);
+        cib.section("fencing-topology", "fencing-level"::equals).stream()
+                .collect(Collectors.groupingBy(level -> level.number("index").orElse(0), TreeMap::new,
+                        Collectors.toList())).values().forEach(levels -> levels.forEach(this::level));
         Set<String> withLevels = Set.copyOf(methods.keySet());
         Set<FenceDevice> inLevels = new HashSet<>();
         methods.values().forEach(list -> list.forEach(method -> inLevels.addAll(method.devices())));
@@ -61,8 +62,8 @@ final class Fencing {
         refuseSharedTargets();
     }
 
-    private void level(Element level) {
-        var origin = Origin.of(level);
+    private void level(Part level) {
+        var origin = level.origin();
         Notes general = notes.about(SUBJECT);
         List<Optional<FenceDevice>> used = Stream.of(level.attribute("devices", "").split(",", -1))
                 .map(id -> devices.enabled(id.strip())).toList();
@@ -80,16 +81,18 @@ final class Fencing {
         }
     }
 
-    private Predicate<Node> target(Element level) {
+    private Predicate<Node> target(Part level) {
         if (level.attribute("target-pattern").isPresent()) {
             Predicate<String> test = cib.pattern(level.attribute("target-pattern", "")).orElse(_ -> false);
             return node -> test.test(node.name());
         }
         if (level.attribute("target-attribute").isPresent()) {
-            return node -> node.attributes().get(level.attribute("target-attribute", ""))
-                    .filter(level.attribute("target-value", "")::equals).isPresent();
+            String value = level.attribute("target-value", "");
+            return node -> node.attributes().get(level.attribute("target-attribute", "")).filter(value::equals)
+                    .isPresent();
         }
-        return node -> node.name().equalsIgnoreCase(level.attribute("target", ""));
+        String target = level.attribute("target", "");
+        return node -> node.name().equalsIgnoreCase(target);
     }
 
     /** Pacemaker asks a device without a list which nodes it can fence. That is not possible here. */

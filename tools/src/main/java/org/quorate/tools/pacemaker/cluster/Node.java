@@ -21,6 +21,11 @@ public record Node(Origin origin, String id, Values attributes, Values utilizati
         return origin.id();
     }
 
+    /** Whether it is to run no resources. */
+    public boolean isInStandby() {
+        return attributes.is("standby", false);
+    }
+
     /** A permanent or built-in attribute. */
     public Optional<String> attribute(String name, Values clusterOptions) {
         return switch (name) {

@@ -9,13 +9,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.quorate.config.xml.Addresses;
-import org.quorate.config.xml.Element;
 import org.quorate.tools.pacemaker.cib.Cib;
 import org.quorate.tools.pacemaker.cib.Corosync;
+import org.quorate.tools.pacemaker.cib.Part;
 import org.quorate.tools.pacemaker.cib.Unreadable;
 import org.quorate.tools.pacemaker.cib.Values;
 import org.quorate.tools.pacemaker.output.Notes;
-import org.quorate.tools.pacemaker.output.Origin;
 import org.quorate.tools.pacemaker.output.Tag;
 
 /** The nodes of the CIB and of corosync.conf, and their {@code clusternode} elements. */
@@ -41,7 +40,7 @@ public final class Nodes {
             listed.put(name, entry);
             entry.settings().get("nodeid").ifPresent(id -> byId.put(id, name));
         }
-        for (Element element : cib.section("nodes")) {
+        for (Part element : cib.section("nodes", "node"::equals)) {
             // A node that corosync knows by its address has its host name in the CIB.
             read(element, Optional.ofNullable(listed.remove(element.attribute("uname", ""))).or(() ->
                     Optional.ofNullable(byId.get(element.attribute("id", ""))).filter(key ->
@@ -58,10 +57,12 @@ public final class Nodes {
         }
     }
 
-    private void read(Element element, Optional<Corosync.Node> entry) {
-        var origin = Origin.of(element).named(element.attribute("uname", element.attribute("id", "")));
-        if (Set.of("remote", "ping").contains(element.attribute("type", ""))) {
-            notes.leftOut(origin, "there are no " + element.attribute("type", "") + " nodes; make it a full member");
+    private void read(Part element, Optional<Corosync.Node> entry) {
+        var origin = element.origin().named(element.attribute("uname", element.attribute("id", "")));
+        String type = element.word("type", "member", "normal", "remote", "ping").orElse("member");
+        if (Set.of("remote", "ping").contains(type)) {
+            notes.leftOut(origin, "there are no " + type + " nodes; make it a full member");
+            element.reported();
             return;
         }
         add(new Node(origin, element.attribute("id", ""), cib.values(element, "instance_attributes"),
@@ -136,7 +137,7 @@ public final class Nodes {
     }
 
     private void attributes(Node node, Tag element, Notes own) {
-        if (node.attributes().is("standby", false)) {
+        if (node.isInStandby()) {
             element.set("maintenance", 1).comment("In standby; 'ccs_tool maintenance " + node.name()
                     + " off' ends that.");
         }
@@ -148,8 +149,6 @@ public final class Nodes {
             own.ignored(node.origin(), "the node attributes " + String.join(", ", stored) + " are not carried over;"
                     + " agents mark stale replicas there, so switch over only while all replicas are in sync");
         }
-        node.attributes().conditional().forEach(set -> own.ignored(set, "node attributes with a rule"));
-        node.utilization().conditional().forEach(set -> own.ignored(set, "utilization with a rule"));
         Map<String, Long> capacity = Utilization.amounts(node.utilization());
         if (!capacity.isEmpty()) {
             element.set("capacity", Utilization.text(capacity));

@@ -44,10 +44,20 @@ final class Quorum {
         return arbiter.isPresent();
     }
 
+    /** Without corosync.conf, two nodes are taken to have had {@code two_node}. */
+    boolean ranWithoutMajority() {
+        return Set.of("ignore", "freeze").contains(policy()) || settings.get("quorum.device.model").isPresent()
+                || nodes.size() == 2 && settings.is("quorum.two_node", !corosync.isGiven());
+    }
+
+    private String policy() {
+        return cib.properties().word("no-quorum-policy", "stop");
+    }
+
     void addTo(Tag cluster, boolean watchdog) {
         // Unicast works in every network, and is what corosync 3 does.
         var cman = new Tag("cman").set("transport", "udpu");
-        String policy = cib.properties().word("no-quorum-policy", "stop");
+        String policy = policy();
         if (!policy.equals("stop")) {
             notes.approximated(cib.property("no-quorum-policy"), "a node without quorum always stops its services");
         }

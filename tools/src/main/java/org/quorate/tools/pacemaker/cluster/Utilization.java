@@ -18,11 +18,11 @@ public final class Utilization {
     /** The positive amounts, under names that cluster.conf accepts. */
     public static Map<String, Long> amounts(Values utilization) {
         var amounts = new LinkedHashMap<String, Long>();
-        utilization.all().forEach((name, value) -> {
-            if (!name.isEmpty() && value.strip().matches("0*[1-9][0-9]{0,9}")) {
-                amounts.put(name.replaceAll("[\\s\\h=]", "_"), Long.parseLong(value.strip()));
-            }
-        });
+        for (String name : utilization.names()) {
+            utilization.get(name, value -> !name.isEmpty() && value.strip().matches("0*[0-9]{1,10}"))
+                    .map(value -> Long.valueOf(value.strip())).filter(amount -> amount > 0)
+                    .ifPresent(amount -> amounts.put(name.replaceAll("[\\s\\h=]", "_"), amount));
+        }
         return amounts;
     }
 

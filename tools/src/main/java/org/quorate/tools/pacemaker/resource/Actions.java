@@ -8,7 +8,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.quorate.tools.pacemaker.cib.Operation;
 import org.quorate.tools.pacemaker.cib.Resource;
 import org.quorate.tools.pacemaker.cib.Seconds;
@@ -18,8 +17,6 @@ import org.quorate.tools.pacemaker.output.Tag;
 
 /** The operations of a primitive as {@code action} elements, and what their {@code on-fail} asks of its service. */
 public final class Actions {
-    private static final Set<String> HANDLED = Set.of("id", "name", "interval", "timeout", "role", "enabled", "on-fail",
-            "start-delay", "record-pending", "description");
     private static final String DEPTH = "OCF_CHECK_LEVEL";
     /** Pacemaker's, for a deeper check, which rgmanager runs only if it has a timeout. */
     private static final long USUAL_TIMEOUT = 20;
@@ -55,6 +52,7 @@ public final class Actions {
                 timed(op);
             } else {
                 unused.add(op.origin().id());
+                op.element().reported();
             }
         }
         if (!unused.isEmpty()) {
@@ -65,12 +63,14 @@ public final class Actions {
     private void monitor(Operation op) {
         if (!op.options().is("enabled", true) || op.options().word("role", "").equals("stopped")) {
             notes.ignored(op.origin(), "this check is disabled, or is for nodes where the resource is stopped");
+            op.element().reported();
             return;
         }
         switch (onFail(op)) {
             case "restart" -> { }
             case "ignore" -> {
                 notes.ignored(op.origin(), "its failure is to be ignored, so this check is not converted");
+                op.element().reported();
                 return;
             }
             case "block", "stop" -> recover(op, Recovery.DISABLE, "the whole service is stopped and disabled");
@@ -87,6 +87,8 @@ public final class Actions {
     }
 
     private void timed(Operation op) {
+        // The schema requires an interval even of an operation that does not recur.
+        op.options().get("interval", text -> Seconds.parse(text).orElse(1) == 0);
         seconds(op, "timeout").stream().filter(seconds -> seconds > 0)
                 .forEach(seconds -> timeouts.put(op.name().equals("migrate_to") ? "migrate" : op.name(), seconds));
         String onFail = op.options().word("on-fail", "");
@@ -102,14 +104,9 @@ public final class Actions {
     }
 
     private void others(Operation op) {
-        boolean delayed = seconds(op, "start-delay").orElse(0) > 0;
-        List<String> lost = Stream.of(op.options().namesBesides(HANDLED), op.parameters().namesBesides(Set.of(DEPTH)),
-                delayed ? List.of("start-delay") : List.<String>of()).flatMap(List::stream).toList();
-        if (!lost.isEmpty()) {
-            notes.approximated(op.origin(), "no counterpart for " + String.join(", ", lost));
+        if (seconds(op, "start-delay").orElse(0) > 0) {
+            notes.approximated(op.origin(), "it runs without its start-delay, so it may find the resource not ready");
         }
-        Stream.concat(op.options().conditional().stream(), op.parameters().conditional().stream())
-                .forEach(set -> notes.ignored(set, "settings with a rule"));
         if (op.options().get("timeout").isPresent() && seconds(op, "timeout").isEmpty()) {
             notes.approximated(op.origin(), "its timeout is no duration, so the agent's applies");
         }
@@ -126,6 +123,11 @@ public final class Actions {
     /** What its service is to do when a check fails. */
     public Recovery recovery() {
         return recovery;
+    }
+
+    /** Whether it is checked at all. */
+    public boolean hasCheck() {
+        return vm || !monitors.isEmpty();
     }
 
     /** Whether a failed stop must not get the node fenced. */

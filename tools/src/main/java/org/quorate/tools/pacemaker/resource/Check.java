@@ -18,12 +18,21 @@ import org.quorate.tools.pacemaker.output.Tag;
  */
 public record Check(Resource resource, String attribute, int multiplier, List<String> targets) {
     private static final int MOST_TARGETS = 100;
+    private static final String USUAL_ATTRIBUTE = "pingd";
     private static final int USUAL_INTERVAL = 10;
     private static final int USUAL_ATTEMPTS = 3;
 
     /** Whether a resource is of this kind. */
     public static boolean isOne(Resource primitive) {
         return primitive.agent().isOcf("ping", "pingd", "ethmonitor");
+    }
+
+    /** The attribute of a ping resource that names no hosts, as under Heartbeat, which had them in ha.cf. */
+    public static Optional<String> attributeWithoutHosts(Resource primitive) {
+        Values parameters = primitive.parameters();
+        return primitive.agent().isOcf("ping", "pingd") && !parameters.isIncomplete()
+                && parameters.get("host_list").orElse("").isBlank()
+                ? Optional.of(parameters.get("name").orElse(USUAL_ATTRIBUTE)) : Optional.empty();
     }
 
     /** Reads one; empty unless its targets are plain names, because they become part of a shell command. */
@@ -36,14 +45,15 @@ public record Check(Resource resource, String attribute, int multiplier, List<St
                 || !targets.stream().allMatch(target -> target.matches("[\\w:][\\w.:%-]{0,253}"))) {
             return Optional.empty();
         }
-        return Optional.of(new Check(primitive, parameters.get("name").orElse(link ? "ethmonitor-" + list : "pingd"),
+        return Optional.of(new Check(primitive,
+                parameters.get("name").orElse(link ? "ethmonitor-" + list : USUAL_ATTRIBUTE),
                 Math.max(1, parameters.number("multiplier").orElse(1)), targets));
     }
 
     /** What becomes of it, for its note. */
     public String difference() {
         return watchesLink() ? "a check replaces it, and tests only the link's carrier"
-                : "a check replaces it, with the same hosts, attempts and interval; other parameters are not used";
+                : "a check replaces it, with the same hosts, attempts and interval";
     }
 
     private boolean watchesLink() {

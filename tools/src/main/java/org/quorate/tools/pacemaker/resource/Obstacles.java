@@ -29,8 +29,8 @@ public final class Obstacles {
 
     private static String ofClone(Resource clone) {
         Values options = clone.settings().inherited();
-        if (options.is("globally-unique", options.number("clone-node-max").orElse(1) > 1)) {
-            return "all instances of a service are alike, one on each node; write a service for each unique instance";
+        if (options.number("clone-node-max").orElse(1) > 1 && options.is("globally-unique", true)) {
+            return "a node runs only one instance of a service; write a service for each unique instance";
         }
         return clone.isPromotable() && options.number("promoted-max").orElse(1) > 1
                 ? "a service has only one primary" : null;
@@ -58,7 +58,7 @@ public final class Obstacles {
         if (parameters.isIncomplete()) {
             return "its parameters depend on a rule, or are kept by cibsecret; add it with the values for all nodes";
         }
-        return parameters.all().keySet().stream().filter(name -> agent.standard().equals("ocf") && !canPass(name))
+        return parameters.names().stream().filter(name -> agent.standard().equals("ocf") && !canPass(name))
                 .findFirst().map(name -> "a parameter cannot be called " + name).orElse(null);
     }
 

@@ -1,59 +1,39 @@
 package org.quorate.tools.pacemaker.resource;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.quorate.tools.pacemaker.cib.Cib;
 import org.quorate.tools.pacemaker.cib.Resource;
 import org.quorate.tools.pacemaker.cib.Values;
 import org.quorate.tools.pacemaker.output.Notes;
-import org.quorate.tools.pacemaker.output.Origin;
 
-/** Reports the meta-attributes that have no counterpart in cluster.conf. */
+/** Reads the meta-attributes that need no counterpart in cluster.conf, so that they are not reported as unread. */
 public final class Options {
-    private static final Set<String> CONVERTED = Set.of("target-role", "is-managed", "maintenance",
-            "resource-stickiness", "migration-threshold", "failure-timeout", "promotable", "clone-max",
-            "clone-node-max", "promoted-max", "promoted-node-max", "globally-unique", "notify", "interleave",
-            "collocated", "remote-node");
+    /** These matter only beside a preference, an order or a threshold, and are converted or noted there. */
+    private static final List<String> CONDITIONAL = List.of("resource-stickiness", "interleave", "failure-timeout",
+            "critical");
     /** The values with which Pacemaker does what rgmanager always does. */
-    private static final Map<String, Set<String>> HARMLESS = Map.of("priority", Set.of("0"), "clone-min", Set.of("0"),
-            "requires", Set.of("fencing", "unfencing"), "multiple-active", Set.of("stop_start"));
+    private static final Map<String, Set<String>> USUAL = Map.of("priority", Set.of("0"), "clone-min", Set.of("0"),
+            "clone-node-max", Set.of("1"), "promoted-node-max", Set.of("1"),
+            "requires", Set.of("fencing", "unfencing"), "multiple-active", Set.of("stop_start"),
+            "ordered", Set.of("false", "no"), "allow-migrate", Set.of("false", "no"));
 
     private Options() {}
 
-    /** Reports those that a resource sets itself. */
-    public static void report(Resource resource, Notes notes) {
-        Values options = resource.settings().options();
-        boolean group = resource.kind() == Resource.Kind.GROUP;
-        boolean migrates = VirtualMachine.isOne(resource);
-        report(resource.origin(), options, lost(options).filter(name -> !(group && name.equals("ordered"))
-                && !(migrates && name.equals("allow-migrate"))).toList(), notes);
-        resource.settings().utilization().conditional().forEach(set -> notes.ignored(set, "utilization with a rule"));
-        if (options.get("remote-node").isPresent()) {
+    /** Reads those of a resource that is converted. */
+    public static void read(Resource resource, Notes notes) {
+        Values options = resource.settings().inherited();
+        CONDITIONAL.forEach(options::get);
+        // rgmanager notifies each agent that can be notified.
+        options.get("notify");
+        USUAL.forEach((name, usual) -> options.get(name, value -> usual.contains(value.toLowerCase(Locale.ROOT))));
+        if (resource.isUnique() && resource.kind() == Resource.Kind.CLONE) {
+            notes.approximated(resource.origin(), "each node keeps its own instance number, so a lost instance is not"
+                    + " taken over; the agent is told that the clone is not globally unique");
+        }
+        if (resource.settings().options().get("remote-node").isPresent()) {
             notes.leftOut(resource.origin(), "it runs, but not as a guest node, so no resource is placed inside it");
         }
-    }
-
-    /** Reports those of {@code rsc_defaults} and {@code op_defaults}. */
-    public static void reportDefaults(Cib cib, Notes notes) {
-        Values resources = cib.defaults("rsc_defaults");
-        report(cib.origin("rsc_defaults"), resources, lost(resources).toList(), notes);
-        Values operations = cib.defaults("op_defaults");
-        report(cib.origin("op_defaults"), operations,
-                operations.namesBesides(Set.of("timeout", "interval", "on-fail", "record-pending")), notes);
-    }
-
-    private static Stream<String> lost(Values options) {
-        return options.namesBesides(CONVERTED).stream()
-                .filter(name -> !HARMLESS.getOrDefault(name, Set.of()).contains(options.word(name, "")))
-                .filter(name -> !Set.of("ordered", "allow-migrate").contains(name) || options.is(name, false));
-    }
-
-    private static void report(Origin origin, Values options, List<String> lost, Notes notes) {
-        if (!lost.isEmpty()) {
-            notes.approximated(origin, "no counterpart for " + String.join(", ", lost));
-        }
-        options.conditional().forEach(set -> notes.ignored(set, "options with a rule"));
     }
 }

@@ -34,7 +34,7 @@ public final class ResourceTags {
                     + " stale peer from being promoted; replace it");
         }
         actions.addTo(tag);
-        primitive.settings().description().ifPresent(tag::comment);
+        primitive.element().attribute("description").ifPresent(tag::comment);
         return tag.from(primitive.origin());
     }
 
@@ -43,7 +43,7 @@ public final class ResourceTags {
         var tag = new Tag("ocf").set("name", name).set("provider", agent.provider()).set("type", agent.type());
         for (String parameter : primitive.parameters().namesBesides(OLD_OPTIONS)) {
             tag.set(Set.of("name", "provider", "type").contains(parameter) ? "parameter_" + parameter : parameter,
-                    primitive.parameters().all().get(parameter));
+                    primitive.parameters().get(parameter).orElseThrow());
         }
         return tag;
     }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.quorate.tools.pacemaker.cib.Budget;
@@ -44,14 +45,15 @@ final class Domains {
     }
 
     /** Gives a service its allowed nodes, and a domain unless all nodes are alike. */
-    void assign(Service service, int[] scores) {
+    void assign(Service service, Preference preference) {
+        int[] scores = preference.scores().stream().mapToInt(Integer::intValue).toArray();
         budget.steps(scores.length);
         List<Integer> best = limited(service, IntStream.range(0, scores.length).boxed()
                 .filter(node -> scores[node] > -Score.INFINITY)
                 .sorted(Comparator.comparingInt(node -> -scores[node])).toList());
         best.forEach(service.allowed::set);
-        // Without a primary, nothing chooses among the instances.
-        boolean chooses = service.hasPrimary || !service.hasInstances;
+        // Instances on all allowed nodes leave nothing to choose.
+        boolean chooses = service.hasOwner() || service.count.isPresent();
         List<Integer> levels = best.stream().map(node -> chooses ? scores[node] : 0).distinct().toList();
         service.prefersNodes = levels.size() > 1;
         if (best.isEmpty() || best.size() == nodes.size() && !service.prefersNodes) {
@@ -60,14 +62,15 @@ final class Domains {
         List<Entry> entries = (chooses ? best.stream() : best.stream().sorted()).map(node -> new Entry(
                 nodes.get(node).name(), Math.min(levels.indexOf(chooses ? scores[node] : 0) + 1, LOWEST_PRIORITY)))
                 .toList();
-        var domain = new Domain(entries, best.size() < nodes.size(), service.prefersNodes && stays(service, levels));
+        var domain = new Domain(entries, best.size() < nodes.size(),
+                service.prefersNodes && stays(service, levels, preference.stickiness()));
         service.domain = Optional.of(domains.computeIfAbsent(domain, _ -> {
             budget.items(entries.size());
             return names.claim(domain.description());
         }));
     }
 
-    /** Only a domain can limit the number of instances. */
+    /** Applies {@code clone-max}, and returns the nodes that stay allowed. */
     private static List<Integer> limited(Service service, List<Integer> allowed) {
         int most = service.members.stream().filter(member -> member.replicated)
                 .flatMap(member -> member.resource.enclosing(Resource.Kind.CLONE).stream())
@@ -76,23 +79,35 @@ final class Domains {
         if (most >= allowed.size()) {
             return allowed;
         }
-        service.notes.approximated(service.origin(), "instead of clone-max, its failover domain names " + most + " of "
-                + allowed.size() + " possible nodes; make sure that they are the right ones");
-        return allowed.subList(0, most);
+        if (most == 0 || service.members.stream().anyMatch(member -> member.resource.isUnique())) {
+            // An instance's number is the place of its node in the domain, and must stay below clone-max.
+            service.notes.approximated(service.origin(), "instead of clone-max, its failover domain names " + most
+                    + " of " + allowed.size() + " possible nodes, so no other node replaces a lost instance");
+            return allowed.subList(0, most);
+        }
+        service.count = OptionalInt.of(most);
+        if (service.hasPrimary) {
+            service.notes.approximated(service.origin(), "its first instances may start on nodes without its data;"
+                    + " give those that have it the best priorities in an ordered failover domain");
+        }
+        return allowed;
     }
 
     /** Whether its stickiness keeps it on its second choice when the first returns. */
-    private static boolean stays(Service service, List<Integer> levels) {
+    private static boolean stays(Service service, List<Integer> levels, int stickiness) {
         if (service.hasPrimary) {
             service.notes.approximated(service.origin(), "its preferred nodes only break ties among the agent's"
                     + " scores, and a working primary does not fail back");
             return true;
         }
-        int stickiness = service.members.stream()
-                .mapToInt(member -> member.resource.settings().inherited().number("resource-stickiness").orElse(0))
-                .reduce(0, Score::add);
         List<Boolean> outcomes = levels.stream().skip(1)
                 .map(score -> Score.add(score, stickiness) >= levels.getFirst()).distinct().toList();
+        if (service.hasInstances) {
+            if (outcomes.contains(false)) {
+                service.notes.approximated(service.origin(), "a working instance does not return to a better node");
+            }
+            return true;
+        }
         if (outcomes.size() > 1) {
             service.notes.approximated(service.origin(), "it fails back from no node, although its stickiness"
                     + " outweighs only some of its scores");

@@ -7,7 +7,7 @@ import org.quorate.tools.pacemaker.output.Origin;
  *
  * @param mandatory whether the constraint is
  */
-record Link(Origin origin, Kind kind, End follower, End leader, boolean mandatory) {
+record Link(Origin origin, Kind kind, End follower, End leader, boolean mandatory, Bond bond) {
     /** What a link asks of its follower. */
     enum Kind {
         /** Be in the same service, as the next member of a group. */
@@ -26,6 +26,16 @@ record Link(Origin origin, Kind kind, End follower, End leader, boolean mandator
         ALTERNATES
     }
 
+    /** How closely the CIB binds the follower to the leader's node. */
+    enum Bond {
+        /** The leader may be moved for the follower's sake. */
+        MUTUAL,
+        /** It may not. */
+        ONE_WAY,
+        /** The CIB allows other nodes too, or says nothing of nodes. */
+        LOOSE
+    }
+
     /** A member, or its promoted role. */
     record End(Member member, boolean promoted) {
         /** Whether it stands for all instances, and so for no one node. */
@@ -42,6 +52,15 @@ record Link(Origin origin, Kind kind, End follower, End leader, boolean mandator
     boolean needsLeader() {
         return mandatory && (kind == Kind.GROUPED || kind == Kind.WITH || kind == Kind.AFTER
                 || kind == Kind.STARTS_AFTER);
+    }
+
+    boolean influence() {
+        return bond == Bond.MUTUAL;
+    }
+
+    /** Whether the CIB lets the follower run only on the leader's node. */
+    boolean ties() {
+        return mandatory && bond != Bond.LOOSE && (kind == Kind.GROUPED || kind == Kind.WITH);
     }
 
     int followerIndex() {

@@ -1,16 +1,21 @@
 package org.quorate.tools.pacemaker.service;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.quorate.tools.pacemaker.cib.Budget;
 import org.quorate.tools.pacemaker.cib.Constraint;
+import org.quorate.tools.pacemaker.cib.Constraint.Colocation;
 import org.quorate.tools.pacemaker.cib.Resource;
 import org.quorate.tools.pacemaker.cib.Role;
 import org.quorate.tools.pacemaker.cib.Score;
 import org.quorate.tools.pacemaker.graph.Graph;
 import org.quorate.tools.pacemaker.output.Notes;
 import org.quorate.tools.pacemaker.output.Origin;
+import org.quorate.tools.pacemaker.service.Link.Bond;
 import org.quorate.tools.pacemaker.service.Link.End;
 import org.quorate.tools.pacemaker.service.Link.Kind;
 
@@ -23,6 +28,8 @@ final class Links {
     private final Budget budget;
     private final Notes notes;
     private final List<Link> all = new ArrayList<>();
+    /** Pairs of a promotable clone and a resource that must run on the node of its primary. */
+    private final Set<List<Resource>> besidePrimary = new HashSet<>();
 
     private record Side(Resource resource, boolean promoted) {}
 
@@ -37,10 +44,13 @@ final class Links {
         for (int i = 1; i < members.all().size(); i++) {
             links.neighbours(members.all().get(i - 1), members.all().get(i));
         }
+        constraints.stream().filter(Colocation.class::isInstance).map(Colocation.class::cast)
+                .filter(colocation -> colocation.score() == Score.INFINITY && colocation.byName())
+                .forEach(colocation -> links.besidePrimary.addAll(inRole(colocation, Role.PROMOTED)));
         for (Constraint constraint : constraints) {
             switch (constraint) {
                 case Constraint.Order order -> links.order(order);
-                case Constraint.Colocation colocation -> links.colocation(colocation);
+                case Colocation colocation -> links.colocation(colocation);
                 case Constraint.Unsupported unsupported -> links.unsupported(unsupported);
                 case Constraint.Location _ -> { }
             }
@@ -58,10 +68,11 @@ final class Links {
         var follower = new End(next, false);
         var leader = new End(before, false);
         if (next.replicated || group.settings().options().is("collocated", true)) {
-            all.add(new Link(group.origin(), Kind.GROUPED, follower, leader, true));
+            all.add(new Link(group.origin(), Kind.GROUPED, follower, leader, true,
+                    next.replicated || next.resource.isCritical() ? Bond.MUTUAL : Bond.ONE_WAY));
         }
         if (group.settings().options().is("ordered", true)) {
-            all.add(new Link(group.origin(), Kind.AFTER, follower, leader, true));
+            all.add(new Link(group.origin(), Kind.AFTER, follower, leader, true, Bond.LOOSE));
         }
     }
 
@@ -70,24 +81,58 @@ final class Links {
         var first = new Side(order.first(), order.firstAction().endsWith("mote"));
         var then = new Side(order.then(), order.thenAction().endsWith("mote"));
         if (UP.contains(order.firstAction()) && UP.contains(order.thenAction())) {
-            add(order.origin(), order.symmetrical() ? Kind.AFTER : Kind.STARTS_AFTER, then, first, order.mandatory());
+            add(order, order.symmetrical() ? Kind.AFTER : Kind.STARTS_AFTER, then, first);
         } else if (DOWN.contains(order.firstAction()) && DOWN.contains(order.thenAction())) {
-            add(order.origin(), order.symmetrical() ? Kind.AFTER : Kind.STOPS_BEFORE, first, then, order.mandatory());
+            add(order, order.symmetrical() ? Kind.AFTER : Kind.STOPS_BEFORE, first, then);
         } else {
-            add(order.origin(), Kind.ALTERNATES, then, first, order.mandatory());
+            add(order, Kind.ALTERNATES, then, first);
         }
     }
 
-    private void colocation(Constraint.Colocation colocation) {
-        boolean mandatory = Score.isAbsolute(colocation.score());
+    private void colocation(Colocation colocation) {
         if (isReplica(colocation.follower(), colocation.followerRole())
                 || isReplica(colocation.leader(), colocation.leaderRole())) {
-            drop(colocation.origin(), mandatory, colocation.follower(), "no rule can name the replicas of a service");
+            ofReplicas(colocation);
             return;
         }
         add(colocation.origin(), colocation.score() > 0 ? Kind.WITH : Kind.APART,
                 new Side(colocation.follower(), colocation.followerRole() == Role.PROMOTED),
-                new Side(colocation.leader(), colocation.leaderRole() == Role.PROMOTED), mandatory);
+                new Side(colocation.leader(), colocation.leaderRole() == Role.PROMOTED),
+                Score.isAbsolute(colocation.score()),
+                !colocation.byName() ? Bond.LOOSE : colocation.influence() ? Bond.MUTUAL : Bond.ONE_WAY);
+    }
+
+    /** No rule can name replicas, but the node of the primary is one that has none. */
+    private void ofReplicas(Colocation colocation) {
+        Resource follower = colocation.follower();
+        List<List<Resource>> pairs = inRole(colocation, Role.UNPROMOTED);
+        List<Member> parts = members.in(follower);
+        boolean avoids = colocation.score() < 0 && pairs.size() == 1 && !parts.isEmpty();
+        if (avoids && besidePrimary.containsAll(pairs)) {
+            parts.getFirst().constraints.add(colocation.origin().id());
+        } else if (avoids && colocation.score() == -Score.INFINITY && !parts.getFirst().replicated) {
+            parts.getFirst().notes.approximated(colocation.origin(), "it runs only beside the primary, and so stays"
+                    + " down without one, even if a node has no replica");
+            add(colocation.origin(), Kind.WITH, new Side(follower, false), new Side(colocation.leader(), true), true,
+                    Bond.LOOSE);
+        } else {
+            drop(colocation.origin(), Score.isAbsolute(colocation.score()), follower,
+                    "no rule can name the replicas of a service");
+        }
+    }
+
+    /** For each side that names a promotable clone in this role: that clone, and the one-node resource opposite. */
+    private static List<List<Resource>> inRole(Colocation colocation, Role role) {
+        return Stream.of(
+                inRole(colocation.leader(), colocation.leaderRole() == role, colocation.follower(),
+                        colocation.followerRole()),
+                inRole(colocation.follower(), colocation.followerRole() == role, colocation.leader(),
+                        colocation.leaderRole())).flatMap(Optional::stream).toList();
+    }
+
+    private static Optional<List<Resource>> inRole(Resource clone, boolean named, Resource other, Role otherRole) {
+        boolean oneNode = other.isPromotable() ? otherRole == Role.PROMOTED : otherRole != Role.STOPPED;
+        return Optional.of(List.of(clone.top(), other)).filter(_ -> named && clone.isPromotable() && oneNode);
     }
 
     private static boolean isReplica(Resource resource, Role role) {
@@ -110,7 +155,11 @@ final class Links {
         heads.forEach(member -> member.drop(origin, mandatory, why));
     }
 
-    private void add(Origin origin, Kind kind, Side follower, Side leader, boolean mandatory) {
+    private void add(Constraint.Order order, Kind kind, Side follower, Side leader) {
+        add(order.origin(), kind, follower, leader, order.mandatory(), Bond.LOOSE);
+    }
+
+    private void add(Origin origin, Kind kind, Side follower, Side leader, boolean mandatory, Bond bond) {
         if (members.in(follower.resource()).isEmpty()) {
             members.dropConstraint(origin, mandatory, follower.resource());
             return;
@@ -127,7 +176,7 @@ final class Links {
                 : members.tails(leader.resource(), tie);
         budget.items((long) followers.size() * leaders.size());
         followers.forEach(one -> leaders.forEach(other ->
-                all.add(new Link(origin, kind, end(one, follower), end(other, leader), mandatory))));
+                all.add(new Link(origin, kind, end(one, follower), end(other, leader), mandatory, bond))));
     }
 
     private static End end(Member member, Side side) {
@@ -143,7 +192,7 @@ final class Links {
                     ties.add(link);
                 }
                 if (link.kind() == Kind.GROUPED) {
-                    ties.add(new Link(link.origin(), link.kind(), link.leader(), link.follower(), true));
+                    ties.add(new Link(link.origin(), link.kind(), link.leader(), link.follower(), true, link.bond()));
                 }
             }
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.tools.pacemaker.cib.Cib;
 import org.quorate.tools.pacemaker.cib.Constraint;
 import org.quorate.tools.pacemaker.cib.Resource;
@@ -32,6 +33,8 @@ final class Locations {
     private final Map<Service, int[]> promotionScores = new HashMap<>();
     /** The nodes that a constraint opens to a top-level resource where {@code symmetric-cluster} is off. */
     private final Map<Resource, BitSet> opened = new HashMap<>();
+    /** The only nodes of a top-level resource that has a constraint with {@code resource-discovery="exclusive"}. */
+    private final Map<Resource, BitSet> exclusive = new HashMap<>();
 
     Locations(Cib cib, Nodes nodes, Members members, Partition partition, Checks checks) {
         this.cib = cib;
@@ -42,6 +45,16 @@ final class Locations {
         all.forEach(node -> fixed.addAll(node.attributes().all().keySet()));
         fixed.removeIf(attribute -> checks.setting(attribute).isPresent());
         this.requirements = new Requirements(cib, all, checks);
+    }
+
+    /** Finds the members that no node is opened to, before they are merged with those that run. */
+    static void markUninvited(Cib cib, Members members, List<Constraint.Location> locations) {
+        Set<Resource> named = locations.stream().map(location -> location.resource().top()).collect(Collectors.toSet());
+        members.all().forEach(member -> member.uninvited = isOptIn(cib) && !named.contains(member.resource.top()));
+    }
+
+    private static boolean isOptIn(Cib cib) {
+        return !cib.properties().is("symmetric-cluster", true);
     }
 
     void add(Constraint.Location location) {
@@ -57,6 +70,9 @@ final class Locations {
         Rule rule = location.rule();
         String id = location.origin().id();
         List<String> changing = rule.attributes().stream().filter(name -> !fixed.contains(name)).toList();
+        if (location.exclusive()) {
+            exclusive.computeIfAbsent(member.resource.top(), _ -> new BitSet());
+        }
         if (id.matches("cli-(ban|prefer|standby)-.*")) {
             member.notes.ignored(location.origin(), "it is left over from a manual move");
         } else if (id.startsWith("drbd-fence-by-handler")) {
@@ -68,9 +84,11 @@ final class Locations {
             drop(location, member, "only rules on node attributes are converted, not those on dates or parameters");
         } else if (member.resource.isPromotable() && location.role() == Role.UNPROMOTED && rule.score() >= 0) {
             member.notes.ignored(location.origin(), "replicas run on all allowed nodes");
+        } else if (rule.attributes().stream().anyMatch(members::isUnset)) {
+            drop(location, member, "the resource that sets its attribute names no hosts");
         } else if (changing.isEmpty()) {
             addScores(location, member);
-        } else if (changing.size() > 1
+        } else if (changing.size() > 1 || location.exclusive()
                 || !requirements.add(location, member, partition.serviceOf(member), changing.getFirst())) {
             drop(location, member, "'require' cannot express this rule on " + String.join(" and ", changing));
         }
@@ -79,7 +97,7 @@ final class Locations {
     /** Without a preference, even an infinite one, a service still runs only where it may. */
     private static void drop(Constraint.Location location, Member member, String why) {
         int score = location.rule().score();
-        member.notes.dropped(location.origin(), Score.isAbsolute(score), why);
+        member.notes.dropped(location.origin(), Score.isAbsolute(score) || location.exclusive(), why);
         member.held |= score == -Score.INFINITY;
     }
 
@@ -96,6 +114,12 @@ final class Locations {
             sums[i] = Score.add(sums[i], score.getAsInt());
             if (!promotion) {
                 opened.computeIfAbsent(member.resource.top(), _ -> new BitSet()).set(i);
+            }
+            if (location.exclusive()) {
+                exclusive.get(member.resource.top()).set(i);
+            }
+            if (score.getAsInt() < 0) {
+                member.banned.set(i);
             }
             if (promotion ? sums[i] == -Score.INFINITY : sums[i] < 0 && service.hasInstances && !member.replicated) {
                 member.notes.approximated(location.origin(), "a node that must not be the primary gets NO REPLICA"
@@ -114,11 +138,18 @@ final class Locations {
         int[] promotion = promotionScores.getOrDefault(service, new int[all.size()]);
         // Pacemaker starts nothing on a node with a negative score.
         Arrays.setAll(sums, i -> sums[i] < 0 ? -Score.INFINITY : Score.add(sums[i], promotion[i]));
-        if (!cib.properties().is("symmetric-cluster", true)) {
-            for (Resource source : service.sources()) {
-                BitSet open = opened.getOrDefault(source, new BitSet());
-                for (int i = open.nextClearBit(0); i < sums.length; i = open.nextClearBit(i + 1)) {
+        boolean optIn = isOptIn(cib);
+        for (Member member : service.members) {
+            cib.budget().steps(sums.length);
+            BitSet open = opened.getOrDefault(member.resource.top(), new BitSet());
+            BitSet only = exclusive.get(member.resource.top());
+            for (int i = 0; i < sums.length; i++) {
+                if (optIn && !open.get(i) || only != null && !only.get(i)) {
                     sums[i] = -Score.INFINITY;
+                    member.banned.set(i);
+                } else if (sums[i] > -Score.INFINITY) {
+                    // Other scores outweigh its negative one.
+                    member.banned.clear(i);
                 }
             }
         }

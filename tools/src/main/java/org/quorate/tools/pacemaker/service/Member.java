@@ -1,5 +1,6 @@
 package org.quorate.tools.pacemaker.service;
 
+import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.quorate.tools.pacemaker.cib.Resource;
@@ -22,6 +23,14 @@ final class Member {
     boolean replicated;
     /** Whether something that it must not start without is left out. */
     boolean held;
+    /** The nodes from which the CIB bans it, or its promoted role, by their places. */
+    final BitSet banned = new BitSet();
+    /** Whether it has no location constraint in a cluster that needs one for each node, and so runs nowhere. */
+    boolean uninvited;
+    /** Whether another service must restart when it does. */
+    boolean awaited;
+    /** Whether it runs only where an agent has set a node attribute. */
+    boolean needsAttribute;
 
     Member(int index, Resource resource, String name, Actions actions, Notes notes) {
         this.index = index;

@@ -32,32 +32,41 @@ final class Members {
     /** The resources that are left out, or contain one that is. */
     private final Set<Resource> incomplete = new HashSet<>();
     private final List<Check> checks = new ArrayList<>();
+    /** The node attributes of connectivity resources that have become no checks. */
+    private final Set<String> unsetAttributes = new HashSet<>();
     private final List<Tag> notifications = new ArrayList<>();
 
     Members(Cib cib, List<Resource> resources, Map<Origin, String> refused, Notes notes) {
         this.refused = refused;
         this.notes = notes;
-        var old = cib.properties().get("default-action-timeout").map(timeout -> Map.of("timeout", timeout));
-        this.operationDefaults = cib.defaults("op_defaults").or(new Values(old.orElse(Map.of()), List.of()));
+        this.operationDefaults = cib.defaults("op_defaults")
+                .or(cib.properties().only("default-action-timeout", "timeout"));
         resources.stream().filter(resource -> resource.kind() == Kind.PRIMITIVE && !resource.agent().fences())
                 .forEach(this::sort);
         for (Resource resource : resources) {
             List<Member> members = in(resource);
             if (!members.isEmpty()) {
-                Options.report(resource, members.getFirst().notes);
+                Options.read(resource, members.getFirst().notes);
             } else if (resource.kind() == Kind.BUNDLE) {
                 leaveOut(resource, resource, Obstacles.of(resource).orElseThrow());
             } else if (resource.kind() != Kind.PRIMITIVE && resource.children().isEmpty()) {
                 notes.ignored(resource.origin(), "it is empty");
+                resource.element().reported();
             }
         }
     }
 
     private void sort(Resource primitive) {
         Optional<Tag> notification = Notification.of(primitive).filter(_ -> !refused.containsKey(primitive.origin()));
-        if (Check.isOne(primitive)) {
+        Optional<String> unset = Check.attributeWithoutHosts(primitive);
+        if (unset.isPresent()) {
+            unsetAttributes.add(unset.get());
+            primitive.lineage().forEach(one -> notes.ignored(one.origin(), primitive.id() + " names no hosts, so"
+                    + " nothing moves when a node loses its network; write a <check>, and 'require' it"));
+            primitive.element().reported();
+        } else if (Check.isOne(primitive)) {
             Check.of(primitive).ifPresentOrElse(checks::add, () -> leaveOut(primitive, primitive,
-                    "its hosts or its interface are missing, or are no plain names; write a <check> for it"));
+                    "its hosts or its interface are no plain names; write a <check> for it"));
         } else if (notification.isPresent()) {
             Notes own = notes.about(primitive);
             primitive.lineage().forEach(one -> own.approximated(one.origin(), "a notification replaces it, and sends"
@@ -86,6 +95,7 @@ final class Members {
 
     private void leaveOut(Resource resource, Resource cause, String why) {
         notes.leftOut(cause.origin(), why);
+        cause.element().reported();
         for (Resource one : resource.lineage().toList()) {
             if (incomplete.add(one) && !one.equals(cause)) {
                 notes.leftOut(one.origin(), one.lineage().anyMatch(cause::equals) ? "it is part of " + cause.id()
@@ -131,6 +141,12 @@ final class Members {
         } else {
             notes.ignored(constraint, resource.id() + " is not a service that runs on a node");
         }
+    }
+
+    /** Whether nothing sets this node attribute any more. */
+    boolean isUnset(String attribute) {
+        return unsetAttributes.contains(attribute)
+                && checks.stream().noneMatch(check -> check.attribute().equals(attribute));
     }
 
     List<Check> checks() {

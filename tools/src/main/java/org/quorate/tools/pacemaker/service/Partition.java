@@ -15,7 +15,7 @@ import org.quorate.tools.pacemaker.service.Link.Kind;
 /**
  * Divides the members into services. Members share one if they form a group, or must run on one node and have an
  * order, or run with one promoted instance. What is stopped is kept apart from what runs, because only a whole service
- * can be disabled.
+ * can be disabled. So is a follower without influence, because a service fails and moves as a whole.
  */
 final class Partition {
     /** One merge can allow the next. Services that are still separate after so many rounds get {@code with}. */
@@ -39,9 +39,10 @@ final class Partition {
         this.sets = new DisjointSets(members.size());
         this.byMember = new Service[members.size()];
         this.stopped = withFollowers(Link::needsLeader,
-                members.stream().filter(member -> member.resource.isStopped()).mapToInt(member -> member.index));
+                members.stream().filter(member -> member.resource.isStopped() || member.uninvited)
+                        .mapToInt(member -> member.index));
         this.outside = withFollowers(link -> link.needsLeader() && !link.follower().member().replicated, outside);
-        links.stream().filter(link -> link.kind() == Kind.GROUPED)
+        links.stream().filter(link -> link.kind() == Kind.GROUPED && link.influence())
                 .filter(link -> runsAlike(link) || link.follower().member().resource.isPromotable())
                 .forEach(this::join);
         mergeColocated();
@@ -76,8 +77,8 @@ final class Partition {
     }
 
     private boolean canMerge(Link link) {
-        return link.kind() == Kind.WITH && !link.follower().isInstances() && !link.leader().isInstances()
-                && runsAlike(link);
+        return (link.kind() == Kind.WITH || link.kind() == Kind.GROUPED) && !link.follower().isInstances()
+                && !link.leader().isInstances() && runsAlike(link);
     }
 
     private boolean join(Link link) {
@@ -107,6 +108,9 @@ final class Partition {
                 .components();
         return links.stream().filter(link -> link.mandatory() && canMerge(link)).filter(link -> {
             Pair pair = pair(link);
+            if (!link.influence() && !link.follower().promoted()) {
+                return cycles[pair.follower()] == cycles[pair.leader()];
+            }
             if (replicated.get(pair.follower())) {
                 return replicated.get(pair.leader()) || !awaited.contains(pair);
             }
@@ -132,7 +136,7 @@ final class Partition {
     private void followPrimariesByPreference() {
         BitSet replicated = replicatedSets();
         for (Link link : links) {
-            if (!link.mandatory() && canMerge(link) && link.leader().promoted()
+            if (!link.mandatory() && link.influence() && canMerge(link) && link.leader().promoted()
                     && !replicated.get(sets.find(link.followerIndex()))) {
                 join(link);
                 replicated.set(sets.find(link.followerIndex()));

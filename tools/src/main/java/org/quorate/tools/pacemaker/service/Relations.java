@@ -50,8 +50,9 @@ final class Relations {
         if (follower.equals(leader)) {
             sortInside(link);
         } else if (!link.mandatory() && (link.isOrder() || follower.hasInstances || !leader.hasInstances)) {
-            link.drop(link.isOrder() ? "there is no optional order between services"
-                    : "there is no preference for the node of another service; 'with' would make it a must");
+            link.drop(link.isOrder() ? follower.name + " may start before " + leader.name + ", because there is no"
+                    + " optional order between services" : follower.name + " may run on another node than "
+                    + leader.name + "; 'with' would make the preference a must");
         } else if (follower.hasInstances && leader.hasInstances && !link.leader().isInstances()) {
             link.drop("a service with instances cannot refer to the primary of another");
         } else if (!link.isOrder() && link.follower().isInstances() && !leader.hasInstances) {
@@ -73,6 +74,9 @@ final class Relations {
             link.keep();
             if (!link.mandatory()) {
                 link.approximate("the preference becomes a must, because both are in one service");
+            } else if (!link.influence() && !follower.member().replicated) {
+                link.approximate("a failure of " + follower.member().name + " can move " + leader.member().name
+                        + " after all, because other constraints put both into one service");
             } else if (follower.promoted() && !leader.isInstances() && !follower.member().equals(leader.member())) {
                 link.approximate(leader.promoted() ? "both clones become one service, and start and fail together"
                         : "the roles are reversed: " + leader.member().resource.top().id() + " follows the primary");
@@ -131,10 +135,13 @@ final class Relations {
         follower.with.add(leader);
         link.keep();
         boolean bothReplicated = follower.hasInstances && leader.hasInstances;
-        if (!bothReplicated && (leader.hasPrimary || !leader.hasInstances)) {
+        if (!bothReplicated && leader.hasOwner()) {
             tied.join(follower.index, leader.index);
-            if (follower.prefersNodes || follower.hasPrimary) {
+            if (follower.hasPrimary) {
                 link.approximate("the node is chosen for " + leader.name + ", whichever " + follower.name + " prefers");
+            }
+            if (!link.influence() && !(follower.require.isEmpty() && follower.needs.isEmpty())) {
+                link.approximate(leader.name + " can still move to a node that " + follower.name + " needs");
             }
         }
         if (!link.mandatory()) {
@@ -149,7 +156,8 @@ final class Relations {
         Service follower = partition.follower(link);
         Service leader = partition.leader(link);
         if (!follower.with.contains(leader) && follower.hasInstances && leader.hasInstances) {
-            if (follower.allowed.stream().anyMatch(node -> !leader.allowed.get(node))) {
+            if (follower.instances() > leader.instances()
+                    || follower.allowed.stream().anyMatch(node -> !leader.allowed.get(node))) {
                 link.drop("an instance can wait only for the one on its own node, and " + leader.name
                         + " does not run on all of them");
                 return;
@@ -162,6 +170,7 @@ final class Relations {
             follower.depend.add(leader);
         }
         follower.dependsSoftly = !hard;
+        link.leader().member().awaited |= link.kind() == Kind.AFTER;
         link.keep();
         if (link.kind() != Kind.AFTER && hard) {
             link.approximate("it becomes symmetrical: " + follower.name + " runs only while " + leader.name + " does");
@@ -180,13 +189,16 @@ final class Relations {
         }
     }
 
-    /** The rule holds both ways, but a service with instances cannot name it. */
+    /** The rule holds both ways, and an ordinary service names it if there is one. */
     private void apart(Link link) {
         Pair pair = pair(link);
-        Service naming = pair.follower().hasInstances ? pair.leader() : pair.follower();
-        Service named = pair.follower().hasInstances ? pair.follower() : pair.leader();
-        if (link.follower().isInstances() || link.leader().isInstances() || naming.hasInstances) {
-            link.drop("instances, or two primaries, cannot be kept apart; separate them by failover domains");
+        Service naming = pair.follower().hasInstances && !pair.leader().hasInstances ? pair.leader() : pair.follower();
+        Service named = naming.equals(pair.follower()) ? pair.leader() : pair.follower();
+        if (!naming.equals(named) && !naming.allowed.intersects(named.allowed)) {
+            // Their failover domains keep them apart.
+            link.keep();
+        } else if (link.follower().isInstances() || link.leader().isInstances()) {
+            link.drop("instances cannot be kept apart; separate them by failover domains");
         } else if (tied.find(naming.index) == tied.find(named.index)) {
             link.drop("other constraints put the two on one node");
         } else if (!link.mandatory() && !naming.apart.isEmpty() && !naming.apartSoftly) {
@@ -195,8 +207,11 @@ final class Relations {
             naming.apart.add(named);
             naming.apartSoftly = !link.mandatory();
             link.keep();
-            link.approximate(link.mandatory() ? "whichever runs first keeps the node, and is not evicted for the other"
-                    : "they share a node only if there is no other, whatever the score");
+            if (link.mandatory()) {
+                pair.follower().yieldsTo.add(pair.leader());
+            } else {
+                link.approximate("they share a node only if there is no other, whatever the score");
+            }
         }
     }
 

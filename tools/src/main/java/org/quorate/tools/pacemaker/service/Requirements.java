@@ -70,6 +70,7 @@ final class Requirements {
         }
         member.notes.approximated(location.origin(), "an agent must set " + attribute + ", and any value passes except"
                 + " 0 and false");
+        member.needsAttribute = true;
         return Optional.of(attribute);
     }
 

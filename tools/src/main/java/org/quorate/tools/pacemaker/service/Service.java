@@ -2,9 +2,12 @@ package org.quorate.tools.pacemaker.service;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.quorate.tools.pacemaker.cib.Resource;
 import org.quorate.tools.pacemaker.output.Notes;
@@ -25,6 +28,8 @@ final class Service {
     String name = "";
     /** The nodes that it may run on, by their places. */
     final BitSet allowed = new BitSet();
+    /** The number of its instances, if that is less than its allowed nodes. */
+    OptionalInt count = OptionalInt.empty();
     Optional<String> domain = Optional.empty();
     /** Whether its failover domain prefers some nodes. */
     boolean prefersNodes;
@@ -34,6 +39,13 @@ final class Service {
     boolean dependsSoftly;
     final Set<Service> apart = new LinkedHashSet<>();
     boolean apartSoftly;
+    /** The services for which it must give up its node. */
+    final Set<Service> yieldsTo = new LinkedHashSet<>();
+    /** What it takes of a node's capacity. */
+    final Map<String, Long> needs = new LinkedHashMap<>();
+    /** Whether it would need more than any node has. */
+    boolean tooLarge;
+    int importance;
     /** The orders among its members; they have no cycle. */
     final List<Link> orders = new ArrayList<>();
 
@@ -61,6 +73,16 @@ final class Service {
     /** Whether it is written as a {@code vm}. */
     boolean isVm() {
         return members.size() == 1 && !hasInstances && VirtualMachine.isOne(members.getFirst().resource);
+    }
+
+    /** Whether there is one node that it can be said to run on. */
+    boolean hasOwner() {
+        return hasPrimary || !hasInstances;
+    }
+
+    /** The number of nodes that have an instance when all is well. */
+    int instances() {
+        return count.orElse(allowed.cardinality());
     }
 
     /** As other services name it. */

@@ -11,7 +11,6 @@ import org.quorate.tools.pacemaker.output.Names;
 import org.quorate.tools.pacemaker.output.Notes;
 import org.quorate.tools.pacemaker.output.Origin;
 import org.quorate.tools.pacemaker.output.Tag;
-import org.quorate.tools.pacemaker.resource.Options;
 
 /** The {@code rm} element of cluster.conf. */
 public final class ServiceSection {
@@ -23,6 +22,9 @@ public final class ServiceSection {
     private final Cib cib;
     private final Nodes nodes;
     private final Notes notes;
+
+    /** The element, and what the CIB expects of its services. */
+    public record Converted(Tag rm, Expectation expectation) {}
 
     /** Prepares the conversion. */
     public ServiceSection(Cib cib, Nodes nodes, Notes notes) {
@@ -36,31 +38,37 @@ public final class ServiceSection {
      *
      * @param refused the resources that the validator does not accept, with its reasons
      */
-    public Tag tag(List<Resource> resources, List<Constraint> constraints, Map<Origin, String> refused) {
-        Options.reportDefaults(cib, notes);
+    public Converted convert(List<Resource> resources, List<Constraint> constraints, Map<Origin, String> refused) {
         var members = new Members(cib, resources, refused, notes);
         List<Link> links = Links.of(members, constraints, cib.budget(), notes);
+        List<Constraint.Location> located = constraints.stream().filter(Constraint.Location.class::isInstance)
+                .map(Constraint.Location.class::cast).toList();
+        Locations.markUninvited(cib, members, located);
         var partition = Partition.of(members.all(), links);
         name(partition.services());
 
         var checks = new Checks(members.checks(), notes);
         var locations = new Locations(cib, nodes, members, partition, checks);
-        constraints.stream().filter(Constraint.Location.class::isInstance).map(Constraint.Location.class::cast)
-                .forEach(locations::add);
+        located.forEach(locations::add);
         var domains = new Domains(nodes.all(), cib.budget());
-        partition.services().forEach(service -> domains.assign(service, locations.scores(service)));
+        List<Preference> preferences = Preference.ofAll(partition, links, locations);
+        partition.services().forEach(service -> domains.assign(service, preferences.get(service.index)));
+        var policies = new Policies(cib, nodes.all());
+        partition.services().forEach(policies::measure);
         Relations.convert(partition, links, members.all().size());
+        Importance.assign(partition.services());
 
-        var rm = new Tag("rm").set("stop_failure", "fence");
+        var rm = new Tag("rm").set("stop_failure", "fence").set("keep_orders", 1);
         members.all().stream().flatMapToLong(member -> member.actions.shortestInterval().stream())
                 .filter(seconds -> seconds < USUAL_POLL_SECONDS).min()
                 .ifPresent(seconds -> rm.set("status_poll_interval", seconds));
         rm.addUnlessEmpty(domains.tag());
         checks.addTo(rm);
         members.notifications().forEach(rm::add);
-        var tags = new ServiceTags(partition.services(), members.all().size(), new Policies(cib, nodes.all()), notes);
+        var tags = new ServiceTags(partition.services(), members.all().size(), policies, notes);
         partition.services().forEach(service -> rm.add(tags.tag(service)));
-        return notes.explain(rm);
+        return new Converted(notes.explain(rm),
+                new Expectation(nodes.all(), members.all(), partition.services(), links, policies::isStopped));
     }
 
     /** The later parts of a group that is divided are named after their first resources. */

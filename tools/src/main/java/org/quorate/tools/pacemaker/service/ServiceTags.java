@@ -1,13 +1,8 @@
 package org.quorate.tools.pacemaker.service;
 
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.tools.pacemaker.cib.Resource;
@@ -18,24 +13,16 @@ import org.quorate.tools.pacemaker.resource.ResourceTags;
 
 /** Writes a service, with its resources nested in the order in which they start. */
 final class ServiceTags {
-    /** Deeper resources become siblings, to stay readable and within the limits of cluster.conf. */
-    private static final int DEEPEST = 20;
-
     private final Policies policies;
     private final Notes notes;
     /** By the member's index: what comes after another has a higher rank. */
     private final int[] ranks;
-    private final Map<Member, Set<Member>> leaders = new HashMap<>();
-
-    private record Open(Member member, Tag tag) {}
 
     ServiceTags(List<Service> services, int memberCount, Policies policies, Notes notes) {
         this.policies = policies;
         this.notes = notes;
         List<Link> orders = services.stream().flatMap(service -> service.orders.stream()).toList();
         this.ranks = Graph.of(memberCount, orders, Link::followerIndex, Link::leaderIndex).ranks();
-        orders.forEach(link -> leaders.computeIfAbsent(link.follower().member(), _ -> new HashSet<>())
-                .add(link.leader().member()));
     }
 
     Tag tag(Service service) {
@@ -43,19 +30,19 @@ final class ServiceTags {
                 : new Tag("service").set("name", service.name);
         tag.comment("From " + sources(service));
         service.sources().stream().filter(source -> source.kind() != Resource.Kind.PRIMITIVE)
-                .forEach(source -> source.settings().description().ifPresent(tag::comment));
+                .forEach(source -> source.element().attribute("description").ifPresent(tag::comment));
         if (service.hasInstances) {
-            tag.set("instances", "all");
+            tag.set("instances", service.count.isPresent() ? service.count.getAsInt() : "all");
         }
         service.domain.ifPresent(domain -> tag.set("domain", domain));
         rules(service, tag);
         policies.set(service, tag);
+        var nesting = new Nesting(service, ranks);
+        var restarts = new Restarts(service, nesting);
+        restarts.set(tag);
         service.members.forEach(member -> member.notes.explain(tag));
         if (!service.isVm()) {
-            nest(service, service.hasInstances, tag);
-        }
-        if (service.hasPrimary) {
-            tag.add(nest(service, false, new Tag("primary")));
+            nest(service, nesting, restarts, tag);
         }
         return tag;
     }
@@ -90,26 +77,19 @@ final class ServiceTags {
         }
     }
 
-    /**
-     * Puts each resource into the last one that it must follow. The children of a service start by type, so it gets
-     * only one. Those of a resource start in the order of the file, which satisfies all other orders.
-     */
-    private Tag nest(Service service, boolean replicated, Tag parent) {
-        List<Open> path = new ArrayList<>();
-        List<Member> inOrder = service.members.stream().filter(member -> member.replicated == replicated)
-                .sorted(Comparator.comparingInt(member -> ranks[member.index])).toList();
-        for (Member member : inOrder) {
-            Set<Member> before = leaders.getOrDefault(member, Set.of());
-            while (path.size() > 1 && path.size() < DEEPEST && !before.contains(path.getLast().member())) {
-                path.removeLast();
-            }
+    private void nest(Service service, Nesting nesting, Restarts restarts, Tag root) {
+        var primary = new Tag("primary");
+        var tags = new HashMap<Member, Tag>();
+        for (Member member : nesting.members()) {
             Tag tag = resource(member, false);
-            (path.isEmpty() ? parent : path.getLast().tag()).add(tag);
-            if (path.size() < DEEPEST) {
-                path.add(new Open(member, tag));
-            }
+            restarts.set(member, tag);
+            tags.put(member, tag);
+            nesting.parent(member).map(tags::get).orElse(member.replicated == service.hasInstances ? root : primary)
+                    .add(tag);
         }
-        return parent;
+        if (service.hasPrimary) {
+            root.add(primary);
+        }
     }
 
     private Tag resource(Member member, boolean alone) {
