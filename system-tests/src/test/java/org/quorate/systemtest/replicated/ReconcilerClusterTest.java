@@ -89,7 +89,7 @@ class ReconcilerClusterTest {
         await("prod", "node2 +started");
         await("front", "node2 +started");
         await("test", ".* stopped");
-        assertThat(nodes.sh(3, "clustat --why test")).contains("apart from service:prod");
+        assertThat(nodes.run(3, "clustat --why test").out()).contains("apart from service:prod");
 
         nodes.sh(1, "ccs_tool maintenance node1 off");
 
