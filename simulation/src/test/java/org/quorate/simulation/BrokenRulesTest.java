@@ -170,6 +170,8 @@ class BrokenRulesTest {
                 } else if (resource.equals("script:mail")) {
                     killed.set(true);
                     site.agents().hanging(0);
+                    // Its next start has to be on another node.
+                    site.agents().breakStart(node, "ip:10.1.0.3");
                     site.node(node).rgmanager().ifPresent(manager ->
                             site.world().time().after(Duration.ofMillis(100), manager.process()::end));
                 }

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 
@@ -163,6 +164,26 @@ class OrdersTest {
         assertOrdersHold();
         assertThat(cluster.world.calls).noneMatch(call -> call.agent().operation().equals("start")
                 && call.service().name().equals("old"));
+    }
+
+    @Test
+    void recoveryThatWaitsBehindADisableStartsNothing() {
+        for (int millis = 0; millis < 120; millis += 3) {
+            start(false);
+            int owner = cluster.nodeOf("plain");
+            cluster.world.exitCodes.put("start script:plain on " + owner, 1);
+            cluster.world.ask(cluster.world.node(owner),
+                    new RgRequest.Act(ServiceRequest.RESTART, ServiceName.parse("plain"), 0, false));
+            cluster.world.runUntil(cluster.world.now().plus(Duration.ofMillis(millis)));
+
+            long disable = cluster.world.ask(cluster.world.node(owner == 3 ? 2 : 3),
+                    new RgRequest.Act(DISABLE, ServiceName.parse("plain"), 0, false));
+            cluster.pass(5);
+
+            if (((RgReply.Ended) cluster.world.answers.get(disable)).result() == ServiceResult.SUCCESS) {
+                assertThat(cluster.nodeOf("plain")).as(cluster::story).isZero();
+            }
+        }
     }
 
     @Test

@@ -75,7 +75,8 @@ public final class PlacementRules {
             return company.filter(_ -> !cluster.policy(service).dependsSoftly()
                     || others(service, node).anyMatch(other -> againstCompany(service, other).isEmpty()));
         }
-        return company.or(() -> besideRival(service, node)).or(() -> withoutCapacity(relations.of(service).needs, node));
+        return company.or(() -> besideRival(service, node, _ -> false))
+                .or(() -> withoutCapacity(relations.of(service).needs, node));
     }
 
     /** While the leader does not run, its being a dependency keeps the follower from starting. */
@@ -101,8 +102,9 @@ public final class PlacementRules {
     }
 
     /** A rival that is stopping or migrating, or could not be stopped, is still there. */
-    private Optional<String> besideRival(ServiceName service, int node) {
-        return relations.of(service).apart.stream().filter(rival -> records.apply(rival).holder() == node).findFirst()
+    private Optional<String> besideRival(ServiceName service, int node, Predicate<ServiceName> movingToo) {
+        return relations.of(service).apart.stream().filter(movingToo.negate())
+                .filter(rival -> records.apply(rival).holder() == node).findFirst()
                 .map(rival -> "apart from " + rival + ", which runs on " + cluster.nameOf(node));
     }
 
@@ -184,7 +186,7 @@ public final class PlacementRules {
             return Optional.of("its failover domain does not allow " + cluster.nameOf(node));
         }
         return awayFromLeader(follower, node, moving).or(() -> missingInstance(follower, node))
-                .or(() -> besideRival(follower, node).filter(_ -> !runsOn(follower, node)))
+                .or(() -> besideRival(follower, node, moving).filter(_ -> !runsOn(follower, node)))
                 .or(() -> failedRequirement(follower, node));
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.rgmanager.core.worker;
 
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 import static org.quorate.api.rgmanager.ServiceState.STARTING;
 
 import java.util.List;
@@ -47,6 +48,8 @@ final class StepRunner {
     private String cause = "";
     /** Whether the job is a stop for a change of configuration. */
     private boolean forChange;
+    /** Whether the job may start a disabled service. RHCS lets any move or recovery do that. */
+    private boolean enables;
     /** The purpose of the job's writes. */
     private Intent intent = Intent.RUN;
     /** The number of the latest pause or peer call; only grows, so stale wake-ups are ignored. */
@@ -102,6 +105,8 @@ final class StepRunner {
         intent = job.isForChange() ? Intent.RUN : Intent.of(request, context.central(), job.domain());
         expectations = permission.arrival().expectations();
         asking = job.origin() instanceof Job.Origin.Peer(var question) ? question.from() : 0;
+        enables = request == ServiceRequest.ENABLE || asking != 0 && (job.domain() || context.central()
+                || context.isUnit(service) || context.isFormer(asking));
         relocating = false;
         expecting = Optional.empty();
         var plans = new RequestPlans(context);
@@ -196,6 +201,9 @@ final class StepRunner {
         var changed = write.change().apply(record());
         if (changed.isEmpty()) {
             return Optional.of(write.otherwise().get());
+        }
+        if (record().is(DISABLED) && changed.get().is(STARTING) && !enables) {
+            return Optional.of(new Answer(ServiceResult.INVALID, 0, service + " was disabled meanwhile"));
         }
         long version = context.records().version(service) + 1;
         waitFor(new WaitCondition.Written(write, changed.get(), version));
@@ -297,7 +305,8 @@ final class StepRunner {
         }
         long number = ++numbers;
         waitFor(new WaitCondition.Reply(number));
-        peerCalls.ask(ask.target(), request, service, 0, false, cause, answer -> {
+        boolean enabling = enables && ask.isStart() && record().is(DISABLED);
+        peerCalls.ask(ask.target(), request, service, 0, enabling, cause, answer -> {
             if (waiting instanceof WaitCondition.Reply(long awaited) && awaited == number) {
                 go(ask.then().apply(ask.isStart() ? sure(answer) : answer));
             }
