@@ -20,11 +20,13 @@ public sealed interface Target {
     /** The service is as it should be. */
     record Stay() implements Target {}
 
+    /** Nobody runs the service, and it is to start on a node. */
     record Start(int node, String why) implements Target {}
 
     /** The running service is to go to a node; by migration if {@code live}. */
     record Move(int node, boolean live, String why) implements Target {}
 
+    /** The running service is to stop. */
     record Stop(Cause cause, String why) implements Target {
         /** Why a service may not run on. */
         public enum Cause { DEPENDENCY, NO_NODE, DISABLED }

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.placement.ServiceSettings;
-import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 
 /** Which services of one cluster.conf give way to which. */
 public final class Importance {

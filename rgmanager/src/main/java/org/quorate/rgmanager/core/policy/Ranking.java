@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
 import org.quorate.rgmanager.core.domain.Score;
-import org.quorate.rgmanager.core.policy.Ranking.Fit;
 
 /**
  * The order of members for one service: by its rules, then its failover domain, then their load. The domain is asked as
@@ -21,6 +20,7 @@ public final class Ranking {
     private final ClusterState cluster;
     private final MemberChoice choice;
     private final ServiceName service;
+    /** The members that count as online; never changed. */
     private final List<Integer> considered;
     /** The fit of each considered member that the failover domain allows; fixed after construction. */
     private final SortedMap<Integer, Fit> fits = new TreeMap<>();
