@@ -88,9 +88,7 @@ final class Placing {
             int target = nodes.getFirst();
             return orders.byOwner(MIGRATE, service, target,
                     code -> code != ScriptCodes.SUCCESS && !cluster.allowed(service).contains(owner)
-
-                    && cluster.ownerOf(service) == owner
-                            ? stopAndStart(service, nodes, then)
+                            && cluster.ownerOf(service) == owner ? stopAndStart(service, nodes, then)
                             : then.apply(code == ScriptCodes.SUCCESS ? target : code));
         }
         return stopAndStart(service, nodes, then);
