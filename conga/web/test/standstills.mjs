@@ -247,7 +247,8 @@ async function goesOnAfterTheOthersAndTheirSwitchAreGone() {
   }
   await see('An override has left out amcluster2, amcluster3');
   await open('Services');
-  for (const name of ['web', 'shop']) await row(new RegExp(`^${name} started`));
+  await row(/^web started/);
+  await row(/^shop disabled/);
   assert.equal(await request('owners'), '[am1]');
   await open('Activity');
   await row('amcluster3 fenced');
