@@ -83,7 +83,7 @@ function Override({ plan }: { plan: OverridePlan }) {
         {plan.stayOff
           ? t('They stay off. Do not switch them on until they can reach {0}.', node)
           : t('Fencing may switch them on again afterwards.')}{' '}
-        {t('When all of them are fenced, every service with autostart starts, even if it was disabled.')}
+        {t('When all of them are fenced, the services start. One that was disabled may start too.')}
       </p>
       {plan.risk !== 'none' && (
         <Note tone="warn">
