@@ -71,10 +71,11 @@ choose_parts() {
     mkdir -p "$output" "$passed"
     # Until this run ends a part, an earlier pass does not count: the part may fail this time.
     for name in "${chosen[@]}"; do rm -f "$passed/$tier-$name-${inputs[$name]}"; done
-    trap 'end_with_children "${lanes[@]}"' EXIT
+    trap 'end_with_children $(ps -o pid= --ppid $$)' EXIT
 }
 
-# end_with_children PID...: an interrupt reaches neither a lane in the background nor a Maven in its own session.
+# end_with_children PID...: a signal to this script alone reaches none of its parts. An interrupt from the terminal
+# reaches neither a lane in the background nor a Maven in its own session.
 end_with_children() {
     local pid children
     for pid; do

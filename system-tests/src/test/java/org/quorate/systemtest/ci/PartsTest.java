@@ -101,6 +101,21 @@ class PartsTest {
     }
 
     @ParameterizedTest(name = "{0}")
+    @ValueSource(strings = {"code", "pages"})
+    void signalToTheScriptAloneEndsItsParts(String part) throws Exception {
+        Needs.programs("flock", "ps");
+        // The lock is held until the part and its child have ended.
+        Files.writeString(home.resolve("target/" + part + ".hook"),
+                "exec 7> target/lock; flock 7; sleep 40 & kill $$; wait");
+
+        var tier = new ProcessBuilder("bash", home + "/.ci/tier", part).redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+
+        assertThat(tier.waitFor()).as("ended by SIGTERM").isEqualTo(128 + 15);
+        sh("flock -w 20 target/lock true");
+    }
+
+    @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"run", "nightly"})
     void eachPartIsAJobOfTheWorkflow(String tier) throws IOException {
         var parts = Output.of(Duration.ofSeconds(30), List.of(Build.HOME + "/.ci/" + tier, "--list")).text().lines();
