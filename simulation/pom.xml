@@ -11,7 +11,8 @@
   <name>Quorate simulation</name>
   <description>The deterministic cluster simulator and its invariants</description>
   <properties>
-    <quorate.test.jit>-XX:TieredStopAtLevel=4</quorate.test.jit>
+    <!-- The optimizing JIT pays off here. The cores have no hot spot, so deeper inlining only doubles its work. -->
+    <quorate.test.jit>-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9</quorate.test.jit>
   </properties>
   <dependencies>
     <dependency>
