@@ -1,7 +1,7 @@
 #!/bin/sh
 # Writes the staged packages and their bill of materials.
 #
-#   packager.sh SOURCE-TREE OUTPUT-DIRECTORY VERSION-RELEASE TIMESTAMP MAINTAINER
+#   packager.sh SOURCE-TREE OUTPUT-DIRECTORY VERSION-RELEASE TIMESTAMP MAINTAINER [deb|rpm|tar]
 set -eu
 export LC_ALL=C
 

@@ -7,12 +7,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Writes a .deb and an .rpm for each directory in {@code packaging/target/stage}, one .tar.gz of them all, and their
  * bill of materials.
  *
- * <p>{@code Packager SOURCE-TREE OUTPUT-DIRECTORY VERSION-RELEASE TIMESTAMP MAINTAINER}
+ * <p>{@code Packager SOURCE-TREE OUTPUT-DIRECTORY VERSION-RELEASE TIMESTAMP MAINTAINER [deb|rpm|tar]}
  */
 public final class Packager {
     private final Path source;
@@ -27,13 +28,14 @@ public final class Packager {
         this.release = release;
     }
 
-    /** Writes all packages. */
+    /** Writes the packages of the named format, or of all formats. */
     public static void main(String[] args) throws IOException {
-        new Packager(Path.of(args[0]), new Release(args[2], Instant.parse(args[3]), args[4])).write(Path.of(args[1]));
+        new Packager(Path.of(args[0]), new Release(args[2], Instant.parse(args[3]), args[4]))
+                .write(Path.of(args[1]), format -> args.length == 5 || format.equals(args[5]));
     }
 
     /** Compressing takes nearly all the time, so the files are written side by side. */
-    void write(Path output) throws IOException {
+    void write(Path output, Predicate<String> wanted) throws IOException {
         var everything = new Payload();
         var materials = new BillOfMaterials(release,
                 Files.readString(source.resolve("packaging/target/bundled-libraries")),
@@ -42,14 +44,20 @@ public final class Packager {
         try (var stages = Files.list(source.resolve("packaging/target/stage"))) {
             for (Path stage : stages.sorted().toList()) {
                 var recipe = Recipe.read(source.resolve("packaging/src/main/packages/" + stage.getFileName()), release);
-                files.add(() -> new DebFormat(recipe, payload(recipe, stage, "deb")).write(output));
-                files.add(() -> new RpmFormat(recipe, payload(recipe, stage, "rpm")).write(output));
+                if (wanted.test("deb")) {
+                    files.add(() -> new DebFormat(recipe, payload(recipe, stage, "deb")).write(output));
+                }
+                if (wanted.test("rpm")) {
+                    files.add(() -> new RpmFormat(recipe, payload(recipe, stage, "rpm")).write(output));
+                }
                 everything.entries().putAll(payload(recipe, stage, "tar").entries());
                 materials.add(recipe, stage);
             }
         }
-        files.add(() -> Files.write(output.resolve("quorate-" + release.version() + "." + RpmFormat.machine()
-                + ".tar.gz"), TarFormat.bytes(everything.withoutSystemDirectories(), release.time())));
+        if (wanted.test("tar")) {
+            files.add(() -> Files.write(output.resolve("quorate-" + release.version() + "." + RpmFormat.machine()
+                    + ".tar.gz"), TarFormat.bytes(everything.withoutSystemDirectories(), release.time())));
+        }
         writeAll(files);
         Files.writeString(output.resolve("quorate-" + release.version() + ".cdx.json"), materials.json());
     }

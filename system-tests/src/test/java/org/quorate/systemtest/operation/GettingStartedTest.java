@@ -55,6 +55,10 @@ class GettingStartedTest {
         var install = guide.section("1. Install");
         var firewall = guide.section("2. Open the firewall");
         reader.follow(install);
+        // The third machine stays exactly as the packages have left it.
+        for (Blade machine : machines.all().subList(0, 2)) {
+            machines.install(Packages.jdkArchives(), machine, "/usr/lib/quorate/runtime/lib/server");
+        }
         unconfiguredNodeStartsNoDaemon();
         setupRefuses("-a none", "node3: 5405/udp 5505/tcp 21064/tcp 50006/tcp cannot be reached from node1, node2");
         reader.follow(firewall);
@@ -96,7 +100,7 @@ class GettingStartedTest {
 
     /** Also makes the start-up caches, beside the running cluster. */
     private void upgradeLeavesTheDaemonsRunning(Blade machine) throws Exception {
-        machines.deliver(Packages.nextRelease(), machine);
+        machines.deliver(Packages.nextRelease("deb"), machine);
         machines.sh(machine, "rm /etc/default/cluster && clusvcadm -r web -m node3");
         String daemons = "ps -o pid,lstart $(cat /run/cluster/*.pid)";
         String before = machines.sh(machine, daemons);

@@ -88,7 +88,7 @@ class PackagesTest {
         assertThat(sh("quorate setup solo amcluster1 -a none")).contains("solo is running", "Add a fence device");
 
         String before = sh("echo '# mine' >> /etc/sysconfig/cluster; pgrep java");
-        machines.deliver(Packages.nextRelease(), machines.machine(1));
+        machines.deliver(Packages.nextRelease("rpm"), machines.machine(1));
         assertThat(sh("rm /usr/lib/quorate/jdk; rpm -U *.rpm")).contains("keep running the previous version");
         assertThat(sh(CHOSEN_JAVA)).as("the trigger ran").isEqualTo(PRIVATE_JAVA);
         assertThat(sh("clustat -Q; grep -q mine /etc/sysconfig/cluster; pgrep java")).isEqualTo(before);

@@ -93,6 +93,7 @@ class UpgradeTest {
             // The tree stands in for its packages, so dpkg would ask about these files.
             machines.sh(machine, "rm -f /etc/init.d/luci /etc/init.d/ricci");
             machines.sh(machine, Packages.UNPACK_JAVA + " && echo STARTUP_CACHES=no >> /etc/sysconfig/cluster");
+            machines.install(Packages.jdkArchives(), machine, "/usr/lib/jvm/runtime/lib/server");
         }
         machines.configure();
         machines.everywhere("for s in ccsd cman fenced rgmanager; do /etc/init.d/$s start || exit; done");
