@@ -316,10 +316,11 @@ pass() {
     done
 }
 
-pid_of() { cat $here/$1/pid 2>/dev/null || fail "$1 is off"; }
+# Sets pid. It starts no process, because tests enter a blade thousands of times.
+find_pid() { { read -r pid < $here/$1/pid; } 2>/dev/null || fail "$1 is off"; }
 
 enter() {
-    pid=$(pid_of $1)
+    find_pid $1
     shift
     [ $# != 0 ] || set -- sh
     exec nsenter -t $pid -m -n -p -u -i -r -w env -i HOME=/root TERM="${TERM:-dumb}" LANG=C.UTF-8 \
@@ -327,7 +328,7 @@ enter() {
 }
 
 at() {
-    pid=$(pid_of $1)
+    find_pid $1
     shift
     exec nsenter -t $pid -n "$@"
 }

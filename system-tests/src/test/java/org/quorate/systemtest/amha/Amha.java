@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Client;
 import org.quorate.demo.site.Site;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.Polling;
 import org.quorate.systemtest.kit.Sites;
 
 /** The reference site with its client and its counter, and the table of what befell it. */
@@ -55,7 +55,8 @@ final class Amha implements AutoCloseable {
 
     /** Waits until all is as it should be again, and adds a row about the time since then. */
     void settle() {
-        await("both blades up, and the service on one", () -> site.blades().stream().allMatch(this::up)
+        await("both blades up, and the service on one", () -> blades().stream().allMatch(Sites::hasStartedRgmanager)
+                && blades().stream().allMatch(this::up)
                 && counter.owner().filter(owner -> owner.name().equals(client.now())).isPresent());
         String switched = String.join(", ", switched());
         table.add(String.format("%-34s %-3s -> %-3s  outage %6d ms  settled in %6d ms  %s", what, before,
@@ -64,7 +65,7 @@ final class Amha implements AutoCloseable {
 
     /** A member that sees two, and whose resource manager is there. */
     private boolean up(Blade blade) {
-        return blade.isOn() && blade.run("cman_tool", "nodes").out().lines()
+        return blade.run("cman_tool", "nodes").out().lines()
                 .filter(line -> line.matches("\\s*\\d+\\s+M\\s.*")).count() == site.blades().size()
                 && blade.run("clustat", "-x").out().lines()
                 .filter(line -> line.contains("<node ") && line.contains(" rgmanager=\"1\"")).count()
@@ -72,7 +73,7 @@ final class Amha implements AutoCloseable {
     }
 
     void await(String event, Callable<Boolean> come) {
-        Awaitility.await(event).atMost(SETTLING).pollInterval(Duration.ofMillis(200)).until(come);
+        Polling.await(event, SETTLING, Duration.ofMillis(200)).until(come);
     }
 
     /** How long nobody answered the client, in milliseconds; 0 if the service was there all the time. */

@@ -3,8 +3,6 @@ package org.quorate.systemtest.kit;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,8 +12,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Output;
 import org.quorate.demo.site.Site;
@@ -39,7 +38,8 @@ public final class Machines implements AutoCloseable {
     private Machines(Site site, Optional<String> unit) {
         this.site = site;
         this.unit = unit;
-        watch = new OwnerWatch(this::running);
+        var watched = site.blades().stream().collect(Collectors.toMap(machine -> machine, _ -> new ProcessNames()));
+        watch = new OwnerWatch(() -> running(watched::get));
         try {
             site.blades().forEach(Blade::powerOn);
         } catch (RuntimeException failed) {
@@ -195,37 +195,24 @@ public final class Machines implements AutoCloseable {
 
     /** The machines on which the service's process runs, by the kernel's word. */
     public List<Blade> running() {
-        return all().stream().filter(machine -> process(machine).isPresent()).toList();
+        return running(_ -> new ProcessNames());
+    }
+
+    private List<Blade> running(Function<Blade, ProcessNames> names) {
+        return all().stream().filter(machine -> process(machine, names.apply(machine)).isPresent()).toList();
     }
 
     /** The process of the service on a machine: its pid there, or under systemd its pid on this host. */
     public Optional<String> process(Blade machine) {
+        return process(machine, new ProcessNames());
+    }
+
+    private Optional<String> process(Blade machine, ProcessNames names) {
         if (unit.isPresent()) {
             return ControlGroups.process(machine, unit.get());
         }
-        Optional<Path> root = machine.root();
-        if (root.isEmpty()) {
-            return Optional.empty();
-        }
-        try (var processes = Files.newDirectoryStream(root.get().resolve("proc"), "[0-9]*")) {
-            for (Path process : processes) {
-                if (commandLine(process).startsWith("work:web")) {
-                    return Optional.of(process.getFileName().toString());
-                }
-            }
-        } catch (IOException | DirectoryIteratorException off) {
-            // Its power was cut while we looked.
-            return Optional.empty();
-        }
-        return Optional.empty();
-    }
-
-    private static String commandLine(Path process) {
-        try {
-            return Files.readString(process.resolve("cmdline"), StandardCharsets.ISO_8859_1);
-        } catch (IOException ended) {
-            return "";
-        }
+        return names.on(machine).entrySet().stream().filter(process -> process.getValue().startsWith("work:web"))
+                .map(process -> process.getKey().toString()).findFirst();
     }
 
     /** Each time the service was seen on two machines. */
@@ -235,7 +222,8 @@ public final class Machines implements AutoCloseable {
 
     /** Waits until each machine sees rgmanager on all of them, and the service started. */
     public void settle() {
-        await("all nodes and the service", () -> all().stream().allMatch(this::seesAll) && running().size() == 1);
+        await("all nodes and the service", () -> all().stream().allMatch(Sites::hasStartedRgmanager)
+                && all().stream().allMatch(this::seesAll) && running().size() == 1);
     }
 
     private boolean seesAll(Blade machine) {
@@ -251,7 +239,7 @@ public final class Machines implements AutoCloseable {
     }
 
     public void await(String event, Callable<Boolean> come) {
-        Awaitility.await(event).atMost(SETTLING).pollInterval(LOOK).until(come);
+        Polling.await(event, SETTLING, LOOK).until(come);
     }
 
     /** What the power switch has done so far. */

@@ -1,7 +1,6 @@
 package org.quorate.systemtest.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +54,7 @@ public record Reader(Machines machines, int nodes) {
     private static void check(Page.Command command, UnaryOperator<String> shell) {
         Runnable once = () -> command.assertShownIn(shell.apply("exec 2>&1; " + command.line()));
         if (List.of("clustat", "curl").contains(command.line().split(" ")[0])) {
-            await(command.toString()).atMost(LIMIT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(500))
+            Polling.await(command.toString(), LIMIT, Duration.ofMillis(500)).pollDelay(Duration.ZERO)
                     .ignoreException(IllegalStateException.class).untilAsserted(once::run);
         } else {
             once.run();

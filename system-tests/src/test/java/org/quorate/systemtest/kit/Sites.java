@@ -41,6 +41,11 @@ public final class Sites {
         return Site.build(plan);
     }
 
+    /** Whether a blade's boot has come as far as rgmanager. Unlike clustat, this starts no process. */
+    public static boolean hasStartedRgmanager(Blade blade) {
+        return blade.root().filter(root -> Files.exists(root.resolve("run/cluster/rgmanager.pid"))).isPresent();
+    }
+
     /** Saves the logs and the console of each blade in a folder. */
     public static void report(Site site, Path folder) throws IOException {
         Files.createDirectories(folder);

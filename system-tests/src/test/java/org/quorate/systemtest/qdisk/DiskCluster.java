@@ -1,7 +1,6 @@
 package org.quorate.systemtest.qdisk;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +13,7 @@ import org.quorate.system.AtomicFile;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Ended;
 import org.quorate.systemtest.kit.Host;
+import org.quorate.systemtest.kit.Polling;
 import org.quorate.systemtest.kit.TwoOwners;
 
 /**
@@ -182,7 +182,7 @@ record DiskCluster(Path folder, List<Host> hosts) {
     }
 
     void until(String what, Callable<Boolean> condition) {
-        await(what).atMost(LIMIT).pollInterval(Duration.ofMillis(250)).until(condition);
+        Polling.await(what, LIMIT, Duration.ofMillis(250)).until(condition);
     }
 
     /** Removes the links out of the folder, of each of which JUnit would warn. */

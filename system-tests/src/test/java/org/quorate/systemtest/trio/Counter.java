@@ -2,21 +2,24 @@ package org.quorate.systemtest.trio;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.demo.site.Blade;
 import org.quorate.systemtest.kit.OwnerWatch;
+import org.quorate.systemtest.kit.ProcessNames;
 
 /** Looks many times a second what runs where, and keeps each look that found something twice. */
 final class Counter implements AutoCloseable {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
 
-    private final List<Blade> blades;
+    private final Map<Blade, ProcessNames> blades = new LinkedHashMap<>();
     private final OwnerWatch watch;
 
     Counter(List<Blade> blades) {
-        this.blades = List.copyOf(blades);
+        blades.forEach(blade -> this.blades.put(blade, new ProcessNames()));
         watch = new OwnerWatch(BETWEEN_LOOKS, this::look);
     }
 
@@ -44,10 +47,8 @@ final class Counter implements AutoCloseable {
 
     private SortedMap<String, List<String>> holders() {
         SortedMap<String, List<String>> holders = new TreeMap<>();
-        for (Blade blade : blades) {
-            Running.on(blade).keySet()
-                    .forEach(name -> holders.computeIfAbsent(name, n -> new ArrayList<>()).add(blade.name()));
-        }
+        blades.forEach((blade, names) -> Running.on(blade, names).keySet()
+                .forEach(name -> holders.computeIfAbsent(name, n -> new ArrayList<>()).add(blade.name())));
         return holders;
     }
 

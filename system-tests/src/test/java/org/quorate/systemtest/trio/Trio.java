@@ -22,6 +22,7 @@ import org.quorate.demo.site.Output;
 import org.quorate.demo.site.Site;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.Polling;
 import org.quorate.systemtest.kit.Sites;
 
 /** Three blades with a cluster, and what an administrator says and sees there. */
@@ -145,7 +146,7 @@ final class Trio implements AutoCloseable {
     }
 
     void await(String event, Callable<Boolean> come) {
-        Awaitility.await(event).atMost(SETTLING).pollInterval(LOOK).until(come);
+        Polling.await(event, SETTLING, LOOK).until(come);
     }
 
     /** Waits until all nodes are members, their managers take part, and no service is on its way. */
@@ -154,7 +155,8 @@ final class Trio implements AutoCloseable {
     }
 
     boolean isSettled() {
-        return Stream.of(1, 2, 3).allMatch(this::seesAll);
+        return site.blades().stream().allMatch(Sites::hasStartedRgmanager)
+                && Stream.of(1, 2, 3).allMatch(this::seesAll);
     }
 
     private boolean seesAll(int node) {
