@@ -7,6 +7,7 @@ import static org.quorate.tools.pacemaker.CibText.group;
 import static org.quorate.tools.pacemaker.CibText.location;
 import static org.quorate.tools.pacemaker.CibText.meta;
 import static org.quorate.tools.pacemaker.CibText.order;
+import static org.quorate.tools.pacemaker.CibText.pairs;
 import static org.quorate.tools.pacemaker.CibText.parameters;
 import static org.quorate.tools.pacemaker.CibText.primitive;
 import static org.quorate.tools.pacemaker.CibText.promotable;
@@ -70,6 +71,16 @@ class LocationsTest {
         assertThat(CibText.of(app("a"), app("b")).options("symmetric-cluster=false")
                 .constraints(location("a", "n2", "0"), with("b", "a"), order("a", "b")).imported()
                 .services()).containsExactly("a domain=only-n2 (a)", "b with=service:a autostart=0 (b)");
+    }
+
+    @Test
+    void saysWhenAServiceMayNotGetItsPreferredNode() {
+        String cpu = pairs("utilization", "cpu=1");
+        var result = CibText.of(cloned("c", app("proxy")), app("a", cpu), app("b", meta("resource-stickiness=100")))
+                .node("n1", cpu).options("placement-strategy=utilization")
+                .constraints(location("a", "n1", "5"), location("b", "n2", "5"), with("b", "c")).imported();
+        assertThat(result.err()).contains("a: it stays away from its preferred node while other services fill that",
+                "b may start beside the first instance of c");
     }
 
     @Test

@@ -26,7 +26,7 @@ class UnreadTest {
     /** Has each kind of element that is converted, and nothing that is not. */
     private static final String COMPLETE = CibText.of(
             "<template id='t' class='ocf' provider='test' type='app'>" + parameters("x=1") + "</template>",
-            "<primitive id='a' template='t' description='first'>" + meta("resource-stickiness=5|target-role=Started")
+            "<primitive id='a' template='t' description='first'>" + meta("resource-stickiness=4|target-role=Started")
                     + "<operations><op id='check' name='monitor' interval='10' timeout='5'/>"
                     + "<op id='begin' name='start' interval='0' timeout='5'/></operations></primitive>",
             group("g", app("b", pairs("utilization", "cpu=1")), app("c")), cloned("all", app("d")),

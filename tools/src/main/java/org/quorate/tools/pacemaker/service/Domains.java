@@ -64,6 +64,7 @@ final class Domains {
                 .toList();
         var domain = new Domain(entries, best.size() < nodes.size(),
                 service.prefersNodes && stays(service, levels, preference.stickiness()));
+        service.failsBack = service.prefersNodes && !domain.noFailback();
         service.domain = Optional.of(domains.computeIfAbsent(domain, _ -> {
             budget.items(entries.size());
             return names.claim(domain.description());

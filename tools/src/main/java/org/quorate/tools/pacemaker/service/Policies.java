@@ -40,6 +40,10 @@ final class Policies {
         } else if (capacities.stream().anyMatch(capacity -> needs.entrySet().stream()
                 .allMatch(need -> need.getValue() <= capacity.getOrDefault(need.getKey(), 0L)))) {
             service.needs.putAll(needs);
+            if (service.prefersNodes) {
+                service.notes.approximated(service.origin(), "it stays away from its preferred node while other"
+                        + " services fill that, whatever their priority");
+            }
         } else {
             service.tooLarge = true;
         }

@@ -144,6 +144,10 @@ final class Relations {
                 link.approximate(leader.name + " can still move to a node that " + follower.name + " needs");
             }
         }
+        if (!leader.hasOwner() && !follower.hasInstances && follower.prefersNodes && !follower.failsBack) {
+            link.approximate("at a cold start, " + follower.name + " may start beside the first instance of "
+                    + leader.name + " that runs, and stay there although it prefers another node");
+        }
         if (!link.mandatory()) {
             link.approximate("the preference becomes a must, so it stops when " + leader.name + " does");
         } else if (!ordered && link.kind() == Kind.WITH) {

@@ -33,6 +33,8 @@ final class Service {
     Optional<String> domain = Optional.empty();
     /** Whether its failover domain prefers some nodes. */
     boolean prefersNodes;
+    /** Whether it returns to a node that it prefers. */
+    boolean failsBack;
     final Set<String> require = new LinkedHashSet<>();
     final Set<Service> with = new LinkedHashSet<>();
     final Set<Service> depend = new LinkedHashSet<>();
