@@ -2,6 +2,7 @@ package org.quorate.rgmanager.whatif;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -12,6 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.config.placement.CheckConfig;
 import org.quorate.rgmanager.core.Services;
@@ -19,10 +21,14 @@ import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.change.InstanceChange;
+import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.time.Timeline;
 import org.quorate.wire.internal.Keepers;
 
@@ -105,7 +111,22 @@ final class Rehearsal {
             tell(node, new ServicesEvent.Configured(next.again()));
         }
         settle();
+        next.replicated().all().stream().filter(service -> InstanceChange.of(old, next, service) == InstanceChange.ROLL)
+                .forEach(this::roll);
         join(next.nodes().keySet().stream().filter(node -> !old.nodes().containsKey(node)).toList());
+    }
+
+    /** A rolling restart waits for a routine check of each instance, and those are not rehearsed otherwise. */
+    private void roll(ServiceName service) {
+        for (int round = 0; round < cores.size(); round++) {
+            var longest = configuration.root(ReplicatedServices.instance(service, configuration.nodes().firstKey()))
+                    .stream().flatMap(TreeNode::subtree).flatMap(use -> use.resource().actions().stream())
+                    .map(ActionRule::interval).max(Comparator.naturalOrder());
+            time.runUntil(time.now().plus(longest.orElse(Duration.ZERO)));
+            cores.keySet().forEach(node ->
+                    tell(node, new ServicesEvent.CheckDue(ReplicatedServices.instance(service, node))));
+            settle();
+        }
     }
 
     private void suppose(int node, Stream<String> checks, Stream<String> promotables) {

@@ -197,6 +197,23 @@ class PredictedServicesTest {
     }
 
     @Test
+    void draftThatChangesTheInstancesEndsWithASwitchover() throws IOException {
+        start(4, 3, false, DB);
+        var draft = Fixture.configuration(2, 3, DB.replace("<primary>", "<script name='more'/><primary>"));
+        assertThat(predict(lossOf("n1"), Optional.of(draft)).getFirst().from())
+                .isNotEmpty().isNotEqualTo("n" + cluster.nodeOf("db"));
+    }
+
+    @Test
+    void spareReplacesALostInstance() throws IOException {
+        start(4, 3, false, DB.replace("all", "2"));
+        var lost = "n" + cluster.nodeOf("db");
+        var outcome = predict(lossOf(lost), Optional.empty()).getFirst();
+        assertThat(outcome.fate()).isEqualTo("moves");
+        assertThat(outcome.instances()).hasSize(2).doesNotContain(lost);
+    }
+
+    @Test
     void theSnapshotHasNoTextOfAnAgent() {
         start(4, 3, false, services("require=needed"));
         for (String name : List.of("needed", "s3cret")) {
