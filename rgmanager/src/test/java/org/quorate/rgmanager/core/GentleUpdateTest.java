@@ -6,8 +6,12 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** An update of an ordinary service restarts nothing that can take the change while it runs. */
 class GentleUpdateTest {
@@ -47,6 +51,30 @@ class GentleUpdateTest {
         assertThat(update(services.formatted(attribute))).isEmpty();
         assertThat(update(services.formatted(""))).isEmpty();
         assertThat(cluster.world.databases.calls).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        # a, which runs on n1, gets             | the preview  | its node afterwards
+        domain='only2'                          | RESTARTED    | 2
+        domain='first2'                         | RECONFIGURED | 1
+        depend='service:off'                    | STOPPED      | 0
+        depend='service:off' depend_mode='soft' | RECONFIGURED | 1
+        exclusive='1'                           | RECONFIGURED | 1
+        """)
+    void previewSaysWhatANewPolicyDoes(String attribute, ServiceChange.Kind kind, int node) {
+        String services = """
+                <failoverdomains><failoverdomain name="only2" restricted="1"><failoverdomainnode name="n2"/>
+                  </failoverdomain><failoverdomain name="first2"><failoverdomainnode name="n2"/></failoverdomain>
+                </failoverdomains>
+                <service name="a" %s><ip address="10.0.0.1"/></service><service name="off" autostart="0"/>""";
+        start(services.formatted(""));
+        cluster.act(ServiceRequest.RELOCATE, "a", 1);
+        cluster.world.node(1).tell(new ServicesEvent.EffectAsked(-1,
+                Fixture.configuration(2, 3, services.formatted(attribute))));
+        update(services.formatted(attribute));
+        assertThat(cluster.nodeOf("a")).as(cluster::story).isEqualTo(node);
+        assertThat(((RgReply.Effect) cluster.world.answers.get(-1L)).services().getFirst().kind()).isEqualTo(kind);
     }
 
     @ParameterizedTest

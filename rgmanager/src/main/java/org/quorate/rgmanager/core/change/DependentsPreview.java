@@ -13,6 +13,7 @@ import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceChange.Kind;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 
@@ -50,14 +51,21 @@ final class DependentsPreview {
         changes.put(service, change);
         var own = instances.apply(service);
         own.interrupted().forEach(node -> interrupt(ReplicatedServices.instance(service, node)));
-        if (isWhole(change) || own.interruptsAll() || now.replicated().hasPrimary(service)
-                && own.interrupted().contains(records.apply(service).owner())) {
+        if (isWhole(change) || staysDown(change) || own.interruptsAll()
+                || now.replicated().hasPrimary(service) && own.interrupted().contains(records.apply(service).owner())) {
             interrupt(service);
         }
     }
 
     private static boolean isWhole(ServiceChange change) {
         return change.interrupts() && change.kind() != Kind.CHANGED;
+    }
+
+    /** Only a dependency that the change adds can have a running dependent then. */
+    private boolean staysDown(ServiceChange change) {
+        var record = records.apply(change.service());
+        return change.owner() == 0 && (record.is(ServiceState.DISABLED, ServiceState.FAILED) || record.lastOwner() != 0
+                || !now.policy(change.service()).autostart());
     }
 
     private void interrupt(ServiceName unit) {
@@ -72,13 +80,14 @@ final class DependentsPreview {
         var needing = now.relations().affectedBy(leader).filter(other -> node == 0
                 ? now.relations().instancesNeededBy(other).anyMatch(leader::equals)
                 : now.relations().besideInstancesOf(other).contains(leader) && records.apply(other).owner() == node);
+        var cause = changes.get(leader);
+        boolean forGood = cause.kind() == Kind.STOPPED || cause.kind() == Kind.REMOVED || staysDown(cause);
         Stream.concat(now.dependents(unit).stream(), needing).filter(this::followsItsDependency).forEach(other -> {
             interrupt(other);
-            boolean forGood = changes.get(leader).kind() == Kind.STOPPED || changes.get(leader).kind() == Kind.REMOVED;
             changes.compute(now.replicated().serviceOf(other), (service, change) -> isWhole(change) ? change
                     : new ServiceChange(service, forGood ? Kind.STOPPED : Kind.RESTARTED, change.owner(), "it needs "
                             + (node == 0 ? leader : "the instance of " + leader + " on " + now.nameOf(node))
-                            + ", which is interrupted", change.resources()));
+                            + (forGood ? ", which will not run" : ", which is interrupted"), change.resources()));
         });
     }
 

@@ -39,7 +39,7 @@ record InstancePreview(ServiceConfiguration old, ServiceConfiguration now, Funct
     /** The instances that stop and do not start again. */
     List<ResourceChange> stops() {
         var barred = running().stream().filter(this::isBarred).map(node -> stop("the instance on " + old.nameOf(node),
-                now.allows(service, node) ? "its node goes into maintenance" : "the failover domain excludes its node"));
+                now.allows(service, node) ? "its node goes into maintenance" : "its domain excludes that node"));
         var surplus = Stream.of(surplus()).filter(count -> count > 0).map(count -> stop(count + " of the instances",
                 "only " + now.replicated().limit(service).orElseThrow() + " may run"));
         return Stream.concat(barred, surplus).toList();
