@@ -30,6 +30,7 @@ import org.quorate.system.RefusalNote;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
+import org.quorate.wire.internal.InternalProtocol;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.FrameServer.Handler;
@@ -131,6 +132,7 @@ final class CmandLoop implements Closeable {
     private InternalReply answer(InternalRequest request) {
         return switch (request) {
             case InternalRequest.ExclusionsQuery() -> new InternalReply.Exclusions(core.exclusions());
+            case InternalRequest.Order _ -> throw new AssertionError("an order for rgmanager was not refused");
         };
     }
 
@@ -293,7 +295,9 @@ final class CmandLoop implements Closeable {
 
             @Override
             public void receivedInternal(Session<CmanReply, CmanEvent> session, long id, InternalRequest request) {
-                if (session.caller().root() || new StatusAccess().allowsInternal(request)) {
+                if (request instanceof InternalRequest.Order) {
+                    session.refuse(id, InternalProtocol.UNKNOWN);
+                } else if (session.caller().root() || new StatusAccess().allowsInternal(request)) {
                     loop.tell(new Input.AskedInternal(session, id, request));
                 } else {
                     session.refuse(id, DENIED);

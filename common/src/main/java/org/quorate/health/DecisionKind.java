@@ -11,6 +11,7 @@ public enum DecisionKind {
     DISABLED_BY_PERSON("disable", "by clusvcadm"),
     DISABLED_BY_POLICY("disable", "recovery policy"),
     UNFREEZE("unfreeze", ""),
+    RESET("reset the failure counts", ""),
     OTHER(".*", "");
 
     private final Pattern what;

@@ -62,7 +62,8 @@ record Findings(DaemonAnswers answers, long nowMs) {
             return givenUp(decisions).map(one -> ProblemKind.SERVICE_GIVEN_UP.ofService(name).because(one.why())
                     .since(one.when() * 1000));
         }
-        return decisions.stream().takeWhile(one -> !DecisionKind.UNFREEZE.includes(one))
+        return decisions.stream().takeWhile(one -> !DecisionKind.UNFREEZE.includes(one)
+                        && !DecisionKind.RESET.includes(one))
                 .filter(DecisionKind.RECOVERY::includes).findFirst()
                 .filter(one -> record.is(ServiceState.STARTED) && DaemonAnswers.isRecent(one.when(), nowMs))
                 .map(one -> ProblemKind.SERVICE_RECOVERED.ofService(name).because(one.line()).since(one.when() * 1000));

@@ -14,11 +14,15 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.watch.RunningChecks;
+import org.quorate.wire.internal.InternalProtocol;
+import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.Session;
 
 /** The handler of {@code rgmanager.sock}, with its clients and their open requests. Any thread may call it. */
 final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgEvent> {
+    private static final RgReply NOT_ROOT = new RgReply.Ended(ServiceResult.PERMISSION, 0, "only root may do that");
+
     private final Consumer<ServicesEvent> eventQueue;
     private final Reading reading;
     private final RunningChecks checks;
@@ -55,19 +59,35 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
                     RgRequest.InstancesQuery _, RgRequest.SnapshotQuery _ -> false;
         };
         if (changes && !session.caller().root()) {
-            session.reply(id, new RgReply.Ended(ServiceResult.PERMISSION, 0, "only root may do that"));
+            session.reply(id, NOT_ROOT);
             return;
         }
         if (request instanceof RgRequest.Subscribe) {
             subscribers.add(session);
         }
-        long question = peerCalls.incrementAndGet();
-        open.put(question, new Open(session, id));
+        long question = open(session, id);
         if (request instanceof RgRequest.EffectQuery(var document)) {
             considered(question, document);
         } else {
             eventQueue.accept(new ServicesEvent.Asked(question, request));
         }
+    }
+
+    @Override
+    public void receivedInternal(Session<RgReply, RgEvent> session, long id, InternalRequest request) {
+        if (!(request instanceof InternalRequest.Order(var order))) {
+            session.refuse(id, InternalProtocol.UNKNOWN);
+        } else if (session.caller().root()) {
+            eventQueue.accept(new ServicesEvent.Ordered(open(session, id), order));
+        } else {
+            session.reply(id, NOT_ROOT);
+        }
+    }
+
+    private long open(Session<RgReply, RgEvent> session, long id) {
+        long question = peerCalls.incrementAndGet();
+        open.put(question, new Open(session, id));
+        return question;
     }
 
     private void considered(long question, byte[] document) {

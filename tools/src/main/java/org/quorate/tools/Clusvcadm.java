@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanReply;
+import org.quorate.api.rgmanager.OrderClient;
 import org.quorate.api.rgmanager.RgEvent;
 import org.quorate.api.rgmanager.RgProtocol;
 import org.quorate.api.rgmanager.RgReply;
@@ -25,7 +27,9 @@ import org.quorate.tools.cli.WaitReporter;
 import org.quorate.tools.cman.ClusterWaits;
 import org.quorate.tools.service.ClusterView;
 import org.quorate.tools.service.MemberName;
+import org.quorate.tools.service.OrderOptions;
 import org.quorate.tools.service.ServiceWait;
+import org.quorate.tools.service.SettleWait;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
@@ -54,6 +58,17 @@ public final class Clusvcadm {
               clusvcadm -c <service>                Convalesce: restart failed non-critical resources
               clusvcadm -R|-c <service> -m <member> Restart one instance, or clear its failure
               clusvcadm -e <service> --force        Promote although a node with newer data may be missing
+              clusvcadm --ban <service> -m <member> [--for <time>]
+                                                    Keep it off a member, and move it away if it runs there
+              clusvcadm --unban <service> [-m <member>]
+                                                    Lift its ban from a member, or from all
+              clusvcadm --reset-failures <service>  Forget its restarts and failed starts; nothing is stopped
+              clusvcadm -R <service> --resource <name>
+                                                    Restart one resource, with those nested in it
+              clusvcadm --unmanage|--manage <service> --resource <name>
+                                                    End or resume the checks of one resource
+              clusvcadm [...] --wait [--timeout <time>]
+                                                    Wait until the cluster has settled, by default for 10m
               clusvcadm -l | -u | -S                Lock starts, unlock them, show whether they are locked
               clusvcadm -n <member> ...             The same as -m
               clusvcadm -q ...                      Print nothing on standard output
@@ -64,9 +79,11 @@ public final class Clusvcadm {
     private static final char HELPED = 'H';
     private static final char STOPPED = 'P';
     private static final char FORCE = 'f';
-    private static final List<CommandLine.LongOption> LONG_OPTIONS = List.of(
+    private static final List<CommandLine.LongOption> LONG_OPTIONS = Stream.concat(Stream.of(
             new CommandLine.LongOption("help", HELPED, false), new CommandLine.LongOption("stopped", STOPPED, false),
-            new CommandLine.LongOption("force", FORCE, false));
+            new CommandLine.LongOption("force", FORCE, false),
+            new CommandLine.LongOption("wait", OrderOptions.WAIT, false),
+            new CommandLine.LongOption("timeout", OrderOptions.TIMEOUT, true)), OrderOptions.ALL.stream()).toList();
 
     private final Paths paths;
     private PrintStream out;
@@ -77,6 +94,8 @@ public final class Clusvcadm {
     private boolean domain;
     private boolean stopped;
     private boolean force;
+    private Optional<OrderOptions> order = Optional.empty();
+    private Optional<SettleWait> wait = Optional.empty();
 
     Clusvcadm(Paths paths, PrintStream out, PrintStream err) {
         this.paths = paths;
@@ -91,12 +110,30 @@ public final class Clusvcadm {
 
     int run(List<String> arguments) {
         try {
-            var ended = parse(CommandLine.read("luSe:d:r:n:m:vR:s:qh?M:Z:U:c:F", LONG_OPTIONS,
-                    arguments));
-            return ended.isPresent() ? ended.get() : act();
+            var line = CommandLine.read("luSe:d:r:n:m:vR:s:qh?M:Z:U:c:F", LONG_OPTIONS, arguments);
+            if (!line.has(HELPED) && !line.has('v') && !readOrder(line)) {
+                return 1;
+            }
+            int status = parse(line).orElseGet(this::act);
+            return status != 0 ? status : wait.map(one -> one.run(paths, "clusvcadm", out, err)).orElse(0);
         } catch (CommandLine.Wrong wrong) {
             err.println("clusvcadm: " + wrong.getMessage());
             return wrong.isGarbled() ? 1 : help();
+        }
+    }
+
+    /** Reads the options that RHCS does not have, and returns whether they are right. */
+    private boolean readOrder(CommandLine line) throws CommandLine.Wrong {
+        try {
+            if (line.options().stream().map(CommandLine.Option::letter).anyMatch(OrderOptions::isOne)) {
+                line.check();
+                order = Optional.of(new OrderOptions(line));
+            }
+            wait = SettleWait.of(line.has(OrderOptions.WAIT), line.value(OrderOptions.TIMEOUT));
+            return true;
+        } catch (IllegalArgumentException wrong) {
+            err.println("clusvcadm: " + wrong.getMessage());
+            return false;
         }
     }
 
@@ -133,10 +170,11 @@ public final class Clusvcadm {
                 case 'h', '?' -> {
                     return Optional.of(help());
                 }
-                default -> {
+                case 'e', 'd', 's', 'R', 'r', 'M', 'Z', 'U', 'c' -> {
                     request = Optional.of(requestOf(option.letter()));
                     service = option.text();
                 }
+                default -> { /* see readOrder */ }
             }
         }
         line.check();
@@ -195,8 +233,8 @@ public final class Clusvcadm {
     }
 
     private int act() {
-        if (request.isEmpty()) {
-            return help();
+        if (request.isEmpty() && order.isEmpty()) {
+            return wait.isPresent() && target.isEmpty() ? 0 : help();
         }
         if (domain && target.isPresent()) {
             err.println("Cannot use '-F' with '-n' or '-m'");
@@ -210,7 +248,8 @@ public final class Clusvcadm {
             err.println("clusvcadm: '--force' requires '-e'");
             return 1;
         }
-        if (request.get() == ServiceRequest.MIGRATE && target.isEmpty()) {
+        boolean migrates = request.equals(Optional.of(ServiceRequest.MIGRATE));
+        if (migrates && target.isEmpty()) {
             out.println("Migration requires a target cluster member");
             return 1;
         }
@@ -228,9 +267,12 @@ public final class Clusvcadm {
             return 1;
         }
         var node = member.flatMap(MemberName::node);
-        if (request.get() == ServiceRequest.MIGRATE && !node.orElseThrow().state().equals("Member")) {
+        if (migrates && !node.orElseThrow().state().equals("Member")) {
             out.println("'" + node.get().name() + "' is offline");
             return 1;
+        }
+        if (order.isPresent()) {
+            return give(order.get(), node);
         }
         return ask(force ? ServiceRequest.FORCE : request.get(), ServiceName.parse(service), node, nodes);
     }
@@ -261,6 +303,24 @@ public final class Clusvcadm {
             err.println("Error receiving reply!");
             return 1;
         }
+    }
+
+    private int give(OrderOptions options, Optional<CmanReply.Node> node) {
+        out.print(options.leadingText(node.map(CmanReply.Node::name)));
+        out.flush();
+        RgReply.Ended ended;
+        try {
+            ended = new OrderClient(paths, "clusvcadm").give(options.order(node.map(CmanReply.Node::id).orElse(0)));
+        } catch (RefusedException tooOld) {
+            ended = new RgReply.Ended(ServiceResult.INVALID, 0, tooOld.getMessage());
+        } catch (IOException missing) {
+            out.println("Could not connect to resource group manager");
+            sayWhoMay(missing);
+            return 1;
+        }
+        out.println(ended.result().text());
+        sayWhy(ended);
+        return ended.result().exitStatus();
     }
 
     private static String leadingText(ServiceRequest wanted, ServiceName name, Optional<String> node) {

@@ -20,6 +20,7 @@ import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
@@ -153,7 +154,7 @@ class ClusvcadmTest {
         cluster.cman().rgmanager(_ -> new RgReply.Ended(answer, 0, "why"));
         assertThat(clusvcadm("-d", "a")).isEqualTo(exit);
         assertThat(printed()).isEqualTo("Local machine disabling service:a..." + text + "\n");
-        assertThat(err.text()).isEqualTo(code == 0 ? "" : "clusvcadm: why\n");
+        assertThat(err.text()).isEqualTo("clusvcadm: why\n");
     }
 
     @Test
@@ -210,6 +211,76 @@ class ClusvcadmTest {
         assertThat(clusvcadm("-l")).isEqualTo(1);
         assertThat(printed()).isEqualTo("Lock operation failed\n");
         assertThat(err.text()).isEqualTo("clusvcadm: the cluster is not quorate\n");
+    }
+
+    @ParameterizedTest(name = "clusvcadm {0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        --ban a -m spare            | Ban[service=service:a, node=3, seconds=0]    | Banning service:a from spare
+        --ban a -m spare --for 2h   | Ban[service=service:a, node=3, seconds=7200] | Banning service:a from spare
+        --unban a                   | LiftBan[service=service:a, node=0] | Lifting the ban of service:a from all nodes
+        --reset-failures a          | ResetFailures[service=service:a]   | Resetting the failure counts of service:a
+        -R a --resource x           | RestartResource[service=service:a, resource=x] | Restarting x of service:a
+        --unmanage a --resource x | SetManaged[service=service:a, resource=x, managed=false] | Unmanaging x of service:a
+        --manage a --resource x     | SetManaged[service=service:a, resource=x, managed=true] | Managing x of service:a
+        """)
+    void givesAnOrder(String arguments, String order, String text) throws IOException {
+        cluster.cman().orders(_ -> new RgReply.Ended(ServiceResult.SUCCESS, 0, ""));
+
+        assertThat(clusvcadm(arguments.split(" "))).isZero();
+
+        assertThat(cluster.ordered).map(Object::toString).containsExactly(order);
+        assertThat(printed() + err.text()).isEqualTo(text + "...Success\n");
+    }
+
+    @ParameterizedTest(name = "clusvcadm {0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        --ban a                      | '--ban' requires '-m'
+        --ban a -m spare --for 0     | '--for' must be at least 1 s
+        --ban a -m spare --for soon  | '--for' takes a time such as
+        --ban a -m spare -l          | give one order at a time
+        --ban a spare                | '--ban' requires '-m'
+        --unban a spare              | unexpected 'spare'
+        -r a --for 5                 | '--for' requires '--ban'
+        -d a --resource x            | '--resource' requires '-R'
+        --resource x                 | '--resource' requires '-R'
+        --unmanage a                 | name the resource with '--resource'
+        --reset-failures a -m spare  | this order takes no '-m'
+        -d a --timeout 5             | '--timeout' requires '--wait'
+        --wait --timeout -1          | '--timeout' takes a time such as
+        """)
+    void refusesAWrongOrderInOneLine(String arguments, String line) {
+        assertThat(clusvcadm(arguments.split(" "))).isEqualTo(1);
+
+        assertThat(printed() + err.text()).startsWith("clusvcadm: " + line).hasLineCount(1);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        SUCCESS   | 60 | 0   | The cluster has settled
+        WARNING   | 60 | 237 | The cluster has settled, but a service needs attention
+        TRY_AGAIN | 1  | 250 | The cluster has not settled within 1 s
+        NO_QUORUM | 1  | 247 | The cluster has not settled within 1 s
+        INVALID   | 60 | 248 | Cannot wait for the cluster to settle
+        """)
+    void waitsAfterARequest(ServiceResult last, String timeout, int exit, String text) throws IOException {
+        cluster.cman().orders(_ ->
+                new RgReply.Ended(cluster.ordered.size() < 2 ? ServiceResult.TRY_AGAIN : last, 0, "x"));
+
+        assertThat(clusvcadm("-u", "--wait", "--timeout", timeout)).isEqualTo(exit);
+
+        assertThat(printed()).isEqualTo("Resource groups unlocked\n" + text + "\n");
+        assertThat(err.text()).endsWith("clusvcadm: x\n");
+        assertThat(cluster.ordered).containsOnly(new ServiceOrder.CheckSettled(6));
+    }
+
+    @Test
+    void saysThatTheLocalManagerIsTooOld() throws IOException {
+        cluster.cman().orders(_ -> null);
+
+        for (String arguments : List.of("--wait", "--reset-failures a")) {
+            assertThat(clusvcadm(arguments.split(" "))).isEqualTo(248);
+            assertThat(err.text()).startsWith("clusvcadm: rgmanager on this node is of release 0.3.0");
+        }
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -22,11 +23,13 @@ import org.quorate.api.rgmanager.RgProtocol;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.system.Paths;
 import org.quorate.wire.Hello;
 import org.quorate.wire.Refused;
+import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.LocalAcceptor;
 import org.quorate.wire.server.Session;
@@ -35,6 +38,7 @@ import org.quorate.wire.server.Session;
 final class ScriptedCluster implements Closeable {
     final Paths paths;
     final List<RgRequest> asked = new CopyOnWriteArrayList<>();
+    final List<ServiceOrder> ordered = new CopyOnWriteArrayList<>();
     private final List<Closeable> open = new ArrayList<>();
     private final List<CmanReply.Node> nodes = new ArrayList<>();
     private boolean quorate = true;
@@ -92,6 +96,26 @@ final class ScriptedCluster implements Closeable {
                         } else {
                             session.reply(id, answer);
                         }
+                    }
+                }));
+        return this;
+    }
+
+    /** Begins to answer orders; without an answer, it closes the connection as release 0.3.0 does. */
+    ScriptedCluster orders(Function<ServiceOrder, RgReply> answers) throws IOException {
+        open.add(FrameServer.open(LocalAcceptor.at(paths.socket("rgmanager")), RgProtocol.LOCAL, Hello.of("rgmanager"),
+                new FrameServer.Handler<RgRequest, RgReply, RgEvent>() {
+                    @Override
+                    public void received(Session<RgReply, RgEvent> session, long id, RgRequest request) {
+                        session.reply(id, new RgReply.Locked(false));
+                    }
+
+                    @Override
+                    public void receivedInternal(Session<RgReply, RgEvent> session, long id, InternalRequest request) {
+                        var order = ((InternalRequest.Order) request).order();
+                        ordered.add(order);
+                        Optional.ofNullable(answers.apply(order))
+                                .ifPresentOrElse(answer -> session.reply(id, answer), session::close);
                     }
                 }));
         return this;

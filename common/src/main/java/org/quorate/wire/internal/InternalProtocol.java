@@ -1,6 +1,7 @@
 package org.quorate.wire.internal;
 
 import java.util.Optional;
+import org.quorate.api.rgmanager.OrderProtocol;
 import org.quorate.wire.Frame;
 import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Messages;
@@ -30,7 +31,8 @@ public final class InternalProtocol {
     /** The request in a frame; empty if this release cannot read it, as when a later one has sent it. */
     public static Optional<InternalRequest> request(Frame frame) {
         try {
-            return Optional.of(MESSAGES.requests().message(frame));
+            return Optional.of(frame.type() < OrderProtocol.FIRST ? MESSAGES.requests().message(frame)
+                    : new InternalRequest.Order(OrderProtocol.LOCAL.requests().message(frame)));
         } catch (MalformedFrameException _) {
             return Optional.empty();
         }

@@ -3,6 +3,7 @@
  * belongs here: {@link org.quorate.wire.internal.InternalProtocol} gives it a number. This package is in neither the
  * client library nor its Javadoc.
  *
- * <p><b>Knows:</b> {@code wire}, {@code api.cman}. <b>Must not know:</b> any daemon, or {@code wire.server}.
+ * <p><b>Knows:</b> {@code wire}, {@code api.cman}, {@code api.rgmanager}. <b>Must not know:</b> any daemon, or
+ * {@code wire.server}.
  */
 package org.quorate.wire.internal;

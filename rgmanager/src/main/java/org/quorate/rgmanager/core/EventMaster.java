@@ -163,6 +163,11 @@ final class EventMaster {
                 new CentralEvent.User(ask.request(), ask.service(), ask.target(), ask.domain())));
     }
 
+    /** Whether this member is the master and decides about something. */
+    boolean isBusy() {
+        return inHand.isPresent();
+    }
+
     void scriptSaid(long number, String line) {
         inHand.ifPresent(run -> run.said(number, line));
     }

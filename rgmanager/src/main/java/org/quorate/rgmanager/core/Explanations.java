@@ -62,7 +62,7 @@ final class Explanations {
         return record.owner() == 0 ? record.lastOwner() : record.owner();
     }
 
-    private String waitsFor() {
+    String waitsFor() {
         return context.calls().awaitedBy(service).or(this::waitsForDependents).orElseGet(this::target);
     }
 
@@ -75,11 +75,13 @@ final class Explanations {
     private String target() {
         if (!context.agreed() || context.isUnit(service)) {
             return context.agreed() && !record.is(DISABLED, FAILED) && !record.frozen() ? blocker().or(() ->
-                    Replication.whyDown(context, context.configuration().replicated().serviceOf(service))).orElse("")
+                    Replication.whyDown(context, context.configuration().replicated().serviceOf(service)))
+                    .or(() -> context.unmanaged(service)).orElse("")
                     : "";
         }
         return switch (context.targets().of(service)) {
-            case Target.Stay() -> record.is(STARTED) && !record.frozen() ? blocker().orElse("") : "";
+            case Target.Stay() -> blocker().filter(_ -> record.is(STARTED) && !record.frozen())
+                    .or(() -> context.unmanaged(service)).orElse("");
             case Target.Start(int node, var why) -> blocker().or(this::lacking)
                     .orElse("its start on " + context.nameOf(node) + ": " + why);
             case Target.Move(int node, _, var why) -> "its move to " + context.nameOf(node) + ": " + why;
@@ -108,9 +110,12 @@ final class Explanations {
         var attributes = context.attributes().all().stream().filter(_ -> context.isUnit(service))
                 .filter(value -> value.node() == node.node() && !AttributeNames.isOwn(value.name()))
                 .map(value -> value.name() + "=" + value.value()).collect(Collectors.joining(" "));
+        // Another reason may hide a ban, which would then come as a surprise.
+        String why = node.why() + context.ban(service, node.node()).filter(ban -> !node.why().contains(ban))
+                .map(ban -> "; " + ban).orElse("");
         return new Explanation.Node(node.node(), node.name(), node.presence() == Presence.ONLINE,
                 node.score().name().toLowerCase(Locale.ROOT), node.room(),
-                node.why() + (attributes.isEmpty() ? "" : "; attributes: " + attributes));
+                why + (attributes.isEmpty() ? "" : "; attributes: " + attributes));
     }
 
     private Explanation.Policy policy() {

@@ -6,6 +6,7 @@ import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STARTING;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +24,11 @@ import org.quorate.rgmanager.core.attribute.AttributeTable;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.attribute.OrderView;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.replication.AttributeWrites;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /**
  * Keeps the administrator's orders among the stored attributes, and brings the records into line with them after the
@@ -42,6 +46,8 @@ final class Orders {
     private boolean due;
     /** Whether this manager has asked, since the last agreement, to go on without absent nodes. */
     private boolean forced;
+    /** The first end of a ban, in seconds since 1970; a timer is set for it. Empty once it is taken. */
+    private Optional<Long> nextEnd = Optional.empty();
 
     Orders(CoreContext context, AttributeWrites writes) {
         this.context = context;
@@ -81,6 +87,60 @@ final class Orders {
         due = true;
     }
 
+    /** Gives an order that has no opposite, or withdraws it with an empty value. */
+    void set(String name, String value) {
+        if (!table.orders().value(name).orElse("").equals(value) || !table.isComplete()) {
+            give(name, value);
+            OrderNames.Ban.of(name).ifPresent(ban -> {
+                context.touchWithRelatives(ban.service());
+                watchBans();
+            });
+        }
+    }
+
+    /** The bans that end by this time are over. All members hear that at the same point. */
+    void endBans(long wallSeconds) {
+        var view = table.orders();
+        var held = view.all().stream().map(NodeAttribute::name).filter(name -> view.value(name).isPresent()).toList();
+        view.time(Math.max(view.time(), wallSeconds));
+        held.stream().filter(name -> view.value(name).isEmpty()).distinct()
+                .flatMap(name -> OrderNames.Ban.of(name).stream()).forEach(ban -> {
+                    context.say(Weight.EVENT, "the ban of " + ban.service() + " from " + context.nameOf(ban.node())
+                            + " has ended");
+                    context.touchWithRelatives(ban.service());
+                });
+        due = true;
+        watchBans();
+    }
+
+    private void watchBans() {
+        var before = nextEnd;
+        nextEnd = table.orders().nextEnd();
+        nextEnd.filter(_ -> !nextEnd.equals(before)).ifPresent(end -> context.wake(
+                Duration.ofSeconds(Math.max(0, end - context.wallSeconds())), new ServicesEvent.RecoveryDue()));
+    }
+
+    /** Whether this member is to tell all that a ban has ended; true once for each end and epoch. */
+    boolean takeEndOfBan() {
+        boolean ends = nextEnd.isPresent() && nextEnd.get() <= context.wallSeconds() && context.agreed()
+                && context.members().steward() == context.self();
+        nextEnd = nextEnd.filter(_ -> !ends);
+        return ends;
+    }
+
+    /** Withdraws the orders about the services, nodes and resources that have left the configuration. */
+    void withdrawRemoved(ServiceConfiguration old) {
+        table.orders().all().stream().map(NodeAttribute::name).filter(name -> table.orders().value(name).isPresent())
+                .filter(name -> appliesTo(name, old) && !appliesTo(name, context.configuration())).toList()
+                .forEach(name -> set(name, ""));
+    }
+
+    private static boolean appliesTo(String name, ServiceConfiguration configuration) {
+        return OrderNames.Ban.of(name).filter(ban -> configuration.has(ban.service())
+                && configuration.nodes().containsKey(ban.node())).isPresent()
+                || OrderNames.resourceOf(name).filter(configuration::hasResource).isPresent();
+    }
+
     private boolean says(String name, boolean yes) {
         return table.orders().value(name).equals(Optional.of(yes ? OrderNames.YES : OrderNames.NO));
     }
@@ -98,6 +158,8 @@ final class Orders {
         forced = false;
         due = true;
         unstored.clear();
+        table.orders().time(complete.wallSeconds());
+        watchBans();
         var orders = table.orders().all();
         orders.stream().filter(order -> !order.forever()).forEach(order -> unstored.add(order.name()));
         var services = orders.stream().flatMap(order -> OrderNames.serviceOf(order.name()).stream()).distinct();
@@ -163,6 +225,8 @@ final class Orders {
         if (table.orders().haveLapsed()) {
             orders.stream().filter(NodeAttribute::forever).forEach(order -> store(order.name(), ""));
         }
+        orders.stream().filter(order -> table.orders().hasEnded(order.name(), order.value())
+                && table.value(0, order.name(), false).isEmpty()).forEach(order -> store(order.name(), ""));
         boolean witnessed = !context.configuration().keepsOrders() && !orders.isEmpty();
         String witnesses = !witnessed ? "" : context.configuration().nodes().keySet().stream()
                 .filter(context.members()::isMember).map(node -> OrderView.witness(node, context.members()::startOf))

@@ -82,6 +82,11 @@ final class Reconciler {
         }
     }
 
+    /** Whether this member carries out the target of a service. */
+    boolean actsFor(ServiceName service) {
+        return actor(context.record(service)) == context.self();
+    }
+
     /** Whether {@link #look} has anything to look at. */
     boolean hasWork() {
         return context.agreed() && changed.hasAny();

@@ -155,6 +155,11 @@ final class Reconfiguration {
         }
     }
 
+    /** Whether a configuration waits, or is being taken into use. */
+    boolean isUnderWay() {
+        return wanted.isPresent() || phase != Phase.NONE;
+    }
+
     private int latest() {
         int coming = phase == Phase.NONE ? 0 : next.version();
         return Math.max(wanted.map(ServiceConfiguration::version).orElse(0),

@@ -113,6 +113,9 @@ final class RequestRouter {
             case RgRequest.Act act when context.isMaintained(act.target()) && isStart(act.request()) ->
                     reply(client, act, new Answer(ServiceResult.FAILURE, context.record(act.service()).owner(),
                             new RefusalReasons(act.service(), context).maintained(act.target())));
+            case RgRequest.Act act when isStart(act.request()) && isBanned(act, act.target()) ->
+                    reply(client, act, new Answer(ServiceResult.FAILURE, context.record(act.service()).owner(),
+                            context.nameOf(act.target()) + ": " + context.ban(act.service(), act.target()).get()));
             case RgRequest.Act act when needsRoom(act) -> {
                 enable(act.service());
                 answers.afterStart(client, act.service());
@@ -126,6 +129,10 @@ final class RequestRouter {
     private List<Integer> maintained() {
         return context.configuration().nodes().keySet().stream().filter(n -> context.isMaintained(n)
                 || !context.isOnline(n) && context.configuration().maintained().contains(n)).toList();
+    }
+
+    private boolean isBanned(RgRequest.Act act, int node) {
+        return context.ban(act.service(), node).isPresent();
     }
 
     private static boolean isStart(ServiceRequest request) {
@@ -191,7 +198,7 @@ final class RequestRouter {
         answer(client, new RgReply.Effect(RulePreview.of(changes, context, other), remarks));
     }
 
-    private RgReply notReady() {
+    RgReply notReady() {
         return context.ending() ? new RgReply.Ended(ServiceResult.TRY_AGAIN, 0,
                 "rgmanager on this node is shutting down")
                 : new RgReply.Ended(ServiceResult.NO_QUORUM, 0, notAgreed());
@@ -242,6 +249,7 @@ final class RequestRouter {
         } else {
             // Nobody has said where: not here, while this node is in maintenance or a rule has a say.
             boolean elsewhere = act.request() == ENABLE && act.target() == 0 && (context.isMaintained(context.self())
+                    || isBanned(act, context.self())
                     || context.configuration().relations().concern(act.service())
                             && context.score(act.service(), context.self(), context.online()) != Score.BEST);
             workers.of(act.service()).accept(new Job(act.request(), act.target(), act.domain() || elsewhere,
@@ -288,7 +296,7 @@ final class RequestRouter {
         return request.words() + " asked for by clusvcadm on " + context.nameOf(context.self());
     }
 
-    private String unknown(ServiceName service) {
+    String unknown(ServiceName service) {
         var known = records().stream().map(r -> r.name().text()).toList();
         // A name with a colon was taken for type:name.
         String advice = records().stream().filter(r -> r.name().name().equals(service.text())).findFirst()

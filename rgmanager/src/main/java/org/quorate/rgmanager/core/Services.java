@@ -52,6 +52,9 @@ public final class Services {
     private final StartupRecovery leftBehind;
     private final Replication replication;
     private final Reconciler reconciler;
+    private final Settling settling;
+    private final OrderRequests orderRequests;
+    private final OrderCalls orderCalls;
 
     /**
      * A manager that knows nothing yet.
@@ -88,6 +91,10 @@ public final class Services {
         fencing = new StopFailureFencing(context, workers);
         failed = new FailedServiceRecovery(context);
         maintenance = new Maintenance(context, events, fencing::isUnderWay);
+        settling = new Settling(context, peerCalls, workers, reconciler, replication, reconfiguration::isUnderWay,
+                () -> events.isBusy() || fencing.isUnderWay());
+        orderRequests = new OrderRequests(context, peerCalls, router, answers, settling);
+        orderCalls = new OrderCalls(context, peerCalls, workers, orders, replication, settling);
         agreement = new EpochSync(context, peerCalls, workers, records, part, reconciler, events, maintenance,
                 replication, orders);
         emergency = new Emergency(context, peerCalls, workers, records, reconfiguration, agreement, part);
@@ -113,6 +120,7 @@ public final class Services {
             case ServicesEvent.ReportsLate(long epoch, int round) -> agreement.late(epoch, round);
             case ServicesEvent.AgentEnded ended -> agentEnded(ended);
             case ServicesEvent.Asked(long client, var request) -> router.clientAsks(client, request);
+            case ServicesEvent.Ordered(long client, var order) -> orderRequests.asked(client, order);
             case ServicesEvent.EffectAsked(long client, var other) -> router.effectAsked(client, other);
             case ServicesEvent.PatienceOver(long client) -> router.patienceOver(client);
             case ServicesEvent.Configured(var configuration) -> configure(configuration);
@@ -162,6 +170,8 @@ public final class Services {
             woken.forEach(service -> workers.find(service).ifPresent(Worker::lookAtLock));
         }
         router.look();
+        orderRequests.look();
+        orderCalls.look();
         reconfiguration.look();
         failed.look();
         fencing.look();
@@ -230,6 +240,7 @@ public final class Services {
         if (!agreement.hears(epoch)) {
             return;
         }
+        settling.heard(message);
         switch (message) {
             case GroupMessage.Report report -> agreement.reported(from, report);
             case GroupMessage.Write write -> {
@@ -242,7 +253,8 @@ public final class Services {
                     managers.delivered(ask.id());
                 }
                 ask.calls().forEach(call -> replication.heard(from, call));
-                router.peerAsks(from, ask);
+                ask.orders().stream().findFirst().ifPresentOrElse(call -> orderCalls.heard(from, ask, call),
+                        () -> router.peerAsks(from, ask));
             }
             case GroupMessage.Reply reply -> peerCalls.onReply(reply);
             case GroupMessage.LockStarts(boolean locked) -> {
@@ -284,6 +296,7 @@ public final class Services {
     private void configured(ServiceConfiguration old) {
         context.history().keep(context.services());
         records.remember();
+        orders.withdrawRemoved(old);
         orders.removed(old.declared().stream().filter(service -> !context.configuration().has(service)));
     }
 

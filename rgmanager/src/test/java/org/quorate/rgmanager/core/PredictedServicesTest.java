@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
@@ -99,6 +101,7 @@ class PredictedServicesTest {
             first1 require=link                             | -           | moves n3
             only12 needs=memory=6G; only2 needs=memory=4G   | -           | stops NO_NODE; stays n2
             first1; autostart=0                             | freeze      | stops FROZEN; disabled
+            first1                                          | ban         | moves n3
             first1; only2                                   | lock        | stops LOCKED; stays n2
             first1; only2                                   | maintenance | moves n3; down NO_NODE
             only2                                           | stop        | starts n2
@@ -138,6 +141,7 @@ class PredictedServicesTest {
     private void prepare(String what, String rm) {
         switch (what) {
             case "freeze" -> cluster.act(ServiceRequest.FREEZE, "a", 0);
+            case "ban" -> cluster.order(new ServiceOrder.Ban(ServiceName.parse("a"), 2, 3600));
             case "lock" -> cluster.ask(new RgRequest.SetLock(true));
             case "maintenance" -> cluster.update(rm, 2);
             case "move" -> cluster.act(ServiceRequest.RELOCATE, "a", 3);

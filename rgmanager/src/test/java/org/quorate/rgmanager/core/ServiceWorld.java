@@ -10,7 +10,9 @@ import org.quorate.api.rgmanager.Instance;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** Three nodes in a {@link World}, with the few things that a test of placement does and asks. */
@@ -50,7 +52,33 @@ final class ServiceWorld {
     }
 
     RgReply ask(RgRequest request) {
-        long client = world.ask(world.nodes().stream().filter(node -> node.joining != 0).toList().getLast(), request);
+        return answerTo(world.ask(asker(), request));
+    }
+
+    RgReply.Ended order(ServiceOrder order) {
+        return (RgReply.Ended) answerTo(world.order(asker(), order));
+    }
+
+    /** Asks without a pause, so that no gap between two steps is missed, until the cluster has settled. */
+    RgReply.Ended settle(int seconds) {
+        var end = world.now().plus(Duration.ofSeconds(seconds));
+        while (true) {
+            long client = world.order(asker(), new ServiceOrder.CheckSettled(version));
+            do {
+                world.runUntil(world.now().plus(Duration.ofMillis(2)));
+            } while (!world.answers.containsKey(client));
+            var ended = (RgReply.Ended) world.answers.remove(client);
+            if (ended.result() != ServiceResult.TRY_AGAIN || end.isBefore(world.now())) {
+                return ended;
+            }
+        }
+    }
+
+    private Node asker() {
+        return world.nodes().stream().filter(node -> node.joining != 0).toList().getLast();
+    }
+
+    RgReply answerTo(long client) {
         for (int second = 0; second < 100 && !world.answers.containsKey(client); second++) {
             pass(1);
         }

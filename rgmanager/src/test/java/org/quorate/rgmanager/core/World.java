@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -16,6 +17,7 @@ import java.util.random.RandomGenerator;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEffect;
@@ -64,6 +66,8 @@ public final class World {
     /** Whether an epoch without the victim comes before that word, as it does with voting records. */
     public boolean fencingMakesAnEpoch;
     boolean scriptsAreIdle;
+    /** The nodes whose managers report themselves as of release 0.3.0. */
+    final SortedSet<Integer> former = new TreeSet<>();
     /** What a migration answers instead of 0; the VM stays where it is then. */
     int migration;
     /** Whether the second locks of VMs are never in anybody's way. */
@@ -137,6 +141,12 @@ public final class World {
     public long ask(Node node, RgRequest request) {
         long client = ++clients;
         node.tell(new ServicesEvent.Asked(client, request));
+        return client;
+    }
+
+    long order(Node node, ServiceOrder order) {
+        long client = ++clients;
+        node.tell(new ServicesEvent.Ordered(client, order));
         return client;
     }
 
@@ -247,12 +257,19 @@ public final class World {
         node.wantsReboot |= line.endsWith("reboot this node to release its lock");
     }
 
+    private static GroupMessage asFormer(GroupMessage.Report own) {
+        return new GroupMessage.Report(own.fresh(), own.known(), own.records(), own.running(), own.busy(), own.locked(),
+                own.lockings(), own.wallSeconds(), own.unhandled(), own.decided(), 2, own.maintained(),
+                own.attributes());
+    }
+
     /** All members get the messages of an epoch in the order in which they were sent; who is not there yet, then. */
     private void send(Node from, long epoch, GroupMessage message) {
         if (from.epoch.number() != epoch || from.cutOff) {
             return;
         }
-        var told = new ServicesEvent.Told(epoch, from.id, message);
+        var told = new ServicesEvent.Told(epoch, from.id,
+                message instanceof GroupMessage.Report report && former.contains(from.id) ? asFormer(report) : message);
         for (Node to : membership.members()) {
             to.lastMessage = time.afterTheLast(to.lastMessage);
             to.at(to.lastMessage, () -> {

@@ -99,8 +99,47 @@ class ReconcilerClusterTest {
 
     @Test
     @Order(3)
+    void maintenanceWithAWaitReturnsWhenTheServicesRunAgain() {
+        assertThat(nodes.sh(3, "ccs_tool maintenance node1 on --wait; clustat")).contains("The cluster has settled")
+                .containsPattern("service:front +node2 +started").containsPattern("service:prod +node2 +started");
+
+        assertThat(nodes.sh(3, "ccs_tool maintenance node1 off; clusvcadm --wait; clustat"))
+                .containsPattern("service:front +node1 +started").containsPattern("service:test +node1 +started");
+    }
+
+    @Test
+    @Order(4)
+    void banMovesAServiceAwayUntilItEnds() {
+        nodes.sh(3, "clusvcadm --ban front -m node1 --for 1h --wait");
+        assertThat(row("front")).matches("node2 +started");
+        assertThat(nodes.sh(2, "clustat --why front")).contains("banned until");
+        assertThat(nodes.run(1, "clusvcadm -r front -m node1").err()).contains("node1: banned");
+
+        nodes.sh(2, "clusvcadm --ban front -m node1 --for 1");
+        await("front", "node1 +started");
+    }
+
+    @Test
+    @Order(5)
+    void oneResourceIsUnmanagedAndRestarted() {
+        String address = "192.168.100.31";
+        String remove = "ip -o address | awk '/ " + address + "/ {system(\"ip address del \" $4 \" dev \" $2)}'";
+        nodes.sh(3, "clusvcadm --unmanage front --resource " + address);
+        nodes.sh(1, remove);
+        assertThat(nodes.sh(1, "ip -o address")).doesNotContain(address);
+        assertThat(nodes.sh(2, "clustat --why front")).contains("unmanaged: service:front/ip:" + address);
+
+        nodes.sh(3, "clusvcadm --manage front --resource " + address + "; clusvcadm -R front --resource " + address
+                + "; clusvcadm --reset-failures front --wait");
+
+        assertThat(nodes.sh(1, "ip -o address")).contains(address);
+        assertThat(nodes.sh(2, "clustat --why front")).contains("reset the failure counts");
+    }
+
+    @Test
+    @Order(9)
     void ordersOutlastAPowerCutOfAllNodes() {
-        for (String order : List.of("-d old", "-e manual", "-Z db")) {
+        for (String order : List.of("-d old", "--ban prod -m node1", "-e manual", "-Z db")) {
             var answer = nodes.run(2, "clusvcadm " + order + " 2>&1");
             assertThat(answer.text()).contains("Success").doesNotContain("not stored");
         }
@@ -110,6 +149,8 @@ class ReconcilerClusterTest {
 
         await("front", "node1 +started");
         await("manual", "node. +started");
+        await("prod", "node2 +started");
+        assertThat(nodes.sh(1, "clustat --why prod")).containsPattern("node1 .* banned");
         assertThat(row("old")).endsWith("disabled");
         assertThat(row("db")).containsPattern("stopped +\\[Z]");
         assertThat(Nodes.ALL).noneMatch(node -> nodes.sh(node, "ip -o address").contains("192.168.100.35/"));

@@ -18,6 +18,7 @@ import org.quorate.system.Paths;
 import org.quorate.tools.ccs.edit.Edits;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.service.BusyServices;
+import org.quorate.tools.service.SettleWait;
 import org.quorate.wire.RefusedException;
 
 /** {@code ccs_tool update} and {@code rollback}: bring a configuration into force on all members or on none. */
@@ -70,6 +71,11 @@ public final class Updates implements Edits.Update {
     @Override
     public int dryRun(Path file, byte[] changed) {
         return update(changed, file, false, true, false);
+    }
+
+    @Override
+    public int settle(SettleWait wait) {
+        return wait.run(paths, "ccs_tool", out, err);
     }
 
     @Override

@@ -128,18 +128,21 @@ public sealed interface GroupMessage {
      * @param decide  whether the one asked is to decide what is done, as the master of all events
      * @param why     what it is asked for, one line
      * @param calls   the one call of a plan that this is, or none
+     * @param orders  the one order that this is in place of the request, or none
      */
     record Ask(int to, long joining, long id, ServiceRequest request, ServiceName service, int target,
-            boolean domain, boolean decide, String why, List<PlanCall> calls) implements GroupMessage {
+            boolean domain, boolean decide, String why, List<PlanCall> calls, List<OrderCall> orders)
+            implements GroupMessage {
         public Ask {
             why = why == null ? "" : why;
             calls = calls == null ? List.of() : List.copyOf(calls);
+            orders = orders == null ? List.of() : List.copyOf(orders);
         }
 
         /** A question outside any plan. */
         public Ask(int to, long joining, long id, ServiceRequest request, ServiceName service, int target,
                 boolean domain, boolean decide, String why) {
-            this(to, joining, id, request, service, target, domain, decide, why, List.of());
+            this(to, joining, id, request, service, target, domain, decide, why, List.of(), List.of());
         }
     }
 

@@ -74,6 +74,10 @@ public record RecoveryNote(Intent intent, boolean startDue, SortedMap<Integer, I
         return new RecoveryNote(Intent.RUN, false, failedStarts, fencedAt);
     }
 
+    RecoveryNote withoutFailedStarts() {
+        return new RecoveryNote(intent, startDue, null, fencedAt);
+    }
+
     /** The note once the service has this record, for whatever purpose. */
     RecoveryNote in(ServiceRecord record) {
         if (record.is(STARTED, DISABLED)) {

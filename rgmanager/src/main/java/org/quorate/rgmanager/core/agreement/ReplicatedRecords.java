@@ -108,6 +108,13 @@ public final class ReplicatedRecords {
         List.copyOf(records.keySet()).forEach(this::resume);
     }
 
+    /** Forgets a service's failed starts. All members do so alike, so the version stays. */
+    public void forgetFailedStarts(ServiceName service) {
+        records.computeIfPresent(service, (_, written) -> new VersionedRecord(written.record(), written.version(),
+                written.start(), written.note().withoutFailedStarts()));
+        changed.accept(service);
+    }
+
     /** The start of the owner's node, as of before when that is no member at present. */
     private long startOfOwner(ServiceRecord record) {
         long now = record.owner() == 0 ? 0 : startOf.applyAsLong(record.owner());

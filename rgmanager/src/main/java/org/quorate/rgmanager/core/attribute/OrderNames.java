@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 
-/** The attributes of the whole cluster that hold the administrator's orders. Those below are 1 or 0. */
+/** The attributes of the whole cluster that hold the administrator's orders. They are 1 or 0, unless stated. */
 public final class OrderNames {
     /** Whether starts are locked. */
     public static final String LOCKED = "#order-locked";
@@ -13,8 +13,39 @@ public final class OrderNames {
     private static final String ORDER = "#order-";
     private static final String ENABLED = ORDER + "enabled-";
     private static final String FROZEN = ORDER + "frozen-";
+    private static final String BAN = ORDER + "ban-";
+    private static final String UNMANAGED = ORDER + "unmanaged-";
 
     private OrderNames() {}
+
+    /** A ban. Its value is its end in seconds since 1970, or {@link #YES} if it has none. */
+    public record Ban(ServiceName service, int node) {
+        public String name() {
+            return BAN + node + "-" + service;
+        }
+
+        /** The ban that has a name, if that is one. */
+        public static Optional<Ban> of(String name) {
+            return Optional.of(name).filter(_ -> name.startsWith(BAN))
+                    .map(_ -> name.substring(BAN.length()).split("-", 2))
+                    .map(words -> new Ban(new ServiceName(words[1]), Integer.parseInt(words[0])));
+        }
+
+        /** The end that a value gives it. */
+        public static Optional<Long> end(String value) {
+            return value.isEmpty() || value.equals(YES) ? Optional.empty() : Optional.of(Long.valueOf(value));
+        }
+    }
+
+    /** Set while the resource at this path of a tree is unmanaged. */
+    public static String unmanaged(String path) {
+        return UNMANAGED + path;
+    }
+
+    /** The path of the resource that an order is about, if any. */
+    public static Optional<String> resourceOf(String name) {
+        return name.startsWith(UNMANAGED) ? Optional.of(name.substring(UNMANAGED.length())) : Optional.empty();
+    }
 
     /** Whether a service is enabled or disabled. Without this order, {@code autostart} decides. */
     public static String enabled(ServiceName service) {

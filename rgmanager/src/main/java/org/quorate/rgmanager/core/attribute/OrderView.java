@@ -20,6 +20,8 @@ public final class OrderView {
     private final AttributeTable table;
     /** Whether the stored orders were given before all nodes stopped, and were not to outlast that. */
     private boolean lapsed;
+    /** The time by which bans end, in seconds since 1970; the same on all members that have heard the same. */
+    private long time;
 
     OrderView(AttributeTable table) {
         this.table = table;
@@ -48,7 +50,30 @@ public final class OrderView {
     /** The order of this name that is in force. */
     public Optional<String> value(String name) {
         return table.value(0, name, false).or(() -> table.value(0, name, true).filter(_ -> !lapsed))
-                .filter(value -> !value.isEmpty());
+                .filter(value -> !value.isEmpty() && !hasEnded(name, value));
+    }
+
+    public long time() {
+        return time;
+    }
+
+    public void time(long wallSeconds) {
+        time = wallSeconds;
+    }
+
+    /** Whether an order is a ban whose end has come. */
+    public boolean hasEnded(String name, String value) {
+        return end(name, value).filter(end -> end <= time).isPresent();
+    }
+
+    /** The first end of a ban that is in force. */
+    public Optional<Long> nextEnd() {
+        return all().stream().map(NodeAttribute::name)
+                .flatMap(name -> value(name).flatMap(value -> end(name, value)).stream()).min(Long::compare);
+    }
+
+    private static Optional<Long> end(String name, String value) {
+        return OrderNames.Ban.of(name).flatMap(_ -> OrderNames.Ban.end(value));
     }
 
     /** The passing and the stored values of all orders, in force or not. */

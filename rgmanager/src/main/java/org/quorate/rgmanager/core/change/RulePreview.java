@@ -69,6 +69,11 @@ public final class RulePreview {
         }
 
         @Override
+        public Optional<String> order(String name) {
+            return real.order(name);
+        }
+
+        @Override
         public int self() {
             return real.self();
         }

@@ -77,7 +77,7 @@ final class Moves {
     }
 
     private Target place() {
-        if (!targets.hasPreferences(service) && !cluster.isMaintained(owner)) {
+        if (!targets.hasPreferences(service) && !cluster.isMaintained(owner) && cluster.ban(service, owner).isEmpty()) {
             return STAY;
         }
         var ranking = targets.ranking(service);
@@ -93,12 +93,16 @@ final class Moves {
                         + new RefusalReasons(service, cluster).scores()));
     }
 
-    /** A preference is not worth the outage of a VM that cannot be migrated. */
+    /** A preference is not worth the outage of a VM that cannot be migrated, nor the stop of an unmanaged resource. */
     private Target improvement(Ranking ranking, Stream<Integer> others) {
         var better = others.filter(node -> track.judged(node) == Fit.BARRED || freesFollower(ranking, node))
                 .filter(ranking::isBetterThanOwner).toList();
         if (better.isEmpty() || track.hasMigrationFailed()) {
             return STAY;
+        }
+        var unmanaged = cluster.unmanaged(service);
+        if (unmanaged.isPresent()) {
+            return new Wait(Reason.FROZEN, unmanaged.get());
         }
         return better.stream().filter(node -> probation(node).isEmpty()).findFirst()
                 .<Target>map(node -> new Move(node, isMigratable(), ranking.fit(owner) == Fit.STRANDS_FOLLOWER

@@ -123,7 +123,7 @@ final class Starts {
         var configuration = cluster.configuration();
         var all = Stream.concat(cluster.online().stream(), Stream.of(node)).toList();
         Predicate<Integer> best = one -> configuration.score(service, one, all, record) == Score.BEST;
-        return best.test(node) && !configuration.maintained().contains(node)
+        return best.test(node) && !configuration.maintained().contains(node) && cluster.ban(service, node).isEmpty()
                 && (cluster.declared().size() > 1 || cluster.online().stream().noneMatch(best));
     }
 

@@ -17,6 +17,12 @@ public sealed interface Target {
         return this instanceof Stay || this instanceof Wait;
     }
 
+    /** Whether nothing is to be done until an administrator acts, or something changes in the cluster. */
+    default boolean lasts() {
+        return this instanceof Stay || this instanceof Wait(var reason, _, var until) && until.isEmpty()
+                && reason != Reason.BUSY && reason != Reason.FENCING;
+    }
+
     /** The service is as it should be. */
     record Stay() implements Target {}
 

@@ -1,13 +1,16 @@
 package org.quorate.rgmanager.core.policy;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.RecoveryNote;
+import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.tree.Threshold;
+import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.time.Moment;
 
 /** The cluster state that a request may read. All of it may have changed at the next step. */
@@ -93,6 +96,32 @@ public interface ClusterState {
     /** The value of the administrator's order with one of the {@code OrderNames}, if one is in force. */
     default Optional<String> order(String name) {
         return Optional.empty();
+    }
+
+    /** An administrator's ban of a service, or of one of its units, from a node; to be read behind the node's name. */
+    default Optional<String> ban(ServiceName unit, int node) {
+        var service = configuration().replicated().serviceOf(unit);
+        return order(new OrderNames.Ban(service, node).name()).map(value -> "banned"
+                + OrderNames.Ban.end(value).map(end -> " until " + Instant.ofEpochSecond(end)).orElse("")
+                + "; clusvcadm --unban " + service + " -m " + nameOf(node) + " lifts that");
+    }
+
+    /** Whether the resource at a path is unmanaged, or nested in one that is. */
+    default boolean isUnmanaged(String path) {
+        for (int end = path.length(); end > 0; end = path.lastIndexOf('/', end - 1)) {
+            if (order(OrderNames.unmanaged(path.substring(0, end))).isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** What the unmanaged resources of a service wait for, if it has any. */
+    default Optional<String> unmanaged(ServiceName service) {
+        var paths = configuration().root(service).stream().flatMap(TreeNode::subtree).map(TreeNode::path)
+                .filter(path -> order(OrderNames.unmanaged(path)).isPresent()).toList();
+        return paths.stream().findFirst().map(first -> "clusvcadm --manage " + service + " --resource " + first
+                + "; unmanaged: " + String.join(", ", paths));
     }
 
     /** Whether a node without a manager may have stored later orders than all managers. */

@@ -52,13 +52,14 @@ public final class PlacementRules {
 
     /** Why a service must not run on a node. */
     public Optional<String> against(ServiceName service, int node) {
-        return relations.concern(service) ? againstCompany(service, node).or(() -> unmet(service, node))
-                : Optional.empty();
+        return cluster.ban(service, node).or(() -> relations.concern(service)
+                ? againstCompany(service, node).or(() -> unmet(service, node)) : Optional.empty());
     }
 
     /** Whether only the services that run on a node keep this one from it. */
     boolean lacksOnlyRoom(ServiceName service, int node) {
-        return against(service, node).isPresent() && awayFromLeader(service, node, _ -> false)
+        return against(service, node).isPresent() && cluster.ban(service, node)
+                .or(() -> awayFromLeader(service, node, _ -> false))
                 .or(() -> missingInstance(service, node)).or(() -> unmet(service, node)).isEmpty();
     }
 
@@ -146,10 +147,10 @@ public final class PlacementRules {
         return !value.isEmpty() && !value.equals("0") && !value.equalsIgnoreCase("false");
     }
 
-    /** The other members that maintenance and its failover domain leave it. */
+    /** The other members that maintenance, its failover domain and its bans leave it. */
     private Stream<Integer> others(ServiceName service, int node) {
         return cluster.online().stream().filter(other -> other != node && !cluster.isMaintained(other)
-                && cluster.configuration().allows(service, other));
+                && cluster.configuration().allows(service, other) && cluster.ban(service, other).isEmpty());
     }
 
     /** Why a start on this node should be left to another: a soft rival has come first, and there is a free one. */
@@ -185,7 +186,8 @@ public final class PlacementRules {
         if (!cluster.configuration().allows(follower, node)) {
             return Optional.of("its failover domain does not allow " + cluster.nameOf(node));
         }
-        return awayFromLeader(follower, node, moving).or(() -> missingInstance(follower, node))
+        return cluster.ban(follower, node).or(() -> awayFromLeader(follower, node, moving))
+                .or(() -> missingInstance(follower, node))
                 .or(() -> besideRival(follower, node, moving).filter(_ -> !runsOn(follower, node)))
                 .or(() -> failedRequirement(follower, node));
     }

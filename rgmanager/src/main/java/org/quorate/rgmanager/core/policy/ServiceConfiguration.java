@@ -243,6 +243,11 @@ public final class ServiceConfiguration {
         return roots.containsKey(service);
     }
 
+    /** Whether a tree has a resource at this path. */
+    public boolean hasResource(String path) {
+        return partsOfNodes.containsKey(path);
+    }
+
     /** The root of a service's tree. */
     public Optional<TreeNode> root(ServiceName service) {
         return Optional.ofNullable(roots.get(service));

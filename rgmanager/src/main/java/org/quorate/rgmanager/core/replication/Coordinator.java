@@ -1,13 +1,17 @@
 package org.quorate.rgmanager.core.replication;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.plan.Plan;
+import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.policy.RecoveryChoice;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
@@ -90,6 +94,30 @@ final class Coordinator {
             corrected = due;
             due.ifPresent(write -> attributes.write(write, _ -> { }));
         }
+    }
+
+    /** What the plans are doing, or will do without further cause. */
+    Optional<String> underWay() {
+        if (run.isPresent() || requests.isBusy() || context.now().isBefore(notBefore)) {
+            return Optional.of("the end of a plan");
+        }
+        if (!mayPlan()) {
+            return Optional.empty();
+        }
+        var service = instances.service();
+        var wanted = context.online().stream().filter(node -> instances.unwanted(node).isEmpty()).toList();
+        boolean elects = instances.hasPrimary() && instances.head().is(ServiceState.STOPPED)
+                && new MemberChoice(context).dependencyMet(service) && wanted.stream().anyMatch(node ->
+                instances.runs(node) && context.score(service, node, List.of(node)) != Score.ILLEGAL);
+        return elects ? Optional.of("a promotion: " + instances.whyNoCandidate()) : wanted.stream()
+                .filter(node -> instances.lacksInstance(node) && !starts.isDue(node)).findFirst()
+                .map(node -> "the next attempt to start its instance on " + context.nameOf(node))
+                .or(() -> Optional.of("the end of its rolling restart").filter(_ -> roll.isUnderWay()));
+    }
+
+    void forgetFailures() {
+        starts.clear();
+        promotions.clear();
     }
 
     /** This manager runs no plans for the service any more. */

@@ -178,6 +178,18 @@ public final class Replication {
                 rows().flatMap(InstanceRows::running).toList());
     }
 
+    /** What the plans of some service are doing or about to do, if this manager runs them. */
+    public Optional<String> underWay() {
+        return coordinators.keySet().stream().filter(_ -> context.members().coordinator() == context.self())
+                .flatMap(service -> coordinators.get(service).underWay().map(what -> service + " waits for " + what)
+                        .stream()).findFirst();
+    }
+
+    /** Forgets the failed starts and promotions of a service's instances. */
+    public void forgetFailures(ServiceName service) {
+        Optional.ofNullable(coordinators.get(service)).ifPresent(Coordinator::forgetFailures);
+    }
+
     /** The instances of all services, for people. */
     public List<Instance> instances() {
         return rows().flatMap(rows -> rows.all().stream()).toList();

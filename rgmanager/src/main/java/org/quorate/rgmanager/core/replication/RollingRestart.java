@@ -76,6 +76,12 @@ final class RollingRestart {
                 .or(this::forPrimary);
     }
 
+    /** Whether more steps are to come. After a failed switchover, the primary stays as it is. */
+    boolean isUnderWay() {
+        return !instances.nodes(node -> instances.stage(node).isPresent()
+                && !(switched && node == instances.primary() && instances.isOutdated(node))).isEmpty();
+    }
+
     /** An instance stops with the one that it depends on, so two rolls at once could stop two. */
     private boolean isSteady() {
         var replicated = context.configuration().replicated();

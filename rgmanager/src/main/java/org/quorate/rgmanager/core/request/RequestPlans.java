@@ -21,6 +21,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.Operation;
 
 /** The first step of each request: the table of contents. */
@@ -84,6 +85,17 @@ public final class RequestPlans {
         return new Clearing(new ServiceContext(service, cluster)).clear();
     }
 
+    /**
+     * Begins the restart of one resource.
+     *
+     * @param running the tree by which this node runs the service, if it does
+     */
+    public RequestStep restartResource(ServiceName service, Optional<TreeNode> running, String path) {
+        var context = new ServiceContext(service, cluster);
+        return unlessRunningHere(context).<RequestStep>map(refusal -> refusal)
+                .orElseGet(() -> new RestartingResource(context).restart(running, path));
+    }
+
     private RequestStep start(ServiceRequest request, ServiceContext context, int target, boolean domain) {
         var starting = new Starting(context);
         return switch (request) {
@@ -141,19 +153,28 @@ public final class RequestPlans {
                 Answer::done, () -> between);
     }
 
-    private RequestStep convalesce(ServiceContext context) {
+    /** The refusal to operate some resources of a service that does not run here. */
+    private Optional<Answer> unlessRunningHere(ServiceContext context) {
         var record = context.record();
         var reasons = context.reasons();
         if (!record.is(STARTED)) {
             boolean inactive = record.is(STOPPED, DISABLED, FAILED, UNINITIALIZED);
-            return inactive ? Answer.because(ServiceResult.INVALID, reasons.isSo(record) + ", not started")
-                    : Answer.because(ServiceResult.TRY_AGAIN, reasons.underWay(record));
+            return Optional.of(inactive ? Answer.because(ServiceResult.INVALID, reasons.isSo(record) + ", not started")
+                    : Answer.because(ServiceResult.TRY_AGAIN, reasons.underWay(record)));
         }
         if (record.frozen()) {
-            return Answer.because(ServiceResult.FROZEN, reasons.frozen());
+            return Optional.of(Answer.because(ServiceResult.FROZEN, reasons.frozen()));
         }
-        if (record.owner() != cluster.self()) {
-            return Answer.because(ServiceResult.NOT_HERE, reasons.isSo(record));
+        return record.owner() == cluster.self() ? Optional.empty()
+                : Optional.of(Answer.because(ServiceResult.NOT_HERE, reasons.isSo(record)));
+    }
+
+    private RequestStep convalesce(ServiceContext context) {
+        var record = context.record();
+        var reasons = context.reasons();
+        var refusal = unlessRunningHere(context);
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
         if (!record.partial()) {
             return Answer.because(ServiceResult.RUNNING, reasons.isSo(record) + " with all its resources");

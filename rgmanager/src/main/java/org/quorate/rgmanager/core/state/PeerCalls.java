@@ -14,6 +14,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.OrderCall;
 import org.quorate.rgmanager.core.plan.PlanCall;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
@@ -77,8 +78,19 @@ public final class PeerCalls {
             Consumer<Answer> then) {
         long id = ++last;
         put(new GroupMessage.Ask(to, context.members().joining(), id, request, unit, 0, vouched, false, why,
-                List.of(call)), then);
+                List.of(call), List.of()), then);
         return id;
+    }
+
+    /** Has all members apply an order, and one answer. A manager of release 0.3.0 sees a request that it refuses. */
+    public void order(int to, ServiceName service, int node, OrderCall order, String why, Consumer<Answer> then) {
+        put(new GroupMessage.Ask(to, context.members().joining(), ++last, ServiceRequest.STATUS_INQUIRY, service, node,
+                false, false, why, List.of(), List.of(order)), then);
+    }
+
+    /** The same for an order that is about no service. */
+    public void order(int to, OrderCall order, Consumer<Answer> then) {
+        order(to, NOBODYS, 0, order, "", then);
     }
 
     /** A question is not asked again, and its answer is ignored. */
@@ -104,7 +116,7 @@ public final class PeerCalls {
         return last;
     }
 
-    /** Whether a question only tests that this manager answers. */
+    /** Whether a question is about no service, as one that only tests that this manager answers. */
     public static boolean isProbe(GroupMessage.Ask ask) {
         return ask.service().equals(NOBODYS);
     }

@@ -8,6 +8,7 @@ import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
@@ -100,6 +101,9 @@ public sealed interface ServicesEvent {
 
     /** A client on this node asks. */
     record Asked(long client, RgRequest request) implements ServicesEvent {}
+
+    /** A client on this node gives an order that RHCS does not have. */
+    record Ordered(long client, ServiceOrder order) implements ServicesEvent {}
 
     /** So long a client should wait for the managers to agree, if it still does. */
     record PatienceOver(long client) implements ServicesEvent {}

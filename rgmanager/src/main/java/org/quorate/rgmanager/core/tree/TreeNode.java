@@ -188,6 +188,11 @@ public final class TreeNode {
         return local.marks.contains(mark);
     }
 
+    /** Whether it came with a new configuration, and is started once it runs nowhere else. */
+    public boolean isNew() {
+        return local.state == ResourceState.STOPPED && isMarked(Mark.NEEDSTART);
+    }
+
     public void mark(Mark mark) {
         local.marks.add(mark);
     }

@@ -22,7 +22,7 @@ final class StatusVisit {
     }
 
     VisitStep begin(Moment now) {
-        if (node.state() == ResourceState.DISABLED || isNew()) {
+        if (node.state() == ResourceState.DISABLED || node.isNew()) {
             return VisitStep.done();
         }
         if (node.state() == ResourceState.FAILED && node.checks().startFailed()) {
@@ -40,11 +40,6 @@ final class StatusVisit {
             node.checks().ended(depth, exits, later);
             return checked(exitCode, later);
         }).orElseThrow();
-    }
-
-    /** It came with a new configuration, and is started once it runs nowhere else. */
-    private boolean isNew() {
-        return node.state() == ResourceState.STOPPED && node.isMarked(Mark.NEEDSTART);
     }
 
     private VisitStep checked(int exitCode, Moment now) {

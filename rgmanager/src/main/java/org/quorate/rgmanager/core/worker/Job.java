@@ -13,11 +13,22 @@ import org.quorate.rgmanager.core.state.PeerCalls;
  * @param domain  whether the failover domain chooses the member
  * @param origin  who awaits the answer
  * @param why     for the log
+ * @param resource the path of the one resource that is to be restarted; empty for a job about the whole service
  */
-public record Job(ServiceRequest request, int target, boolean domain, Origin origin, String why) {
+public record Job(ServiceRequest request, int target, boolean domain, Origin origin, String why, String resource) {
     private static final Set<ServiceRequest> END_A_CHECK = EnumSet.of(ServiceRequest.STOP, ServiceRequest.STOP_USER,
             ServiceRequest.STOP_EXITING, ServiceRequest.DISABLE, ServiceRequest.RESTART, ServiceRequest.RELOCATE,
             ServiceRequest.MIGRATE, ServiceRequest.FREEZE);
+
+    /** A job about the whole service. */
+    public Job(ServiceRequest request, int target, boolean domain, Origin origin, String why) {
+        this(request, target, domain, origin, why, "");
+    }
+
+    /** The restart of one resource. As after any conditional start, a check follows at once if it fails. */
+    public static Job ofResource(String path, Origin origin, String why) {
+        return new Job(ServiceRequest.CONDITIONAL_START, 0, false, origin, why, path);
+    }
 
     /** Whether it is part of taking a new configuration into use, while all others have to wait. */
     public boolean isForChange() {
@@ -36,7 +47,7 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
 
     /** Whether it makes the result of a running status check pointless. */
     boolean endsCheck() {
-        return END_A_CHECK.contains(request);
+        return END_A_CHECK.contains(request) || !resource.isEmpty();
     }
 
     /** Whether it asks for a start that goes on without whoever asked for it. */

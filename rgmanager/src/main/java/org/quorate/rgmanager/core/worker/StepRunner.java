@@ -110,6 +110,10 @@ final class StepRunner {
         relocating = false;
         expecting = Optional.empty();
         var plans = new RequestPlans(context);
+        if (!job.resource().isEmpty()) {
+            go(plans.restartResource(service, tree.root().filter(_ -> permission.lock().isHeld()), job.resource()));
+            return;
+        }
         go(job.origin() instanceof Job.Origin.Stray ? plans.clear(service)
                 : plans.begin(request, service, job.target(), job.domain()));
     }

@@ -100,6 +100,10 @@ final class TreeRun {
             walk.dropCheck();
             return Optional.of(Outcome.NOTHING);
         }
+        if (isUnmanagedCheck(ended.node())) {
+            // The order came while the agent ran.
+            return advance(walk.on(new OperationEnded(ended.node(), 0), context.now()));
+        }
         if (ended.exitCode() != 0) {
             running.ifPresent(agent -> failures.add(failure(agent, ended)));
             running.flatMap(agent -> SelfFence.after(agent, ended, configuration.root(service).orElseThrow()))
@@ -172,6 +176,11 @@ final class TreeRun {
                 .filter(root -> root.resource().rule().noOp() && root.path().equals(agent.node())).isPresent();
     }
 
+    /** The check of an unmanaged resource passes. Its stop is never skipped: the lock would go while it runs. */
+    private boolean isUnmanagedCheck(String path) {
+        return isCheck() && context.isUnmanaged(path);
+    }
+
     private Optional<Outcome> advance(WalkStep first) {
         var step = first;
         while (true) {
@@ -183,7 +192,7 @@ final class TreeRun {
                     int answer = agent.operation().equals("stop") ? 0 : AgentExit.NOT_RUNNING;
                     step = walk.on(new OperationEnded(agent.node(), answer), context.now());
                 }
-                case RunAgent agent when isNoOp(agent) ->
+                case RunAgent agent when isNoOp(agent) || isUnmanagedCheck(agent.node()) ->
                         step = walk.on(new OperationEnded(agent.node(), 0), context.now());
                 case RunAgent agent -> {
                     running = Optional.of(agent);

@@ -30,7 +30,11 @@ final class AttributeEdits {
                 .andUpdatesOrNot());
         edits.put("unset", Edits.Edit.changes("<xpath>", 1, AttributeEdits::unset).explained(PATH).andUpdatesOrNot());
         edits.put(MAINTENANCE, Edits.Edit.changes("<node> on|off", 2, AttributeEdits::maintain)
-                .explained("on: its services go to other nodes, and it gets none until this is off, over restarts too")
+                .with("" + Edits.WAIT + Edits.TIMEOUT + ":", "wait=" + Edits.WAIT, "timeout=" + Edits.TIMEOUT)
+                .explained("""
+                        on: its services go to other nodes, and it gets none until this is off, over restarts too
+                            --wait                return when the cluster has settled
+                            --timeout <time>      the limit of that wait; default 10m""")
                 .andUpdatesOrNot());
     }
 

@@ -4,14 +4,20 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.config.edit.NewElement;
 import org.quorate.config.xml.Problem;
 import org.quorate.system.Paths;
+import org.quorate.tools.service.SettleWait;
 
 /** The commands of {@code ccs_tool} that show and change a cluster.conf. */
 public final class Edits {
+    /** The letters of {@code --wait} and {@code --timeout}, in the commands that have them. */
+    static final char WAIT = 'W';
+    static final char TIMEOUT = 'T';
+
     private static final EditOptions.Known COMMON = new EditOptions.Known("c:o:CFYhv",
             List.of("configfile=c", "outputfile=o", "no_ccs=C", "force_ccs=F", "force=Y", "help=h", "verbose=v"));
 
@@ -37,6 +43,9 @@ public final class Edits {
 
         /** Says what it would do, and changes nothing; the answer is the exit status. */
         int dryRun(Path file, byte[] changed);
+
+        /** Waits until the services have followed a change; the answer is the exit status. */
+        int settle(SettleWait wait);
 
         /** Whether a file is what is in force, or will be when the cluster is started. */
         boolean isInForce(byte[] file);
@@ -185,10 +194,28 @@ public final class Edits {
         return edit.writes() ? write(edit, file, input, options) : 0;
     }
 
+    private static Optional<SettleWait> waitOf(EditOptions options, boolean updates) throws Refusal {
+        if (options.has(WAIT) && (!updates || options.has(DRY_RUN))) {
+            throw Refusal.of("'--wait' is for a change of the running cluster; leave out -C, -c, -o and --dry-run");
+        }
+        try {
+            return SettleWait.of(options.has(WAIT), Optional.ofNullable(options.values().get(TIMEOUT)));
+        } catch (IllegalArgumentException wrong) {
+            throw Refusal.of(wrong.getMessage());
+        }
+    }
+
     private int write(Edit edit, ConfFile file, String input, EditOptions options) throws Refusal {
         String output = options.text('o', input);
         boolean live = output.equals(input) && output.equals(paths.clusterConf().toString());
         boolean updates = edit.updates() && !output.equals("-") && (live && !options.has('C') || options.has('F'));
+        var wait = waitOf(options, updates);
+        int status = write(edit, file, input, options, updates);
+        return status != 0 ? status : wait.map(update::settle).orElse(0);
+    }
+
+    private int write(Edit edit, ConfFile file, String input, EditOptions options, boolean updates) throws Refusal {
+        String output = options.text('o', input);
         boolean whole = edit.force() == Force.AT_ONCE_OR_NOT;
         if (whole && output.equals(input) && !file.isChanged() && (!updates || update.isInForce(file.original()))) {
             out.println(input + " already has this setting; nothing was changed");

@@ -260,6 +260,21 @@ class AttributeEditsTest {
         assertThat(file).content().isEqualTo(FILE.replace("\"6\"", "\"8\""));
     }
 
+    @Test
+    void maintenanceWaitsOnlyForAChangeThatIsInForce() {
+        assertThat(run("maintenance", "n2", "on", "--wait", "-C")).isEqualTo(1);
+        assertThat(run("maintenance", "n2", "on", "--wait", "--timeout", "x")).isEqualTo(1);
+        update.outcome = Edits.Outcome.REFUSED;
+        assertThat(run("maintenance", "n2", "on", "--wait")).isEqualTo(1);
+        assertThat(file).content().isEqualTo(FILE);
+        assertThat(out.text()).doesNotContain("waits");
+
+        update.outcome = Edits.Outcome.IN_FORCE;
+        assertThat(run("maintenance", "n2", "on", "--wait", "--timeout=2m")).isZero();
+        assertThat(run("maintenance", "n2", "on", "--wait")).isZero();
+        assertThat(out.text()).containsSubsequence("waits for 120 s", "nothing was changed", "waits for 600 s");
+    }
+
     private int run(String command, String... words) {
         return new Edits(new Paths(root), out, err, update).run(command, List.of(words));
     }

@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.tools.service.SettleWait;
 
 /** Stands for a cluster that takes a changed file, or does not. */
 final class FakeUpdate implements Edits.Update {
@@ -27,6 +28,12 @@ final class FakeUpdate implements Edits.Update {
     @Override
     public int dryRun(Path file, byte[] changed) {
         out.writeBytes(changed);
+        return 0;
+    }
+
+    @Override
+    public int settle(SettleWait wait) {
+        out.println("waits for " + wait.limit().toSeconds() + " s");
         return 0;
     }
 

@@ -1,0 +1,23 @@
+package org.quorate.api.rgmanager;
+
+import org.quorate.wire.Messages;
+import org.quorate.wire.Protocol;
+
+/** The numbers of the {@link ServiceOrder}s on {@code rgmanager.sock}. */
+public final class OrderProtocol {
+    /** The lowest number of an order. */
+    public static final int FIRST = 0xC000;
+
+    /** Each order is answered with {@link RgReply.Ended}. */
+    public static final Protocol<ServiceOrder, RgReply, RgEvent> LOCAL = new Protocol<>(
+            new Messages<ServiceOrder>()
+                    .with(FIRST, ServiceOrder.CheckSettled.class)
+                    .with(FIRST + 1, ServiceOrder.Ban.class)
+                    .with(FIRST + 2, ServiceOrder.LiftBan.class)
+                    .with(FIRST + 3, ServiceOrder.ResetFailures.class)
+                    .with(FIRST + 4, ServiceOrder.RestartResource.class)
+                    .with(FIRST + 5, ServiceOrder.SetManaged.class),
+            RgProtocol.LOCAL.replies(), RgProtocol.LOCAL.events());
+
+    private OrderProtocol() {}
+}

@@ -1,0 +1,71 @@
+package org.quorate.api.rgmanager;
+
+import java.util.Objects;
+
+/**
+ * An order to rgmanager that RHCS does not have; {@link OrderClient} gives it. All need root, and are refused while an
+ * rgmanager of release 0.3.0 is a member.
+ *
+ * <p>The interface is not sealed, so that later releases can add orders. Only its own records can be sent. A
+ * {@code resource} is named by its name, by {@code type:name}, or by its {@linkplain Explanation.Resource#path path}.
+ */
+public interface ServiceOrder {
+    /**
+     * Keeps a service off a node, and moves it away if it runs there. It replaces an earlier ban of that node.
+     *
+     * @param node    node id
+     * @param seconds after which the ban ends by itself, at most {@link #LONGEST_SECONDS}; 0 for no end
+     */
+    record Ban(ServiceName service, int node, long seconds) implements ServiceOrder {
+        /** Ten years. */
+        public static final long LONGEST_SECONDS = 315_360_000;
+
+        public Ban {
+            Objects.requireNonNull(service, "service");
+        }
+    }
+
+    /**
+     * Ends a {@link Ban}.
+     *
+     * @param node node id; 0 for all nodes
+     */
+    record LiftBan(ServiceName service, int node) implements ServiceOrder {
+        public LiftBan {
+            Objects.requireNonNull(service, "service");
+        }
+    }
+
+    /** Forgets the restarts and failed starts of a service on all members, and ends the pauses after them. */
+    record ResetFailures(ServiceName service) implements ServiceOrder {
+        public ResetFailures {
+            Objects.requireNonNull(service, "service");
+        }
+    }
+
+    /** Stops and starts one resource of a running service, with the resources that are nested in it. */
+    record RestartResource(ServiceName service, String resource) implements ServiceOrder {
+        public RestartResource {
+            Objects.requireNonNull(service, "service");
+            Objects.requireNonNull(resource, "resource");
+        }
+    }
+
+    /**
+     * Ends or resumes the checks of one resource, and of those that are nested in it. An unmanaged resource still
+     * stops and starts with its service.
+     */
+    record SetManaged(ServiceName service, String resource, boolean managed) implements ServiceOrder {
+        public SetManaged {
+            Objects.requireNonNull(service, "service");
+            Objects.requireNonNull(resource, "resource");
+        }
+    }
+
+    /**
+     * Asks once whether the cluster has settled; {@link OrderClient#awaitSettled} repeats that.
+     *
+     * @param configVersion the oldest version of cluster.conf that a manager may use
+     */
+    record CheckSettled(int configVersion) implements ServiceOrder {}
+}

@@ -1,0 +1,140 @@
+package org.quorate.rgmanager.core;
+
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.OrderCall;
+import org.quorate.rgmanager.core.agreement.OrderCall.Kind;
+import org.quorate.rgmanager.core.attribute.OrderNames;
+import org.quorate.rgmanager.core.policy.ReplicatedServices;
+import org.quorate.rgmanager.core.replication.Replication;
+import org.quorate.rgmanager.core.request.RefusalReasons;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.Decisions;
+import org.quorate.rgmanager.core.state.PeerCalls;
+import org.quorate.rgmanager.core.tree.Threshold;
+import org.quorate.rgmanager.core.tree.TreeNode;
+import org.quorate.rgmanager.core.worker.Job;
+import org.quorate.rgmanager.core.worker.Worker;
+import org.quorate.rgmanager.core.worker.Workers;
+
+/** The {@link OrderCall}s that the group delivers: what every member does about one, and the answer of one member. */
+final class OrderCalls {
+    private final CoreContext context;
+    private final PeerCalls peerCalls;
+    private final Workers workers;
+    private final Orders orders;
+    private final Replication replication;
+    private final Settling settling;
+
+    OrderCalls(CoreContext context, PeerCalls peerCalls, Workers workers, Orders orders, Replication replication,
+            Settling settling) {
+        this.context = context;
+        this.peerCalls = peerCalls;
+        this.workers = workers;
+        this.orders = orders;
+        this.replication = replication;
+        this.settling = settling;
+    }
+
+    /** A call that is repeated in a new epoch is applied again, since only some members may have heard the first. */
+    void heard(int from, GroupMessage.Ask ask, OrderCall call) {
+        var former = context.members().former();
+        if (former.isEmpty()) {
+            apply(ask.service(), ask.target(), call);
+        }
+        var key = new PeerCalls.Key(from, ask.joining(), ask.id());
+        if (ask.to() != context.self() || !peerCalls.isNew(key)) {
+            return;
+        }
+        if (!former.isEmpty()) {
+            peerCalls.answer(key, new Answer(ServiceResult.INVALID, 0, "rgmanager on "
+                    + context.nameOf(former.getFirst())
+                    + " is of release 0.3.0, which does not know this order; finish the upgrade first"));
+        } else if (call.kind() == Kind.RESTART) {
+            workers.of(ask.service()).accept(Job.ofResource(call.resource(), new Job.Origin.Peer(key), ask.why()));
+        } else {
+            peerCalls.answer(key, answer(ask, call));
+        }
+    }
+
+    /** Tells all when the end of a ban has come by this member's clock, if it is the steward. */
+    void look() {
+        if (orders.takeEndOfBan()) {
+            peerCalls.order(context.self(), new OrderCall(Kind.END_BANS, context.wallSeconds()), _ -> { });
+        }
+    }
+
+    private void apply(ServiceName service, int node, OrderCall call) {
+        switch (call.kind()) {
+            case BAN -> orders.set(new OrderNames.Ban(service, node).name(),
+                    call.number() == 0 ? OrderNames.YES : Long.toString(call.number()));
+            case LIFT_BAN -> (node == 0 ? bannedNodes(service) : List.of(node))
+                    .forEach(one -> orders.set(new OrderNames.Ban(service, one).name(), ""));
+            case END_BANS -> orders.endBans(call.number());
+            case RESET_FAILURES -> resetFailures(service);
+            case UNMANAGE, MANAGE -> {
+                orders.set(OrderNames.unmanaged(call.resource()), call.kind() == Kind.MANAGE ? "" : OrderNames.YES);
+                context.changes().touch(service);
+            }
+            case RESTART, CHECK_SETTLED -> { /* they concern only the member that is asked */ }
+        }
+    }
+
+    /** By the stored values, since members may differ in their configurations. */
+    private List<Integer> bannedNodes(ServiceName service) {
+        return context.attributes().orders().all().stream().flatMap(order -> OrderNames.Ban.of(order.name()).stream())
+                .filter(ban -> ban.service().equals(service)).map(OrderNames.Ban::node).distinct().toList();
+    }
+
+    private void resetFailures(ServiceName service) {
+        context.records().forgetFailedStarts(service);
+        context.targets().tracks().of(service).reopen();
+        replication.forgetFailures(service);
+        for (var unit : List.of(service, ReplicatedServices.instance(service, context.self()))) {
+            var kept = workers.find(unit).flatMap(Worker::keptConfiguration);
+            Stream.concat(Stream.of(context.configuration()), kept.stream())
+                    .flatMap(by -> by.root(unit).stream()).flatMap(TreeNode::subtree)
+                    .flatMap(use -> Stream.concat(use.restarts().stream(), use.tolerance().stream()))
+                    .forEach(Threshold::clear);
+        }
+        var record = context.record(service);
+        if (record.is(STARTED) && record.owner() == context.self() && record.restarts() != 0) {
+            context.tell(new GroupMessage.Write(record.restarted(0), context.records().version(service) + 1, false,
+                    false, List.of(), context.note(service).intent()));
+        }
+    }
+
+    private Answer answer(GroupMessage.Ask ask, OrderCall call) {
+        var service = ask.service();
+        String node = ask.target() == 0 ? "all nodes" : context.nameOf(ask.target());
+        return switch (call.kind()) {
+            case BAN -> done(ask, "ban from " + node, hasMemberLeft(service) ? ""
+                    : "no member may run " + service + " now; see clustat --why " + service);
+            case LIFT_BAN -> done(ask, "lift the ban from " + node, "");
+            case RESET_FAILURES -> done(ask, "reset the failure counts",
+                    new RefusalReasons(service, context).of(ServiceResult.FAILURE));
+            case UNMANAGE -> done(ask, "unmanage " + call.resource(), "");
+            case MANAGE -> done(ask, "manage " + call.resource(), "");
+            case END_BANS -> new Answer(ServiceResult.SUCCESS, 0, "");
+            case CHECK_SETTLED -> settling.verdict(call.number());
+            case RESTART -> throw new AssertionError("a worker answers a restart");
+        };
+    }
+
+    /** The rules between services do not count: a leader follows the ban of its follower. */
+    private boolean hasMemberLeft(ServiceName service) {
+        return context.online().stream().anyMatch(node -> context.configuration().allows(service, node)
+                && !context.isMaintained(node) && context.ban(service, node).isEmpty());
+    }
+
+    private Answer done(GroupMessage.Ask ask, String what, String warning) {
+        new Decisions(context).tell(ask.service(), what, ask.why());
+        return new Answer(ServiceResult.SUCCESS, context.record(ask.service()).owner(), warning);
+    }
+}

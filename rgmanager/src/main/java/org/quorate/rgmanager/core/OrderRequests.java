@@ -1,0 +1,140 @@
+package org.quorate.rgmanager.core;
+
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.agreement.OrderCall;
+import org.quorate.rgmanager.core.agreement.OrderCall.Kind;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.PeerCalls;
+import org.quorate.rgmanager.core.tree.Role;
+import org.quorate.rgmanager.core.tree.TreeNode;
+
+/** The {@link ServiceOrder}s of clients on this node. Each is checked here, and then sent to all managers. */
+final class OrderRequests {
+    private final CoreContext context;
+    private final PeerCalls peerCalls;
+    private final RequestRouter router;
+    private final Answers answers;
+    private final Settling settling;
+    /** The clients whose orders are with the managers; empty without quorum, since no answer comes then. */
+    private final SortedSet<Long> open = new TreeSet<>();
+
+    OrderRequests(CoreContext context, PeerCalls peerCalls, RequestRouter router, Answers answers, Settling settling) {
+        this.context = context;
+        this.peerCalls = peerCalls;
+        this.router = router;
+        this.answers = answers;
+        this.settling = settling;
+    }
+
+    void asked(long client, ServiceOrder order) {
+        if (!context.quorate() || !context.members().takesPart() || context.ending()) {
+            answers.give(client, router.notReady());
+            return;
+        }
+        open.add(client);
+        switch (order) {
+            case ServiceOrder.CheckSettled(int version) -> settling.check(version, answer -> end(client, answer));
+            case ServiceOrder.Ban ban -> ban(client, ban);
+            case ServiceOrder.LiftBan(var service, int node) -> send(client, service, node, Kind.LIFT_BAN);
+            case ServiceOrder.ResetFailures(var service) -> send(client, service, 0, Kind.RESET_FAILURES);
+            case ServiceOrder.RestartResource(var service, var name) ->
+                    forResource(client, service, name, Kind.RESTART);
+            case ServiceOrder.SetManaged(var service, var name, boolean managed) ->
+                    forResource(client, service, name, managed ? Kind.MANAGE : Kind.UNMANAGE);
+            default -> throw new AssertionError(order + " has no number on the wire");
+        }
+    }
+
+    void look() {
+        while (!open.isEmpty() && !context.quorate()) {
+            answers.give(open.removeFirst(), router.notReady());
+        }
+    }
+
+    private void ban(long client, ServiceOrder.Ban ban) {
+        if (ban.node() == 0) {
+            refuse(client, ServiceResult.NO_NODE, "a ban needs a node of cluster.conf");
+        } else if (ban.seconds() < 0 || ban.seconds() > ServiceOrder.Ban.LONGEST_SECONDS) {
+            refuse(client, ServiceResult.INVALID, "a ban lasts at most ten years, or has no end");
+        } else {
+            long now = Math.max(context.wallSeconds(), context.attributes().orders().time());
+            send(client, ban.service(), ban.node(),
+                    new OrderCall(Kind.BAN, ban.seconds() == 0 ? 0 : now + ban.seconds()));
+        }
+    }
+
+    private void forResource(long client, ServiceName service, String name, Kind kind) {
+        // Only plans operate the resources of instances.
+        var all = context.configuration().root(service).stream().flatMap(root -> root.subtree().skip(1))
+                .filter(use -> use.subtree().allMatch(one -> one.role() == Role.PLAIN)).toList();
+        var found = all.stream().filter(use -> name.equals(use.resource().name())
+                || name.equals(use.resource().fullName()) || name.equals(use.path())).map(TreeNode::path).toList();
+        if (found.size() == 1 || !isDeclared(service)) {
+            send(client, service, 0, new OrderCall(kind, String.join("", found), 0));
+        } else if (!found.isEmpty()) {
+            refuse(client, ServiceResult.INVALID, name + " is ambiguous; write " + String.join(" or ", found));
+        } else if (context.isUnit(service)) {
+            refuse(client, ServiceResult.INVALID, service + " has no resource " + name + " in <primary>; for its"
+                    + " instances, use clusvcadm -R " + service + " -m NODE, or -Z");
+        } else {
+            refuse(client, ServiceResult.INVALID, service + " has no resource " + name + "; it has " + (all.isEmpty()
+                    ? "none" : all.stream().map(use -> use.resource().fullName()).collect(Collectors.joining(", "))));
+        }
+    }
+
+    private boolean isDeclared(ServiceName service) {
+        return context.configuration().has(service) && !context.configuration().replicated().isInstance(service);
+    }
+
+    private void send(long client, ServiceName service, int node, Kind kind) {
+        send(client, service, node, new OrderCall(kind, 0));
+    }
+
+    private void send(long client, ServiceName service, int node, OrderCall call) {
+        if (!isDeclared(service)) {
+            refuse(client, ServiceResult.NO_SERVICE, router.unknown(service));
+        } else if (node != 0 && !context.isConfigured(node)) {
+            refuse(client, ServiceResult.NO_NODE, "cluster.conf has no node " + node);
+        } else {
+            peerCalls.order(answerer(service), service, node, call, "asked for by clusvcadm on "
+                    + context.nameOf(context.self()), answer -> answered(client, service, node, call, answer));
+        }
+    }
+
+    /** The latest owner answers, so that the order is in force there when the client goes on. */
+    private int answerer(ServiceName service) {
+        var record = context.record(service);
+        int owner = record.owner() == 0 ? record.lastOwner() : record.owner();
+        return context.isOnline(owner) ? owner : context.self();
+    }
+
+    private void answered(long client, ServiceName service, int node, OrderCall call, Answer answer) {
+        boolean lasts = call.kind() != Kind.RESTART && call.kind() != Kind.RESET_FAILURES;
+        if (answer.result() == ServiceResult.NO_NODE && call.kind() != Kind.RESTART
+                && context.members().takesPart()) {
+            // The member that was to answer has gone. The others may have applied the order, which does no harm twice.
+            send(client, service, node, call);
+        } else if (answer.result() != ServiceResult.SUCCESS || !lasts) {
+            end(client, answer);
+        } else if (open.remove(client)) {
+            answers.confirm(client, new RgReply.Ended(answer.result(), answer.owner(), answer.why()));
+        }
+    }
+
+    private void refuse(long client, ServiceResult result, String why) {
+        end(client, new Answer(result, 0, why));
+    }
+
+    private void end(long client, Answer answer) {
+        if (open.remove(client)) {
+            answers.give(client, new RgReply.Ended(answer.result(), answer.owner(), answer.why()));
+        }
+    }
+}

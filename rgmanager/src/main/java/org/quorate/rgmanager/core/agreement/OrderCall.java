@@ -1,0 +1,30 @@
+package org.quorate.rgmanager.core.agreement;
+
+/**
+ * An administrator's order between managers. The {@link GroupMessage.Ask} that carries it names the service and the
+ * node. All members apply it at the same point, and the one that is asked answers.
+ *
+ * @param resource a path in the service's tree; empty if the kind has none
+ * @param number   as the kind says
+ */
+public record OrderCall(Kind kind, String resource, long number) {
+    /** What is ordered. */
+    public enum Kind {
+        /** The number is the end in seconds since 1970; 0 for none. */
+        BAN,
+        LIFT_BAN,
+        /** The steward's clock shows the number, in seconds since 1970, so bans end. */
+        END_BANS,
+        RESET_FAILURES,
+        RESTART,
+        UNMANAGE,
+        MANAGE,
+        /** The number is the oldest version of cluster.conf that may be in use. */
+        CHECK_SETTLED
+    }
+
+    /** An order that is about no resource. */
+    public OrderCall(Kind kind, long number) {
+        this(kind, "", number);
+    }
+}

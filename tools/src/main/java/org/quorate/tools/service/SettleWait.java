@@ -1,0 +1,60 @@
+package org.quorate.tools.service;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.quorate.api.rgmanager.OrderClient;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.system.Paths;
+import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.WaitReporter;
+import org.quorate.wire.RefusedException;
+
+/** The option {@code --wait} of clusvcadm and ccs_tool, with its time limit. */
+public record SettleWait(Duration limit) {
+    private static final Duration DEFAULT = Duration.ofMinutes(10);
+    private static final Duration LONGEST = Duration.ofDays(365);
+
+    /**
+     * The wait that the options ask for.
+     *
+     * @throws IllegalArgumentException with a line for the user
+     */
+    public static Optional<SettleWait> of(boolean wanted, Optional<String> timeout) {
+        if (timeout.isPresent() && !wanted) {
+            throw new IllegalArgumentException("'--timeout' requires '--wait'");
+        }
+        var limit = timeout.map(text -> Seconds.parse("--timeout", text)).orElse(DEFAULT);
+        return Optional.of(new SettleWait(Collections.min(List.of(limit, LONGEST)))).filter(_ -> wanted);
+    }
+
+    /** Waits until the cluster has settled, and returns the exit status. */
+    public int run(Paths paths, String program, PrintStream out, PrintStream err) {
+        var reason = new AtomicReference<>("");
+        RgReply.Ended ended;
+        try (var _ = WaitReporter.start(program, err, reason::get)) {
+            ended = new OrderClient(paths, program).awaitSettled(limit, reason::set);
+        } catch (RefusedException tooOld) {
+            ended = new RgReply.Ended(ServiceResult.INVALID, 0, tooOld.getMessage());
+        } catch (IOException missing) {
+            err.println(program + ": cannot wait for the cluster to settle: " + (Errno.isDenied(missing)
+                    ? "only root may do that" : "cmand or rgmanager does not answer on this node"));
+            return 1;
+        }
+        out.println(switch (ended.result()) {
+            case SUCCESS -> "The cluster has settled";
+            case WARNING -> "The cluster has settled, but a service needs attention";
+            case TRY_AGAIN, NO_QUORUM -> "The cluster has not settled within " + limit.toSeconds() + " s";
+            default -> "Cannot wait for the cluster to settle";
+        });
+        if (!ended.why().isEmpty()) {
+            err.println(program + ": " + ended.why());
+        }
+        return ended.result().exitStatus();
+    }
+}
