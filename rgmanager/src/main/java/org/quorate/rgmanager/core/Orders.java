@@ -145,7 +145,7 @@ final class Orders {
         return table.orders().value(name).equals(Optional.of(yes ? OrderNames.YES : OrderNames.NO));
     }
 
-    /** A configuration that lacks these services is in use: they are new if they come back. */
+    /** A configuration that lacks these services is in use. Should they come back, only a disable or freeze holds. */
     void removed(Stream<ServiceName> services) {
         services.flatMap(service -> Stream.of(OrderNames.enabled(service), OrderNames.frozen(service))
                         .filter(name -> says(name, name.equals(OrderNames.enabled(service)))))

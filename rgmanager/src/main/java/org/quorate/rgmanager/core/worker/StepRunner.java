@@ -236,6 +236,11 @@ final class StepRunner {
         if (configuration.isEmpty() || mayStart && !permission.mayRunHere()) {
             return Optional.of(then.apply(Outcome.NOTHING));
         }
+        boolean startsSome = operation == Operation.CONDITIONAL_START || operation == Operation.CONVALESCE;
+        if (startsSome && !context.parts().has(service, configuration.get())) {
+            // A repair would also start what an update has added, and another node may still have that.
+            return Optional.of(then.apply(Outcome.NOTHING));
+        }
         var run = TreeRun.of(service, operation, configuration.get(), context);
         if (request == ServiceRequest.INIT && !permission.mayRunHere()) {
             run.asCleanup();

@@ -192,6 +192,11 @@ final class TreeRun {
                     int answer = agent.operation().equals("stop") ? 0 : AgentExit.NOT_RUNNING;
                     step = walk.on(new OperationEnded(agent.node(), answer), context.now());
                 }
+                // An agent's own repair may start the resource, which needs its lock.
+                case RunAgent agent when isCheck() && !ActionRule.hasDepths(agent.operation())
+                        && !configuration.partsOf(agent.node()).isEmpty()
+                        && !context.parts().has(service, configuration) ->
+                    step = walk.on(new OperationEnded(agent.node(), 1), context.now());
                 case RunAgent agent when isNoOp(agent) || isUnmanagedCheck(agent.node()) ->
                         step = walk.on(new OperationEnded(agent.node(), 0), context.now());
                 case RunAgent agent -> {
