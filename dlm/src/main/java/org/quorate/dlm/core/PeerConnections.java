@@ -1,7 +1,10 @@
 package org.quorate.dlm.core;
 
+import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
@@ -21,6 +24,9 @@ final class PeerConnections {
     /** The last state that the shell has reported; kept only for dlmds of {@code roster}. */
     private final SortedMap<NodeId, LinkState> links = new TreeMap<>();
 
+    /** Since when the first message of an epoch is missing from each dlmd of {@code roster}, over all epochs since. */
+    private final SortedMap<NodeId, Moment> unheard = new TreeMap<>();
+
     /** The dlmds that are new in this epoch have extra time until the given moment. */
     void install(EpochMembers next, Moment extraTimeEnd) {
         unmet.keySet().retainAll(next.members().keySet());
@@ -28,6 +34,7 @@ final class PeerConnections {
         next.members().forEach((node, joining) -> {
             if (!joining.equals(roster.members().get(node))) {
                 unmet.put(node, extraTimeEnd);
+                unheard.remove(node);
             }
         });
         roster = next;
@@ -36,6 +43,17 @@ final class PeerConnections {
     /** The exchange of this epoch is complete, so all connections have worked. */
     void allMet() {
         unmet.clear();
+    }
+
+    /** The first message of this epoch is missing from these dlmds, and from no others. */
+    void awaits(Set<NodeId> peers, Moment now) {
+        unheard.keySet().retainAll(peers);
+        peers.forEach(peer -> unheard.putIfAbsent(peer, now));
+    }
+
+    /** The dlmds whose first message has come in no epoch for this long. */
+    List<NodeId> unheardFor(Duration limit, Moment now) {
+        return unheard.keySet().stream().filter(peer -> !now.isBefore(unheard.get(peer).plus(limit))).toList();
     }
 
     void linkChanged(NodeId peer, LinkState state) {

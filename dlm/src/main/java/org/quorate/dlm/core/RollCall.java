@@ -2,6 +2,7 @@ package org.quorate.dlm.core;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -23,10 +24,18 @@ import org.quorate.time.Moment;
  * <p>Whoever waits and hears nothing for a round calls the roll through cmand; every dlmd that lives answers. The first
  * word of the third round, and of each after it, is the moment in which all judge the round before, in the same place
  * of the common order. So a node has two rounds to say that it lives, and all come to the same result.
+ *
+ * <p>Each epoch begins the roll call anew, so a node that keeps failing could shield one that nobody reaches. Once a
+ * dlmd is overdue over many epochs, the first rounds are short. Those are judged only if every dlmd has answered.
  */
 final class RollCall {
     /** The extra time for the first exchange with a dlmd. */
     private static final int FIRST_EXCHANGE_ROUNDS = 6;
+    /** A dlmd that has been unheard for so many rounds is overdue. */
+    private static final int OVERDUE_ROUNDS = 12;
+    /** The rounds that a first judgement takes. */
+    private static final int SHORT_ROUNDS = 3;
+    private static final int SHORT_PER_ROUND = 10;
 
     private final Outbox outbox;
     private final Recovery recovery;
@@ -53,6 +62,10 @@ final class RollCall {
     private boolean complained;
     /** The round that was called last in this epoch, 0 for none. */
     private int round;
+    /** When {@link #round} began here; changes together with it. */
+    private Moment began = Moment.START;
+    /** When the round before began here. */
+    private Moment earlierBegan = Moment.START;
     /** The answers in {@link #round}; empty while that is 0. */
     private SortedMap<NodeId, Present> answers = new TreeMap<>();
     /** The answers in the round before, late ones included. */
@@ -98,6 +111,8 @@ final class RollCall {
         }
         boolean waits = recovery.isQuorate() && recovery.phase() != Recovery.Phase.OUT
                 && recovery.roster().members().size() > 1;
+        connections.awaits(waits && recovery.phase() == Recovery.Phase.HERE ? recovery.awaited().keySet() : Set.of(),
+                now);
         if (waits && !looking) {
             lookLater(now);
         }
@@ -105,8 +120,13 @@ final class RollCall {
 
     private void lookLater(Moment now) {
         looking = true;
-        due = now.plus(length);
+        boolean hurries = round < SHORT_ROUNDS && !overdue(now).isEmpty();
+        due = now.plus(hurries ? length.dividedBy(SHORT_PER_ROUND) : length);
         outbox.add(new LockEffect.WakeAt(due, new LockEvent.LookDue(++looks)));
+    }
+
+    private List<NodeId> overdue(Moment now) {
+        return connections.unheardFor(length.multipliedBy(OVERDUE_ROUNDS), now);
     }
 
     void look(long number, Moment now) {
@@ -169,7 +189,9 @@ final class RollCall {
 
     /** Decided anew for each word, since other nodes' rounds can put off this node's next look for long. */
     private List<NodeId> missed(Moment now) {
-        return silent.stream().filter(peer -> !connections.isExcused(peer, now)).toList();
+        var overdue = overdue(now);
+        return silent.stream().filter(peer -> overdue.isEmpty() || round >= SHORT_ROUNDS || overdue.contains(peer))
+                .filter(peer -> !connections.isExcused(peer, now)).toList();
     }
 
     private void say(int inRound, Moment now) {
@@ -187,10 +209,12 @@ final class RollCall {
             earlier.put(from, said);
         } else if (said.round() == round + 1) {
             // In the first round of a complaint, the others have not tested their own connections yet.
-            if (earlier.values().stream().anyMatch(answer -> !answer.silent().isEmpty())) {
+            if (earlier.values().stream().anyMatch(answer -> !answer.silent().isEmpty()) && allHadTheirSay(now)) {
                 judge();
             }
             round++;
+            earlierBegan = began;
+            began = now;
             earlier = answers;
             answers = new TreeMap<>();
             if (!from.equals(outbox.self())) {
@@ -204,6 +228,12 @@ final class RollCall {
         if (said.round() == round) {
             answers.put(from, said);
         }
+    }
+
+    /** Whether all have answered, or the last two rounds were whole ones. */
+    private boolean allHadTheirSay(Moment now) {
+        return answers.keySet().containsAll(recovery.roster().nodes())
+                || !now.isBefore(earlierBegan.plus(length).plus(length.dividedBy(2)));
     }
 
     private void judge() {

@@ -3,6 +3,7 @@ package org.quorate.dlm.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,32 @@ class RollCallTest {
         assertThat(killsAfter(34)).isEmpty();
         cluster.block((_, _) -> false);
         assertThat(killsAfter(120)).isEmpty();
+    }
+
+    @Test
+    void aStreamOfEpochsDoesNotShieldADaemonThatNobodyReaches() {
+        cluster.block((from, to) -> from != to && (from == 3 || to == 3));
+
+        assertThat(killsInEpochsOfFiveSeconds(11)).isEmpty();
+        assertThat(killsInEpochsOfFiveSeconds(3)).isNotEmpty().allMatch(line -> line.startsWith("killing node3"));
+    }
+
+    @Test
+    void aShortRoundJudgesNobodyWhoHasNotAnswered() {
+        cluster.block((from, to) -> from != to && (from == 3 || to == 3));
+        killsInEpochsOfFiveSeconds(11);
+        cluster.hang(1);
+
+        assertThat(killsInEpochsOfFiveSeconds(6)).isEmpty();
+    }
+
+    private List<String> killsInEpochsOfFiveSeconds(int epochs) {
+        var kills = new ArrayList<String>();
+        for (int epoch = 0; epoch < epochs; epoch++) {
+            cluster.beginEpoch(true);
+            kills.addAll(killsAfter(5));
+        }
+        return kills;
     }
 
     private void joinUnreached(LinkState state) {
