@@ -196,7 +196,7 @@ final class Reconciler {
         boolean runs = context.record(service).is(STARTED) && context.isOnline(context.record(service).owner());
         switch (wait.reason()) {
             case NO_NODE -> decisions.tellOnce(service, "not started", new RefusalReasons(service, context).scores());
-            case DEPENDENCY -> decisions.tellOnce(service, "not started", wait.what());
+            case DEPENDENCY -> decisions.tellOnce(service, runs ? "postpone the move" : "not started", wait.what());
             case FENCING -> {
                 if (runs) {
                     decisions.tellOnce(service, "postpone the move", wait.what());

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
@@ -86,6 +87,31 @@ class ReconcilerTest {
 
         assertNodes("a", 1);
         assertThat(cluster.why("a").waitsFor()).isEmpty();
+    }
+
+    @Test
+    void serviceThatCouldNotStartAgainDoesNotFailBack() {
+        start("a domain='first' depend='service:b' depend_mode='soft'", "b");
+        maintain(1);
+        cluster.act(ServiceRequest.DISABLE, "b", 0);
+
+        maintain();
+
+        assertNodes("a", 2);
+        assertThat(cluster.why("a").waitsFor()).contains("depends on service:b");
+        cluster.act(ServiceRequest.ENABLE, "b", 0);
+        cluster.pass(5);
+        assertNodes("a", 1);
+    }
+
+    @Test
+    void serviceThatCouldNotStartAgainStillLeavesForMaintenance() {
+        start("a domain='first' depend='service:b' depend_mode='soft'", "b");
+        cluster.act(ServiceRequest.DISABLE, "b", 0);
+
+        maintain(1);
+
+        assertNodes("a", 0);
     }
 
     @Test

@@ -38,7 +38,8 @@ final class Placing {
         }
         if (!hasWhatItNeeds(service)) {
             if (runs && cluster.dependsSoftly(service)) {
-                return then.apply(ScriptCodes.ERR_RUNNING);
+                return byUser || !cluster.policy(service).migratable() ? then.apply(ScriptCodes.ERR_RUNNING)
+                        : go(service, nodes, owner, false, then);
             }
             return stopped(service, owner, _ -> then.apply(ScriptCodes.ERR_DEPEND));
         }

@@ -19,6 +19,7 @@ import org.quorate.rgmanager.core.placement.Target.Stay;
 import org.quorate.rgmanager.core.placement.Target.Stop;
 import org.quorate.rgmanager.core.placement.Target.Wait;
 import org.quorate.rgmanager.core.policy.ClusterState;
+import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Ranking;
 import org.quorate.rgmanager.core.policy.Ranking.Fit;
 import org.quorate.rgmanager.core.request.RefusalReasons;
@@ -88,9 +89,11 @@ final class Moves {
     /** A VM that cannot be migrated is stopped and started. */
     private Target departure(Ranking ranking, Optional<Integer> next) {
         String why = cluster.nameOf(owner) + (cluster.isMaintained(owner) ? " is " : ": ") + ranking.why(owner);
-        return next.<Target>map(node -> new Move(node, isMigratable() && !track.hasMigrationFailed(), why))
+        var reasons = new RefusalReasons(service, cluster);
+        boolean live = isMigratable() && !track.hasMigrationFailed();
+        return next.filter(_ -> live || couldStartAgain()).<Target>map(node -> new Move(node, live, why))
                 .orElseGet(() -> new Stop(Stop.Cause.NO_NODE, why + ", and no other member can run it: "
-                        + new RefusalReasons(service, cluster).scores()));
+                        + (next.isEmpty() ? reasons.scores() : reasons.dependency())));
     }
 
     /** A preference is not worth the outage of a VM that cannot be migrated, nor the stop of an unmanaged resource. */
@@ -103,6 +106,9 @@ final class Moves {
         var unmanaged = cluster.unmanaged(service);
         if (unmanaged.isPresent()) {
             return new Wait(Reason.FROZEN, unmanaged.get());
+        }
+        if (!isMigratable() && !couldStartAgain()) {
+            return new Wait(Reason.DEPENDENCY, new RefusalReasons(service, cluster).dependency());
         }
         return better.stream().filter(node -> probation(node).isEmpty()).findFirst()
                 .<Target>map(node -> new Move(node, isMigratable(), ranking.fit(owner) == Fit.STRANDS_FOLLOWER
@@ -120,6 +126,11 @@ final class Moves {
 
     private Optional<Moment> probation(int node) {
         return targets.tracks().arrivals().probation(node, cluster.now()).filter(_ -> !cluster.central());
+    }
+
+    /** A service runs on without its soft dependency, but does not start without it. */
+    private boolean couldStartAgain() {
+        return new MemberChoice(cluster).dependencyMet(service);
     }
 
     private boolean isMigratable() {
