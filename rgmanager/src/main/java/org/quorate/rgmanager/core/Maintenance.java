@@ -50,6 +50,7 @@ final class Maintenance {
         if (!context.agreed() || context.ending()) {
             return;
         }
+        context.members().evacuating(evacuating.getAsBoolean());
         boolean wanted = context.configuration().maintained().contains(context.self()) || evacuating.getAsBoolean();
         if (wanted != told) {
             told = wanted;

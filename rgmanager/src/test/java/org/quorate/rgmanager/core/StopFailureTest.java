@@ -102,6 +102,7 @@ class StopFailureTest {
 
         assertRecovered();
         assertThat(cluster.record(OTHER).state()).isEqualTo(STARTED);
+        assertThat(cluster.log().contains("n" + owner + " is to be fenced")).isEqualTo(rm.isEmpty());
     }
 
     @Test

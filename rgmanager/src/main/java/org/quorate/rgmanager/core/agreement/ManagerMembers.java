@@ -28,6 +28,8 @@ public final class ManagerMembers {
     private final SortedSet<Integer> exiting = new TreeSet<>();
     /** Members that get no services; the same for all members that agree, and empty where one of them is too old. */
     private final SortedSet<Integer> maintained = new TreeSet<>();
+    /** Whether this node is in {@link #maintained}, or about to be, because it is to be fenced. */
+    private boolean evacuating;
     /** The managers of release 0.3.0, as of the last agreement. */
     private List<Integer> former = List.of();
     /** Victims of the epoch before. cmand reports a fencing after the first epoch that lacks its victim. */
@@ -84,6 +86,14 @@ public final class ManagerMembers {
     /** Whether a member gets no services. */
     public boolean isMaintained(int node) {
         return maintained.contains(node);
+    }
+
+    public void evacuating(boolean is) {
+        evacuating = is;
+    }
+
+    public boolean isEvacuating() {
+        return evacuating;
     }
 
     /** Which start of a node is a member; 0 for none. */

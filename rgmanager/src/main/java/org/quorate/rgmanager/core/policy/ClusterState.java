@@ -179,6 +179,11 @@ public interface ClusterState {
         return false;
     }
 
+    /** Whether a member {@linkplain #isMaintained gets no services} because it is to be fenced; only it knows that. */
+    default boolean isEvacuating(int node) {
+        return false;
+    }
+
     /** The value of a node attribute: the one that lasts until the node's reboot, or else the stored one. */
     default Optional<String> attribute(int node, String name) {
         return Optional.empty();

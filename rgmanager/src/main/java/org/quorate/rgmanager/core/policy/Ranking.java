@@ -60,7 +60,8 @@ public final class Ranking {
     }
 
     private Optional<String> bar(int node) {
-        return cluster.isMaintained(node) ? Optional.of("in maintenance") : choice.rules().against(service, node);
+        return cluster.isMaintained(node) ? Optional.of(cluster.isEvacuating(node) ? "to be fenced" : "in maintenance")
+                : choice.rules().against(service, node);
     }
 
     public Fit fit(int node) {

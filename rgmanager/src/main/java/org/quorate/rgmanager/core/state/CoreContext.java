@@ -362,6 +362,11 @@ public final class CoreContext implements MasterView {
     }
 
     @Override
+    public boolean isEvacuating(int node) {
+        return node == self() && members.isEvacuating();
+    }
+
+    @Override
     public boolean quorate() {
         return members.quorate();
     }
