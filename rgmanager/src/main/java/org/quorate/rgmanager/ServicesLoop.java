@@ -182,6 +182,9 @@ final class ServicesLoop implements Closeable {
                 outbox.flush();
                 if (allStopped) {
                     links.active().remove();
+                    // Hands-off services are still written down, and must not keep fenced from leaving.
+                    links.cman().running(0);
+                    links.fenced().running(0);
                 }
                 ended.countDown();
                 links.onEnd().accept(inOrder, why);

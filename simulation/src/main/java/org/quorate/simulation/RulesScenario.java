@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
 import java.util.List;
+import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.draft.RandomConfiguration;
 import org.quorate.simulation.fault.Administrator;
@@ -24,7 +25,7 @@ final class RulesScenario {
         var remains = new NothingElseRuns();
         return Scenario.checked(seed, " --rules", new String(configuration.document(), UTF_8))
                 .with(orders::watch).with(remains::watch).always(orders).faults(Faults.all())
-                .faults(Faults.ofServices()).faults(List.of(edits(configuration), checks(), orders()))
+                .faults(Faults.ofServices()).faults(List.of(edits(configuration), checks(), orders(), bans()))
                 .servicesLeftAlone().eventually(orders, remains, new TiesHold());
     }
 
@@ -38,6 +39,18 @@ final class RulesScenario {
     private static Fault checks() {
         return new Fault("check", Duration.ofSeconds(4), scene -> scene.chance().oneOf(scene.site().nodes()).rgmanager()
                 .ifPresent(manager -> manager.checked(RandomConfiguration.CHECK, scene.chance().permille(700))));
+    }
+
+    private static Fault bans() {
+        return new Fault("ban", Duration.ofSeconds(15), scene -> {
+            if (!scene.site().services().isEmpty()) {
+                var service = scene.chance().oneOf(scene.site().services());
+                int node = scene.chance().oneOf(scene.site().nodes()).machine().id().number();
+                Administrator.give(scene, scene.chance().oneOf(List.of(new ServiceOrder.LiftBan(service, 0),
+                        new ServiceOrder.ResetFailures(service), new ServiceOrder.Ban(service,
+                                node, scene.chance().oneOf(List.of(0, 5, 30))))));
+            }
+        });
     }
 
     private static Fault orders() {

@@ -7,6 +7,7 @@ import java.util.List;
 import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.configuration.LiveUpdates;
 import org.quorate.simulation.daemon.Cmand;
+import org.quorate.simulation.daemon.Rgmanager;
 import org.quorate.simulation.daemon.ServiceLocks;
 import org.quorate.simulation.draft.RandomConfiguration;
 import org.quorate.simulation.draft.Rearrangement;
@@ -234,13 +235,16 @@ public final class Scenario {
         var cuts = new CutOffByMore(twoNode, simulation.config().totem().token());
         var quorum = new OneQuorum();
         var one = new OneResourceOneNode();
+        var locks = new LockOutlastsResources(ServiceLocks::resourceOf);
         return simulation.with(site -> cuts.watch(site.world(),
                         epoch -> Cmand.storedVotes(site.world(), simulation.config(), epoch)))
                 .with(site -> one.sharing(site::isShared)).with(site -> quorum.watch(site.world()))
+                .with(site -> locks.reservations(
+                        (node, service) -> Rgmanager.isReservedEverywhere(site, node, service)))
                 .always(cuts, one, new NoTwoOwners(), new NoTwoHolders(),
                         new FencedBeforeRecovered(ServiceLocks::resourceOf), new FencedByRight(), new AgreedEpochs(),
                         quorum, claim, new OneDiskMaster(), new NobodyResumed(),
-                        new LockOutlastsResources(ServiceLocks::resourceOf), new FailedStartNeverRuns(),
+                        locks, new FailedStartNeverRuns(),
                         new ConfirmedValuesLast()).eventually(new AtRest());
     }
 }

@@ -114,6 +114,11 @@ final class ScenarioOptions {
         select(given, RulesScenario::of);
     }
 
+    @Option(names = "--hands-off", description = "Daemons restart under the services of hands-off nodes.")
+    void handsOff(boolean given) {
+        select(given, HandsOffScenario::of);
+    }
+
     private void select(boolean given, LongFunction<Simulation> scenario) {
         if (given) {
             selected = scenario;

@@ -1,5 +1,7 @@
 package org.quorate.tools;
 
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -67,6 +69,9 @@ public final class Clusvcadm {
                                                     Restart one resource, with those nested in it
               clusvcadm --unmanage|--manage <service> --resource <name>
                                                     End or resume the checks of one resource
+              clusvcadm --hands-off [-m <member>]   Leave the services of a member, or of all, alone; the daemons
+                                                    can then be restarted while the services keep running
+              clusvcadm --hands-on [-m <member>]    End that; with --stopped, for a member that is switched off
               clusvcadm [...] --wait [--timeout <time>]
                                                     Wait until the cluster has settled, by default for 10m
               clusvcadm -l | -u | -S                Lock starts, unlock them, show whether they are locked
@@ -77,7 +82,7 @@ public final class Clusvcadm {
             """;
 
     private static final char HELPED = 'H';
-    private static final char STOPPED = 'P';
+    private static final char STOPPED = OrderOptions.STOPPED;
     private static final char FORCE = 'f';
     private static final List<CommandLine.LongOption> LONG_OPTIONS = Stream.concat(Stream.of(
             new CommandLine.LongOption("help", HELPED, false), new CommandLine.LongOption("stopped", STOPPED, false),
@@ -129,7 +134,8 @@ public final class Clusvcadm {
                 line.check();
                 order = Optional.of(new OrderOptions(line));
             }
-            wait = SettleWait.of(line.has(OrderOptions.WAIT), line.value(OrderOptions.TIMEOUT));
+            wait = SettleWait.of(line.has(OrderOptions.WAIT) || order.filter(OrderOptions::isAboutNodes).isPresent(),
+                    line.value(OrderOptions.TIMEOUT));
             return true;
         } catch (IllegalArgumentException wrong) {
             err.println("clusvcadm: " + wrong.getMessage());
@@ -240,7 +246,7 @@ public final class Clusvcadm {
             err.println("Cannot use '-F' with '-n' or '-m'");
             return 1;
         }
-        if (stopped && request.get() != ServiceRequest.DISABLE) {
+        if (stopped && order.isEmpty() && request.get() != ServiceRequest.DISABLE) {
             err.println("clusvcadm: '--stopped' requires '-d'");
             return 1;
         }

@@ -233,6 +233,22 @@ class ClusvcadmTest {
     }
 
     @ParameterizedTest(name = "clusvcadm {0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        --hands-off                   | HandsOff[node=0]             | Hands off all nodes
+        --hands-off -m spare          | HandsOff[node=3]             | Hands off spare
+        --hands-on --timeout 5        | HandsOn[node=0, isOff=false] | Hands on all nodes
+        --hands-on -m spare --stopped | HandsOn[node=3, isOff=true]  | Hands on spare
+        """)
+    void givesAnOrderAboutNodesAndWaits(String arguments, String order, String text) throws IOException {
+        cluster.cman().orders(_ -> new RgReply.Ended(ServiceResult.SUCCESS, 0, ""));
+
+        assertThat(clusvcadm(arguments.split(" "))).isZero();
+
+        assertThat(cluster.ordered).map(Object::toString).containsExactly(order, "CheckSettled[configVersion=6]");
+        assertThat(printed() + err.text()).isEqualTo(text + "...Success\nThe cluster has settled\n");
+    }
+
+    @ParameterizedTest(name = "clusvcadm {0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         --ban a                      | '--ban' requires '-m'
         --ban a -m spare --for 0     | '--for' must be at least 1 s
@@ -245,6 +261,8 @@ class ClusvcadmTest {
         --resource x                 | '--resource' requires '-R'
         --unmanage a                 | name the resource with '--resource'
         --reset-failures a -m spare  | this order takes no '-m'
+        --hands-on --stopped         | '--stopped' requires '-d', or '--hands-on' with '-m'
+        --hands-off spare            | unexpected 'spare'
         -d a --timeout 5             | '--timeout' requires '--wait'
         --wait --timeout -1          | '--timeout' takes a time such as
         """)

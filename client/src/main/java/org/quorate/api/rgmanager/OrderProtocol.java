@@ -16,7 +16,9 @@ public final class OrderProtocol {
                     .with(FIRST + 2, ServiceOrder.LiftBan.class)
                     .with(FIRST + 3, ServiceOrder.ResetFailures.class)
                     .with(FIRST + 4, ServiceOrder.RestartResource.class)
-                    .with(FIRST + 5, ServiceOrder.SetManaged.class),
+                    .with(FIRST + 5, ServiceOrder.SetManaged.class)
+                    .with(FIRST + 6, ServiceOrder.HandsOff.class)
+                    .with(FIRST + 7, ServiceOrder.HandsOn.class),
             RgProtocol.LOCAL.replies(), RgProtocol.LOCAL.events());
 
     private OrderProtocol() {}

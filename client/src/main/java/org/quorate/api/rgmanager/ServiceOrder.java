@@ -63,6 +63,22 @@ public interface ServiceOrder {
     }
 
     /**
+     * Freezes the services of a node, and starts no others there. Once the cluster has settled without a warning, the
+     * node's daemons can stop and start while its services keep running.
+     *
+     * @param node node id; 0 for all nodes
+     */
+    record HandsOff(int node) implements ServiceOrder {}
+
+    /**
+     * Ends a {@link HandsOff}.
+     *
+     * @param node  node id; 0 for all nodes
+     * @param isOff whether the caller has made sure that this one node is off, so that others may start its services
+     */
+    record HandsOn(int node, boolean isOff) implements ServiceOrder {}
+
+    /**
      * Asks once whether the cluster has settled; {@link OrderClient#awaitSettled} repeats that.
      *
      * @param configVersion the oldest version of cluster.conf that a manager may use

@@ -23,13 +23,15 @@ final class Emergency {
     private final Reconfiguration reconfiguration;
     private final EpochSync sync;
     private final ManagerLifecycle lifecycle;
+    private final HandsOffNode handsOff;
     /** True only inside {@link #declare}, so that the emergency cannot end before all workers know of it. */
     private boolean declaring;
     /** The number of the latest emergency; only grows, so the timer of an earlier one reboots nothing. */
     private long count;
 
     Emergency(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records,
-            Reconfiguration reconfiguration, EpochSync sync, ManagerLifecycle lifecycle) {
+            Reconfiguration reconfiguration, EpochSync sync, ManagerLifecycle lifecycle, HandsOffNode handsOff) {
+        this.handsOff = handsOff;
         this.context = context;
         this.peerCalls = peerCalls;
         this.workers = workers;
@@ -44,15 +46,19 @@ final class Emergency {
         if (lifecycle.is(Phase.ENDED) || lifecycle.is(Phase.CLEANING)) {
             return;
         }
-        context.say(Weight.HARM, why + ": stopping all services");
+        handsOff.letGo(why);
+        var left = handsOff.unlocked();
+        context.say(Weight.HARM, why + ": stopping all services" + (left.isEmpty() ? "" : " that are not hands-off"));
         boolean takesPart = lifecycle.is(Phase.MEMBER) || lifecycle.is(Phase.JOINING) || lifecycle.is(Phase.LEAVING);
         lifecycle.enter(Phase.EMERGENCY);
         peerCalls.forget();
         reconfiguration.giveUp();
         context.records().all().stream().map(VersionedRecord::record).filter(r -> r.owner() == context.self())
-                .forEach(r ->
+                .filter(r -> !left.contains(r.name())).forEach(r ->
                 new Decisions(context).tell(r.name(), "stop on " + context.nameOf(context.self()), why));
+        var running = context.records().where(one -> left.contains(one.record().name()));
         sync.forget();
+        running.forEach(context.records()::merge);
         declaring = true;
         workers.each(w -> w.emergency(why));
         declaring = false;
@@ -76,7 +82,7 @@ final class Emergency {
             return;
         }
         records.remember();
-        reconfiguration.afterEmergency();
+        reconfiguration.afterEmergency(handsOff.unlocked().isEmpty());
         records.remember();
         lifecycle.waits();
     }

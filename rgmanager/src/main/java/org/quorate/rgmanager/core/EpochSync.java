@@ -50,6 +50,7 @@ public final class EpochSync {
     private final Maintenance maintenance;
     private final Notices notices;
     private final Replication replication;
+    private final HandsOffNode handsOff;
     /** Services found running here at start-up; reported in each epoch until the first agreement. */
     private final SortedSet<ServiceName> adopted = new TreeSet<>();
     /** The managers of the last agreement, with their join numbers; empty while {@link #fresh}. */
@@ -67,7 +68,8 @@ public final class EpochSync {
 
     EpochSync(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records,
             ManagerLifecycle lifecycle, Reconciler reconciler, EventMaster events, Maintenance maintenance,
-            Replication replication, Orders orders) {
+            Replication replication, Orders orders, HandsOffNode handsOff) {
+        this.handsOff = handsOff;
         this.replication = replication;
         this.maintenance = maintenance;
         notices = new Notices(context);
@@ -93,6 +95,7 @@ public final class EpochSync {
         }
         if (lifecycle.is(Phase.MEMBER) || lifecycle.is(Phase.LEAVING)) {
             exchange = Optional.of(new ReportExchange(context.members().managers()));
+            adopted.addAll(handsOff.unlocked());
             context.tell(new GroupMessage.Report(fresh, known, context.records().all(), List.copyOf(adopted),
                     workers.busy(), context.records().locked(), context.records().lockings(), context.wallSeconds(),
                     events.unhandled(), context.history().numbers(), GroupMessage.Report.RECONCILES,
@@ -188,13 +191,15 @@ public final class EpochSync {
     private void agree(ReportExchange complete) {
         var before = context.records().all().stream()
                 .collect(Collectors.toMap(v -> v.record().name(), VersionedRecord::record, (a, b) -> a, TreeMap::new));
-        var concluded = complete.conclude(context.records(), context.members()::wasOff, context.central());
         context.agreed(true);
         fresh = false;
         met |= complete.managers().size() > 1 && !context.members().isTakingOver();
         context.members().former(complete.former());
         maintenance.agreed(complete);
         replication.agreed(complete);
+        var concluded = complete.conclude(context.records(), context.members()::wasOff,
+                context.attributes().reservations().nodes()::contains, context.central());
+        handsOff.agreed(complete.wallSeconds());
         notices.agreed(complete);
         // A member that is new knows nothing of before, and what it hears of first is nothing that changed.
         concluded.stream().map(ReportExchange.Conclusion::service).filter(before::containsKey)
@@ -202,9 +207,8 @@ public final class EpochSync {
         learnHistory(complete);
         concluded.forEach(c -> conclude(complete, c.service(), c.what(), c.why()));
         orders.agreed(complete).forEach(c -> conclude(complete, c.service(), c.what(), c.why()));
-        for (var service : context.services().stream().filter(context.targets()::isNotAutomatic).toList()) {
-            context.records().conclude(service, r -> r.in(DISABLED, complete.wallSeconds()));
-            conclude(complete, service, "disabled", "it was never started, and autostart is off");
+        if (!complete.former().isEmpty()) {
+            disableAsFormerRelease(complete);
         }
         reconciler.agreed(complete);
         records.remember();
@@ -221,6 +225,14 @@ public final class EpochSync {
         known.putAll(complete.managers());
         if (lifecycle.is(Phase.LEAVING)) {
             lifecycle.leave();
+        }
+    }
+
+    /** Release 0.3.0 concludes this from its own cluster.conf, which may be behind. Otherwise the steward writes it. */
+    private void disableAsFormerRelease(ReportExchange complete) {
+        for (var service : context.services().stream().filter(context.targets()::isNotAutomatic).toList()) {
+            context.records().conclude(service, r -> r.in(DISABLED, complete.wallSeconds()));
+            conclude(complete, service, "disabled", "it was never started, and autostart is off");
         }
     }
 

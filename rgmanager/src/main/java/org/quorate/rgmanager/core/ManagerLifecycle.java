@@ -16,6 +16,7 @@ import org.quorate.rgmanager.core.worker.Workers;
 final class ManagerLifecycle {
     private final CoreContext context;
     private final Workers workers;
+    private final HandsOffNode handsOff;
     /** Starts as CLEANING; JOINING is entered only from WAITING, with quorum. */
     private Phase phase = Phase.CLEANING;
     /** Why this manager is to end; once present, it never joins again. */
@@ -25,7 +26,8 @@ final class ManagerLifecycle {
     /** Whether the log already says that the fence domain is missing; false whenever it is not. */
     private boolean domainWaitLogged;
 
-    ManagerLifecycle(CoreContext context, Workers workers) {
+    ManagerLifecycle(CoreContext context, Workers workers, HandsOffNode handsOff) {
+        this.handsOff = handsOff;
         this.context = context;
         this.workers = workers;
     }
@@ -111,9 +113,14 @@ final class ManagerLifecycle {
         if (phase == Phase.LEAVING || phase == Phase.JOINING) {
             context.put(new ServicesEffect.LeaveGroup(why));
         }
+        if (phase != Phase.CLEANING) {
+            handsOff.letGo(why);
+        }
         // A lock is kept for whatever could not be stopped. During the clean-up it is not known yet which are held.
         boolean allStopped = phase != Phase.CLEANING && !workers.holdsAny() && !context.parts().holdsAny();
         phase = Phase.ENDED;
+        // Messages still arrive until the process exits, and must not make it take locks again.
+        context.agreed(false);
         context.put(new ServicesEffect.End(!lost, allStopped, endWhy.orElse(why)));
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceResult;
@@ -17,6 +18,7 @@ import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.PeerCalls;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.tree.Threshold;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.worker.Job;
@@ -82,8 +84,18 @@ final class OrderCalls {
                 orders.set(OrderNames.unmanaged(call.resource()), call.kind() == Kind.MANAGE ? "" : OrderNames.YES);
                 context.changes().touch(service);
             }
+            case HANDS_OFF -> setHandsOff(node, OrderNames.YES);
+            case HANDS_ON -> setHandsOff(node, "");
+            case RELEASE -> setHandsOff(node, OrderNames.NO);
             case RESTART, CHECK_SETTLED -> { /* they concern only the member that is asked */ }
         }
+    }
+
+    private void setHandsOff(int node, String value) {
+        var nodes = node == 0 ? context.configuration().nodes().keySet() : Set.of(node);
+        nodes.forEach(one -> orders.set(OrderNames.handsOff(one), value));
+        context.say(Weight.EVENT, (value.equals(OrderNames.YES) ? "hands off " : "hands on ")
+                + (node == 0 ? "all nodes" : context.nameOf(node)) + ", by an administrator's order");
     }
 
     /** By the stored values, since members may differ in their configurations. */
@@ -121,7 +133,7 @@ final class OrderCalls {
                     new RefusalReasons(service, context).of(ServiceResult.FAILURE));
             case UNMANAGE -> done(ask, "unmanage " + call.resource(), "");
             case MANAGE -> done(ask, "manage " + call.resource(), "");
-            case END_BANS -> new Answer(ServiceResult.SUCCESS, 0, "");
+            case END_BANS, HANDS_OFF, HANDS_ON, RELEASE -> new Answer(ServiceResult.SUCCESS, 0, "");
             case CHECK_SETTLED -> settling.verdict(call.number());
             case RESTART -> throw new AssertionError("a worker answers a restart");
         };

@@ -48,6 +48,9 @@ final class OrderRequests {
                     forResource(client, service, name, Kind.RESTART);
             case ServiceOrder.SetManaged(var service, var name, boolean managed) ->
                     forResource(client, service, name, managed ? Kind.MANAGE : Kind.UNMANAGE);
+            case ServiceOrder.HandsOff(int node) -> forNode(client, node, Kind.HANDS_OFF);
+            case ServiceOrder.HandsOn(int node, boolean isOff) ->
+                    forNode(client, node, isOff ? Kind.RELEASE : Kind.HANDS_ON);
             default -> throw new AssertionError(order + " has no number on the wire");
         }
     }
@@ -67,6 +70,17 @@ final class OrderRequests {
             long now = Math.max(context.wallSeconds(), context.attributes().orders().time());
             send(client, ban.service(), ban.node(),
                     new OrderCall(Kind.BAN, ban.seconds() == 0 ? 0 : now + ban.seconds()));
+        }
+    }
+
+    private void forNode(long client, int node, Kind kind) {
+        if (node != 0 && !context.isConfigured(node)) {
+            refuse(client, ServiceResult.NO_NODE, "cluster.conf has no node " + node);
+        } else if (kind == Kind.RELEASE && (node == 0 || context.members().isMember(node))) {
+            refuse(client, ServiceResult.INVALID, node == 0 ? "name the node that is off"
+                    : context.nameOf(node) + " is a member, so it is not off; start rgmanager there");
+        } else {
+            peerCalls.order(context.self(), node, new OrderCall(kind, 0), answer -> confirm(client, answer));
         }
     }
 
@@ -121,7 +135,15 @@ final class OrderRequests {
                 && context.members().takesPart()) {
             // The member that was to answer has gone. The others may have applied the order, which does no harm twice.
             send(client, service, node, call);
-        } else if (answer.result() != ServiceResult.SUCCESS || !lasts) {
+        } else if (lasts) {
+            confirm(client, answer);
+        } else {
+            end(client, answer);
+        }
+    }
+
+    private void confirm(long client, Answer answer) {
+        if (answer.result() != ServiceResult.SUCCESS) {
             end(client, answer);
         } else if (open.remove(client)) {
             answers.confirm(client, new RgReply.Ended(answer.result(), answer.owner(), answer.why()));

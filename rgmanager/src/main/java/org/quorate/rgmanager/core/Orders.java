@@ -68,7 +68,7 @@ final class Orders {
         } else if (record.is(STARTING) && wasDisabled || record.is(STOPPED) && before.is(DISABLED)) {
             give(OrderNames.enabled(service), true);
         }
-        if (record.frozen() != before.frozen()) {
+        if (record.frozen() != before.frozen() && context.handsOffFor(service).isEmpty()) {
             give(OrderNames.frozen(service), record.frozen());
         }
     }
@@ -91,6 +91,7 @@ final class Orders {
     void set(String name, String value) {
         if (!table.orders().value(name).orElse("").equals(value) || !table.isComplete()) {
             give(name, value);
+            OrderNames.nodeOf(name).ifPresent(_ -> context.changes().touchAll());
             OrderNames.Ban.of(name).ifPresent(ban -> {
                 context.touchWithRelatives(ban.service());
                 watchBans();
@@ -138,6 +139,7 @@ final class Orders {
     private static boolean appliesTo(String name, ServiceConfiguration configuration) {
         return OrderNames.Ban.of(name).filter(ban -> configuration.has(ban.service())
                 && configuration.nodes().containsKey(ban.node())).isPresent()
+                || OrderNames.nodeOf(name).filter(configuration.nodes()::containsKey).isPresent()
                 || OrderNames.resourceOf(name).filter(configuration::hasResource).isPresent();
     }
 
@@ -160,6 +162,11 @@ final class Orders {
         unstored.clear();
         table.orders().time(complete.wallSeconds());
         watchBans();
+        if (!table.isComplete()) {
+            // A reservation freezes its services, and may turn out to be outdated. Then these orders unfreeze them.
+            table.reservations().nodes().stream().flatMap(node -> table.reservations().of(node).services().stream())
+                    .map(OrderNames::frozen).filter(name -> !says(name, true)).forEach(name -> give(name, false));
+        }
         var orders = table.orders().all();
         orders.stream().filter(order -> !order.forever()).forEach(order -> unstored.add(order.name()));
         var services = orders.stream().flatMap(order -> OrderNames.serviceOf(order.name()).stream()).distinct();
@@ -203,7 +210,8 @@ final class Orders {
             context.records().conclude(service, one -> one.in(STOPPED, wallSeconds));
             restored.add("enabled");
         }
-        if (says(OrderNames.frozen(service), !record.frozen()) && record.is(STOPPED, STARTED, DISABLED)) {
+        if (says(OrderNames.frozen(service), !record.frozen()) && record.is(STOPPED, STARTED, DISABLED)
+                && context.handsOffFor(service).isEmpty()) {
             context.records().conclude(service, one -> one.flagged(!record.frozen(), one.partial()));
             restored.add(record.frozen() ? "unfrozen" : "frozen");
         }
@@ -227,7 +235,8 @@ final class Orders {
         }
         orders.stream().filter(order -> table.orders().hasEnded(order.name(), order.value())
                 && table.value(0, order.name(), false).isEmpty()).forEach(order -> store(order.name(), ""));
-        boolean witnessed = !context.configuration().keepsOrders() && !orders.isEmpty();
+        boolean witnessed = !context.configuration().keepsOrders() && !orders.isEmpty()
+                && context.configuration().nodes().keySet().stream().noneMatch(context::isHandsOff);
         String witnesses = !witnessed ? "" : context.configuration().nodes().keySet().stream()
                 .filter(context.members()::isMember).map(node -> OrderView.witness(node, context.members()::startOf))
                 .collect(Collectors.joining(" "));
@@ -250,7 +259,7 @@ final class Orders {
     }
 
     private boolean guardsData() {
-        return !context.configuration().replicated().all().isEmpty()
+        return !context.configuration().replicated().all().isEmpty() || !table.reservations().nodes().isEmpty()
                 || table.all().stream().anyMatch(value -> value.forever() && !AttributeNames.isOwn(value.name()));
     }
 

@@ -34,6 +34,7 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.tracking.Watchlist;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.StatusChecks;
@@ -387,9 +388,10 @@ final class Reconfiguration {
         context.hold(held());
     }
 
-    /** Nothing runs: a configuration that waits takes effect as it is. */
-    void afterEmergency() {
-        wanted.ifPresent(context::configure);
+    /** If nothing runs, a configuration that waits takes effect as it is; otherwise it is offered again. */
+    void afterEmergency(boolean nothingRuns) {
+        wanted.ifPresent(nothingRuns ? context::configure
+                : later -> context.wake(Duration.ZERO, new ServicesEvent.Configured(later)));
         wanted = Optional.empty();
     }
 }

@@ -108,6 +108,8 @@ final class RequestRouter {
             case RgRequest.Act act when context.configuration().replicated().isInstance(act.service())
                     && act.request() != DISABLE -> reply(client, act, new Answer(ServiceResult.INVALID, 0,
                             new RefusalReasons(act.service(), context).isInstance()));
+            case RgRequest.Act act when context.handsOffFor(act.service()).isPresent() -> reply(client, act,
+                    new Answer(ServiceResult.FROZEN, 0, new RefusalReasons(act.service(), context).handsOff().get()));
             case RgRequest.Act act when isThereAlready(act) ->
                     answer(client, new RgReply.Ended(ServiceResult.SUCCESS, act.target(), "it runs there already"));
             case RgRequest.Act act when context.isMaintained(act.target()) && isStart(act.request()) ->

@@ -52,6 +52,7 @@ public final class Services {
     private final StartupRecovery leftBehind;
     private final Replication replication;
     private final Reconciler reconciler;
+    private final HandsOffNode handsOff;
     private final Settling settling;
     private final OrderRequests orderRequests;
     private final OrderCalls orderCalls;
@@ -87,18 +88,19 @@ public final class Services {
         router = new RequestRouter(context, workers, peerCalls, events, replication, answers);
         reconfiguration = new Reconfiguration(context, workers, this::configured);
         records = new RecordUpdates(context, workers, orders, events);
-        part = new ManagerLifecycle(context, workers);
+        handsOff = new HandsOffNode(context, workers, replication.attributes());
+        part = new ManagerLifecycle(context, workers, handsOff);
         fencing = new StopFailureFencing(context, workers);
         failed = new FailedServiceRecovery(context);
         maintenance = new Maintenance(context, events, fencing::isUnderWay);
-        settling = new Settling(context, peerCalls, workers, reconciler, replication, reconfiguration::isUnderWay,
-                () -> events.isBusy() || fencing.isUnderWay());
+        settling = new Settling(context, peerCalls, workers, reconciler, replication, handsOff,
+                reconfiguration::isUnderWay, () -> events.isBusy() || fencing.isUnderWay());
         orderRequests = new OrderRequests(context, peerCalls, router, answers, settling);
         orderCalls = new OrderCalls(context, peerCalls, workers, orders, replication, settling);
         agreement = new EpochSync(context, peerCalls, workers, records, part, reconciler, events, maintenance,
-                replication, orders);
-        emergency = new Emergency(context, peerCalls, workers, records, reconfiguration, agreement, part);
-        leftBehind = new StartupRecovery(context, workers, records, agreement, emergency, part);
+                replication, orders, handsOff);
+        emergency = new Emergency(context, peerCalls, workers, records, reconfiguration, agreement, part, handsOff);
+        leftBehind = new StartupRecovery(context, workers, records, agreement, emergency, part, handsOff);
     }
 
     /** Takes what happened, and gives what is to be done. */
@@ -176,6 +178,7 @@ public final class Services {
         failed.look();
         fencing.look();
         maintenance.look();
+        handsOff.look();
         reconciler.look();
         orders.look();
         replication.look();
@@ -304,8 +307,8 @@ public final class Services {
         if (context.ending()) {
             return;
         }
-        // Before the first epoch nothing can be written of what runs and would have to be stopped.
-        boolean tooEarly = workers.holdsAny() && !context.members().isKnown();
+        // Before the first epoch, or without its lock, nothing can be written of a service that would have to stop.
+        boolean tooEarly = workers.holdsAny() && !context.members().isKnown() || !handsOff.unlocked().isEmpty();
         if (workers.inEmergency() || part.is(Phase.CLEANING) || tooEarly) {
             // Whatever is being stopped is stopped as it was started.
             context.wake(CONFIGURED_AGAIN, new ServicesEvent.Configured(next));

@@ -39,6 +39,7 @@ final class Settling {
     private final Workers workers;
     private final Reconciler reconciler;
     private final Replication replication;
+    private final HandsOffNode handsOff;
     private final BooleanSupplier reconfiguring;
     private final BooleanSupplier deciding;
     /** How many messages that may bring work were delivered; only grows. */
@@ -56,7 +57,8 @@ final class Settling {
      * @param deciding      whether this manager handles an event, or a failed stop
      */
     Settling(CoreContext context, PeerCalls peerCalls, Workers workers, Reconciler reconciler, Replication replication,
-            BooleanSupplier reconfiguring, BooleanSupplier deciding) {
+            HandsOffNode handsOff, BooleanSupplier reconfiguring, BooleanSupplier deciding) {
+        this.handsOff = handsOff;
         this.context = context;
         this.peerCalls = peerCalls;
         this.workers = workers;
@@ -117,9 +119,10 @@ final class Settling {
         return mine.stream().filter(service -> !context.targets().of(service).lasts()).findFirst().map(this::words)
                 .or(() -> workers.services().stream().filter(service -> workers.of(service).hasRequests()).findFirst()
                         .map(service -> here + " is operating on " + service))
-                .or(replication::underWay)
+                .or(replication::underWay).or(handsOff::underWay)
                 .or(() -> Optional.of(here + " is handling an event").filter(_ -> deciding.getAsBoolean()))
-                .map(Settling::busy).orElseGet(() -> mine.stream().map(this::remark).max(BY_WEIGHT).orElse(SETTLED));
+                .map(Settling::busy).or(() -> handsOff.warning().map(why -> new Answer(ServiceResult.WARNING, 0, why)))
+                .orElseGet(() -> mine.stream().map(this::remark).max(BY_WEIGHT).orElse(SETTLED));
     }
 
     /** What an administrator should know of a service that has settled. */

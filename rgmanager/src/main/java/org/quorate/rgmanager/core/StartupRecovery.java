@@ -31,6 +31,7 @@ final class StartupRecovery {
     private final EpochSync sync;
     private final Emergency emergency;
     private final ManagerLifecycle lifecycle;
+    private final HandsOffNode handsOff;
     /** Services whose clean-up stop has not ended; the manager does not join before it is empty. */
     private final SortedSet<ServiceName> toClean = new TreeSet<>();
     /** Services that may run here, and no configuration says how to stop them. */
@@ -39,7 +40,8 @@ final class StartupRecovery {
     private boolean known;
 
     StartupRecovery(CoreContext context, Workers workers, RecordUpdates records, EpochSync sync,
-            Emergency emergency, ManagerLifecycle lifecycle) {
+            Emergency emergency, ManagerLifecycle lifecycle, HandsOffNode handsOff) {
+        this.handsOff = handsOff;
         this.context = context;
         this.workers = workers;
         this.records = records;
@@ -61,7 +63,8 @@ final class StartupRecovery {
         new TreeMap<>(left.kept()).forEach((service, by) -> workers.of(service).keepConfiguration(by));
         var adopted = new TreeSet<ServiceName>();
         var started = left.remembered().stream().map(VersionedRecord::record).filter(record -> record.is(STARTED))
-                .map(ServiceRecord::name).filter(orphans::contains).collect(Collectors.toCollection(TreeSet::new));
+                .map(ServiceRecord::name).filter(service -> orphans.contains(service) || handsOff.covers(service))
+                .collect(Collectors.toCollection(TreeSet::new));
         for (var written : left.remembered()) {
             var record = written.record();
             if (started.contains(record.name()) && canStop(record.name()) && hasItsInstance(record.name(), started)) {
@@ -71,7 +74,9 @@ final class StartupRecovery {
         }
         records.wasRemembered(left.remembered());
         records.remember();
-        toClean.addAll(left.clean() ? context.services() : List.of());
+        adopted.stream().filter(service -> !orphans.contains(service)).forEach(handsOff::found);
+        // Without their locks, the resources of hands-off services would not be spared by the stop of another service.
+        toClean.addAll(left.clean() && handsOff.unlocked().isEmpty() ? context.services() : List.of());
         // Of two services with one resource, the older definition has it; the other still waits for it.
         var running = orphans.stream().filter(o -> adopted.contains(o) || left.kept().containsKey(o))
                 .sorted(Comparator.comparingInt(o -> left.kept().getOrDefault(o, context.configuration()).version()))

@@ -145,7 +145,7 @@ class DecisionsTest {
     @Test
     void explainsWhyAServiceIsNotStarted() {
         pass(10);
-        assertThat(lines(1, LATER)).containsExactly("disabled: it was never started, and autostart is off");
+        assertThat(lines(1, LATER)).containsExactly("disable: it was never started, and autostart is off");
         assertThat(lines(1, WEB)).containsExactly("not started: service:web depends on"
                 + " service:later, which is disabled; clusvcadm -e service:later first");
         world.fencingIsAlwaysTold = true;

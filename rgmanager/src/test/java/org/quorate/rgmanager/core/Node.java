@@ -37,6 +37,8 @@ public final class Node {
     boolean wantsReboot;
     /** It does not boot again after its fencing. */
     boolean staysOff;
+    /** Its machine runs, although it is not up. */
+    private boolean daemonsStopped;
     /** Its manager is not started. */
     boolean managerWaits;
     /** The epoch that it was not part of any more. */
@@ -174,6 +176,31 @@ public final class Node {
         }
     }
 
+    /** The daemons stop in order, the manager first. The machine and what runs on it stay. */
+    void stopDaemons() {
+        tell(new ServicesEvent.EndAsked());
+        for (int step = 0; step < 600 && manager.isPresent(); step++) {
+            time.runUntil(time.now().plus(Duration.ofMillis(100)));
+        }
+        if (up && manager.isEmpty() && world.locks.heldBy(this).isEmpty()) {
+            time.say("the daemons of node " + id + " have stopped");
+            up = false;
+            daemonsStopped = true;
+            world.membership.newEpoch();
+        }
+    }
+
+    /** The daemons start again on a machine that has kept running. */
+    void startDaemons() {
+        if (daemonsStopped && !victim) {
+            daemonsStopped = false;
+            up = true;
+            boots++;
+            world.membership.newEpoch();
+        }
+        time.at(time.soon(1500), this::startManager);
+    }
+
     /** The machine fails; what it ran may run on until it is fenced. */
     void crash() {
         if (!up) {
@@ -202,6 +229,7 @@ public final class Node {
     /** The machine is switched off, and comes back later; that it is off may be known before, or never. */
     void powerCycle(boolean known) {
         time.say("node " + id + " is fenced");
+        daemonsStopped = false;
         up = false;
         manager = Optional.empty();
         life++;

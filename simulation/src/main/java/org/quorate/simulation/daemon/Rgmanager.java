@@ -13,15 +13,18 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.Services;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ManagerMembers;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.attribute.Reservations;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
@@ -163,6 +166,20 @@ public final class Rgmanager {
         });
     }
 
+    /** A tool on this node gives an order, and does not wait for the answer. */
+    public void order(ServiceOrder order) {
+        process.at(node.now(), () -> {
+            asked.put(++lastAsked, _ -> { });
+            on(new ServicesEvent.Ordered(lastAsked, order));
+        });
+    }
+
+    /** Whether the disks of all machines say that a node has reserved a service. */
+    public static boolean isReservedEverywhere(Site site, NodeId holder, String service) {
+        return site.nodes().stream().allMatch(node -> node.machine().disk().get(ATTRIBUTES) instanceof StoredAttributes
+                copy && Reservations.in(copy).of(holder.number()).services().contains(new ServiceName(service)));
+    }
+
     /** An agent writes a node attribute. */
     void write(NodeAttribute attribute, Consumer<Boolean> written) {
         call(Optional.of(attribute), answer -> written.accept(answer.written()));
@@ -225,7 +242,8 @@ public final class Rgmanager {
     private void requireStopped(Part part) {
         var resources = node.site().resources();
         var id = node.machine().id();
-        resources.services(id).stream().flatMap(service -> resources.resources(id, service).stream())
+        resources.services(id).stream().filter(service -> !isReservedEverywhere(node.site(), id, service))
+                .flatMap(service -> resources.resources(id, service).stream())
                 .filter(one -> !node.site().isShared(one) && node.site().partsOf(one).contains(part))
                 .findFirst().ifPresent(one -> {
                     throw new AssertionError(node.machine() + " releases the lock of " + one + ", which runs there");
@@ -291,6 +309,8 @@ public final class Rgmanager {
             case ServicesEffect.End end -> {
                 if (end.allStopped()) {
                     node.machine().runDirectory().remove(Rejoin.SERVICES_MAY_RUN);
+                    node.fenced().ifPresent(one -> one.servicesRunning(0));
+                    cman.tell(new CmanRequest.ReportServices(0));
                 }
                 ended = true;
                 process.at(node.now().plus(LONGEST_UNLOCK), this::exit);

@@ -19,6 +19,7 @@ public final class SimulatedNode {
     private static final Duration RGMANAGER_RESTART = Duration.ofMillis(100);
     private static final Duration QUICKEST_START = Duration.ofMillis(50);
     private static final Duration SLOWEST_START = Duration.ofMillis(600);
+    private static final Duration LONGEST_STOP = Duration.ofSeconds(20);
     private static final Duration QUICKEST_BOOT = Duration.ofMillis(300);
     private static final Duration SLOWEST_BOOT = Duration.ofSeconds(6);
 
@@ -317,6 +318,26 @@ public final class SimulatedNode {
 
     /** Stops the daemons in order, as when the machine is shut down; it is switched off after that. */
     public void shutDown(Duration offAfter) {
+        stopDaemons();
+        machine.process("init").ifPresent(init -> init.at(now().plus(offAfter), machine::powerOff));
+    }
+
+    /**
+     * Stops the daemons in order, and starts them again on the running machine after a pause. If the stop is
+     * refused, as fenced's is while it has a victim, the machine is rebooted.
+     */
+    public void restartDaemons(Duration pause) {
+        if (stopping) {
+            return;
+        }
+        stopDaemons();
+        machine.process("init").ifPresent(init -> {
+            waitFor(init, () -> !running("cmand"), () -> init.at(now().plus(pause), this::startAgain));
+            init.at(now().plus(LONGEST_STOP).plus(pause), this::reboot);
+        });
+    }
+
+    private void stopDaemons() {
         stopping = true;
         say("init", "shutting down");
         machine.process(LockUser.PROGRAM).ifPresent(SimulatedProcess::end);
@@ -330,7 +351,6 @@ public final class SimulatedNode {
                     waitFor(init, () -> !running("qdiskd"), () -> cmand().ifPresent(Cmand::leave));
                 });
             });
-            init.at(now().plus(offAfter), machine::powerOff);
         });
     }
 

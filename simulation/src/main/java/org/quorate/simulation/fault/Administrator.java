@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
@@ -108,6 +109,14 @@ public final class Administrator {
             int target = aimed ? scene.node().machine().id().number() : 0;
             scene.say("clusvcadm " + request.words() + " " + service + " to " + target + " on " + by);
             order(manager, request, service, target);
+        });
+    }
+
+    /** Gives one of the orders that RHCS does not have, on some node. */
+    public static void give(FaultContext scene, ServiceOrder order) {
+        scene.nodeThatIsOn().flatMap(SimulatedNode::rgmanager).ifPresent(manager -> {
+            scene.say("clusvcadm " + order + " on " + manager.process().machine());
+            manager.order(order);
         });
     }
 

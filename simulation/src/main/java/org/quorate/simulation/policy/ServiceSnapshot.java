@@ -32,7 +32,8 @@ record ServiceSnapshot(Site site, Layout layout, TreeMap<String, ServiceRecord> 
                     .map(one -> one.is(ServiceState.DISABLED) ? one.in(one.state(), 0) : one).toList());
         }
         if (shown.stream().distinct().count() > 1) {
-            return new Result(Optional.empty(), "managers do not show the same");
+            return new Result(Optional.empty(), "managers do not show the same: " + shown.stream().flatMap(List::stream)
+                    .filter(one -> !shown.stream().allMatch(all -> all.contains(one))).distinct().toList());
         }
         var locked = managers(site).map(Rgmanager::isLocked).distinct().toList();
         if (locked.size() > 1) {

@@ -22,6 +22,8 @@ final class Nodes implements AutoCloseable {
     static final List<Integer> ALL = List.of(1, 2, 3);
     static final String ADDRESS = "192.168.100.30";
 
+    static final String STOP_DAEMONS = "for one in rgmanager fenced cman ccsd; do /etc/init.d/$one stop; done";
+    static final String START_DAEMONS = "for one in ccsd cman fenced rgmanager; do /etc/init.d/$one start; done";
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final Site site;

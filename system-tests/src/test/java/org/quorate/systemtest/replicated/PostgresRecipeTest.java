@@ -90,6 +90,42 @@ class PostgresRecipeTest {
         }
     }
 
+    @Test
+    void handsOffKeepsTheServersRunningAndTheirRoles(@TempDir Path folder) throws IOException {
+        Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
+        try (var nodes = new Nodes(folder, "postgres-hands-off")) {
+            setUp(nodes);
+            var started = "head -n 3 /var/lib/postgresql/15/main/postmaster.pid";
+            var servers = Nodes.ALL.stream().map(node -> nodes.sh(node, started)).toList();
+            try (var commits = new Commits(nodes)) {
+                commits.pauseDuring(() -> {
+                    nodes.sh(2, "clusvcadm --hands-off");
+                    List.of(3, 2, 1).forEach(node -> nodes.sh(node, Nodes.STOP_DAEMONS));
+                    Nodes.ALL.parallelStream().forEach(node -> nodes.sh(node, Nodes.START_DAEMONS));
+                    nodes.awaitBoot();
+                    nodes.sh(2, "clusvcadm --hands-on");
+                });
+
+                assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(1);
+                assertThat(Nodes.ALL.stream().map(node -> nodes.sh(node, started))).isEqualTo(servers);
+
+                commits.pauseDuring(() -> {
+                    nodes.sh(2, "clusvcadm --hands-off");
+                    nodes.sh(3, "pg_ctlcluster 15 main stop");
+                    Nodes.ALL.parallelStream().forEach(node -> nodes.blade(node).powerOff());
+                    Nodes.ALL.forEach(node -> nodes.blade(node).powerOn());
+                    nodes.awaitBoot();
+                    nodes.sh(2, "clusvcadm --wait");
+                    assertThat(Nodes.ALL).allMatch(node -> !nodes.run(node, "pg_isready").out().contains("accepting"));
+                    nodes.sh(2, "clusvcadm --hands-on");
+                });
+
+                nodes.awaitReplicas(SYNCHRONOUS);
+                commits.assertNoneLost();
+            }
+        }
+    }
+
     private static void setUp(Nodes nodes) throws IOException {
         nodes.awaitBoot();
         for (var command : Page.of(PAGE).section("Setting it up")) {

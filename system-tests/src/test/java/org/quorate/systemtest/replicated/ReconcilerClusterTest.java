@@ -137,6 +137,23 @@ class ReconcilerClusterTest {
     }
 
     @Test
+    @Order(6)
+    void daemonsOfAHandsOffNodeRestartUnderItsServices() {
+        String front = "ip -o address | grep 192.168.100.31/";
+        nodes.sh(2, "clusvcadm --hands-off -m node1");
+
+        nodes.sh(1, Nodes.STOP_DAEMONS + "; " + front);
+        assertThat(nodes.sh(2, "clustat --why front")).contains("node1 is hands-off");
+        assertThat(nodes.run(2, front).out()).isEmpty();
+        nodes.sh(1, Nodes.START_DAEMONS);
+        nodes.awaitBoot();
+        nodes.sh(2, "clusvcadm --hands-on -m node1");
+
+        assertThat(row("front")).matches("node1 +started");
+        assertThat(nodes.sh(1, front + "; dlm_tool lockdump rgmanager")).contains("service:front");
+    }
+
+    @Test
     @Order(9)
     void ordersOutlastAPowerCutOfAllNodes() {
         for (String order : List.of("-d old", "--ban prod -m node1", "-e manual", "-Z db")) {

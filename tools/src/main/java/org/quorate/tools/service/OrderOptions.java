@@ -1,5 +1,7 @@
 package org.quorate.tools.service;
 
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
@@ -17,21 +19,27 @@ public final class OrderOptions {
     private static final char MANAGE = 'G';
     private static final char RESOURCE = 'O';
     private static final char RESTART = 'R';
+    private static final char HANDS_OFF = 'X';
+    private static final char HANDS_ON = 'x';
     /** The options, for {@link CommandLine#read}. */
     public static final List<LongOption> ALL = List.of(new LongOption("ban", BAN, true),
             new LongOption("unban", UNBAN, true), new LongOption("for", FOR, true),
             new LongOption("reset-failures", RESET, true), new LongOption("unmanage", UNMANAGE, true),
-            new LongOption("manage", MANAGE, true), new LongOption("resource", RESOURCE, true));
+            new LongOption("manage", MANAGE, true), new LongOption("resource", RESOURCE, true),
+            new LongOption("hands-off", HANDS_OFF, false), new LongOption("hands-on", HANDS_ON, false));
+    /** The letter of {@code --stopped}. */
+    public static final char STOPPED = 'P';
     /** The letter of {@code --wait}, which goes with any order. */
     public static final char WAIT = 'W';
     /** The letter of {@code --timeout}. */
     public static final char TIMEOUT = 'T';
-    private static final String NO_VERBS = "mnq" + WAIT + TIMEOUT + FOR + RESOURCE;
+    private static final String NO_VERBS = "mnq" + WAIT + TIMEOUT + FOR + RESOURCE + STOPPED;
 
     private final char verb;
-    private final ServiceName service;
+    private final String name;
     private final String resource;
     private final long seconds;
+    private final boolean stopped;
 
     /**
      * Reads a line for which {@link #isOne(char)} holds of some option.
@@ -51,12 +59,19 @@ public final class OrderOptions {
         require(line.has(RESOURCE) || !ofResource, "name the resource with '--resource'; '-Z' and '-U' are for a whole"
                 + " service");
         require(member || verb != BAN, "'--ban' requires '-m'");
-        require(!member || verb == BAN || verb == UNBAN, "this order takes no '-m'");
+        require(!member || verb == BAN || verb == UNBAN || isAboutNodes(), "this order takes no '-m'");
+        stopped = line.has(STOPPED);
+        require(!stopped || verb == HANDS_ON && member, "'--stopped' requires '-d', or '--hands-on' with '-m'");
         require(line.words().isEmpty(), "unexpected '" + String.join(" ", line.words()) + "'; see 'clusvcadm --help'");
-        service = ServiceName.parse(verbs.getFirst().text());
+        name = isAboutNodes() ? "" : verbs.getFirst().text();
         resource = line.value(RESOURCE).orElse("");
         seconds = line.value(FOR).map(text -> Seconds.parse("--for", text).toSeconds()).orElse(0L);
         require(seconds > 0 || !line.has(FOR), "'--for' must be at least 1 s; leave it out for a ban without an end");
+    }
+
+    /** Whether the order is about nodes. It has its effect only once the cluster has settled. */
+    public boolean isAboutNodes() {
+        return verb == HANDS_OFF || verb == HANDS_ON;
     }
 
     /** Whether an option is one of {@link #ALL}. */
@@ -76,6 +91,10 @@ public final class OrderOptions {
 
     /** The order, with the node id of {@code -m}, or 0. */
     public ServiceOrder order(int node) {
+        if (isAboutNodes()) {
+            return verb == HANDS_OFF ? new ServiceOrder.HandsOff(node) : new ServiceOrder.HandsOn(node, stopped);
+        }
+        var service = ServiceName.parse(name);
         return switch (verb) {
             case BAN -> new ServiceOrder.Ban(service, node, seconds);
             case UNBAN -> new ServiceOrder.LiftBan(service, node);
@@ -87,6 +106,10 @@ public final class OrderOptions {
 
     /** What is printed before the result. */
     public String leadingText(Optional<String> node) {
+        if (isAboutNodes()) {
+            return (verb == HANDS_OFF ? "Hands off " : "Hands on ") + node.orElse("all nodes") + "...";
+        }
+        var service = ServiceName.parse(name);
         return switch (verb) {
             case BAN -> "Banning " + service + " from " + node.orElseThrow();
             case UNBAN -> "Lifting the ban of " + service + " from " + node.orElse("all nodes");

@@ -20,7 +20,12 @@ public record OrderCall(Kind kind, String resource, long number) {
         UNMANAGE,
         MANAGE,
         /** The number is the oldest version of cluster.conf that may be in use. */
-        CHECK_SETTLED
+        CHECK_SETTLED,
+        /** This and the next two are about the node of the question, or about all nodes if that is 0. */
+        HANDS_OFF,
+        HANDS_ON,
+        /** The same, and the node is known to be off. */
+        RELEASE
     }
 
     /** An order that is about no resource. */

@@ -16,6 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.GroupMessage.Report;
@@ -106,10 +107,12 @@ public final class ReportExchange {
      * Merges all reports into the records, and resolves contradictions.
      *
      * @param isOff whether a node is no member and was known to run nothing when the epoch began
+     * @param isReserving whether a node may run its services while it is away
      * @param decided whether somebody decides about what is recovering, though nobody is busy with it
      * @return what was put right
      */
-    public List<Conclusion> conclude(ReplicatedRecords records, IntPredicate isOff, boolean decided) {
+    public List<Conclusion> conclude(ReplicatedRecords records, IntPredicate isOff, IntPredicate isReserving,
+            boolean decided) {
         records.learn(reports.values());
         long wallSeconds = wallSeconds();
         var lines = new ArrayList<Conclusion>();
@@ -121,6 +124,9 @@ public final class ReportExchange {
         var busy = busy();
         for (var written : records.all()) {
             var record = written.record();
+            if (isReserving.test(record.owner()) && !managers.containsKey(record.owner())) {
+                continue;
+            }
             if (records.isOver(written) && !record.is(FAILED)) {
                 lines.add(new Conclusion(record.name(), "stopped",
                         "it ended when node " + record.owner() + " restarted"));
@@ -194,6 +200,9 @@ public final class ReportExchange {
             if (record.owner() != node || !record.is(STARTED)) {
                 lines.add(new Conclusion(service, "started", "it runs on node " + node));
                 records.conclude(service, r -> r.released().ownedBy(node).in(STARTED, wallSeconds));
+            } else if (records.isOver(records.find(service).orElseThrow())) {
+                // It has outlasted a restart of its node's cmand.
+                records.conclude(service, UnaryOperator.identity());
             }
         }
     }

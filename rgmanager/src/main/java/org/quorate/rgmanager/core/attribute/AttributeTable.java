@@ -9,6 +9,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Stream;
+import org.quorate.rgmanager.core.attribute.AttributeTable;
+import org.quorate.rgmanager.core.attribute.OrderNames;
+import org.quorate.rgmanager.core.attribute.Reservations;
 import org.quorate.wire.internal.Keepers;
 
 /**
@@ -46,6 +49,7 @@ public final class AttributeTable {
     /** Whether the voting record or a copy showed, at the last agreement, that there have been keepers. */
     private boolean hadKeepers;
     private final OrderView orders = new OrderView(this);
+    private final Reservations reservations = new Reservations();
 
     public AttributeTable(int self) {
         this.self = self;
@@ -60,6 +64,7 @@ public final class AttributeTable {
     private void show(StoredAttributes copy) {
         values.keySet().removeIf(NodeAttribute::forever);
         copy.values().forEach(value -> values.put(value, value));
+        reservations.replace(copy.values());
         stored = copy.stamp();
         view = copy.view();
     }
@@ -178,6 +183,7 @@ public final class AttributeTable {
             stored = stored.next();
             if (write.node() == 0) {
                 orders.stored(write);
+                reservations.written(write);
             }
             if (OrderNames.isOrder(write) && value(0, write.name(), false).equals(Optional.of(write.value()))) {
                 values.remove(NodeAttribute.of(0, write.name(), false, Optional.empty()));
@@ -219,6 +225,10 @@ public final class AttributeTable {
 
     public OrderView orders() {
         return orders;
+    }
+
+    public Reservations reservations() {
+        return reservations;
     }
 
     /** Whether this cluster is known to have stored values before. */

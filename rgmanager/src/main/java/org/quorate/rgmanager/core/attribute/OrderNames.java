@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core.attribute;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.attribute.OrderNames;
 
 /** The attributes of the whole cluster that hold the administrator's orders. They are 1 or 0, unless stated. */
 public final class OrderNames {
@@ -15,6 +16,7 @@ public final class OrderNames {
     private static final String FROZEN = ORDER + "frozen-";
     private static final String BAN = ORDER + "ban-";
     private static final String UNMANAGED = ORDER + "unmanaged-";
+    private static final String HANDS_OFF = ORDER + "hands-off-";
 
     private OrderNames() {}
 
@@ -45,6 +47,17 @@ public final class OrderNames {
     /** The path of the resource that an order is about, if any. */
     public static Optional<String> resourceOf(String name) {
         return name.startsWith(UNMANAGED) ? Optional.of(name.substring(UNMANAGED.length())) : Optional.empty();
+    }
+
+    /** {@link #YES} while a node is hands-off; {@link #NO} if that ended with the word that the node is off. */
+    public static String handsOff(int node) {
+        return HANDS_OFF + node;
+    }
+
+    /** The node that an order of {@link #handsOff} is about. */
+    public static Optional<Integer> nodeOf(String name) {
+        return Optional.of(name).filter(_ -> name.startsWith(HANDS_OFF))
+                .map(_ -> Integer.valueOf(name.substring(HANDS_OFF.length())));
     }
 
     /** Whether a service is enabled or disabled. Without this order, {@code autostart} decides. */

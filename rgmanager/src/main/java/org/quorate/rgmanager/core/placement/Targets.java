@@ -49,7 +49,8 @@ public record Targets(ClusterState cluster, Tracks tracks) {
             case ONLINE -> !record.is(STARTED) || !cluster.online().contains(record.owner()) ? BUSY
                     : isDisabled(service) && !record.frozen() ? new Stop(Stop.Cause.DISABLED, "it was disabled")
                     : isPlaced(service) ? new Moves(this, service).target() : STAY;
-            case SILENT -> new Wait(Reason.UNATTENDED, reasons.away(record.owner()));
+            case SILENT -> new Wait(Reason.UNATTENDED, reasons.handsOff().map(why -> "an administrator: " + why)
+                    .orElseGet(() -> reasons.away(record.owner())));
             // The start waits for its lock, and so follows the fencing at once.
             case VICTIM -> takeover(service).orElse(new Wait(Reason.FENCING, reasons.notFenced(record.owner())));
             case GONE -> takeover(service).orElse(new Mark(STOPPED, cluster.nameOf(record.owner())
@@ -125,8 +126,9 @@ public record Targets(ClusterState cluster, Tracks tracks) {
     /** The wait of any service whose start, stop or move is due. */
     Optional<Target> hold(ServiceName service) {
         var reasons = new RefusalReasons(service, cluster);
-        if (cluster.record(service).frozen()) {
-            return Optional.of(new Wait(Reason.FROZEN, "clusvcadm -U " + service + ", since it is frozen"));
+        if (cluster.record(service).frozen() || cluster.handsOffFor(service).isPresent()) {
+            return Optional.of(new Wait(Reason.FROZEN, reasons.handsOff().map(why -> "an administrator: " + why)
+                    .orElse("clusvcadm -U " + service + ", since it is frozen")));
         }
         if (cluster.locked()) {
             return Optional.of(new Wait(Reason.LOCKED, "the end of a lock: " + reasons.locked()));

@@ -98,8 +98,21 @@ public interface ClusterState {
         return Optional.empty();
     }
 
-    /** An administrator's ban of a service, or of one of its units, from a node; to be read behind the node's name. */
+    /** Whether an administrator has ordered that nothing is started, stopped or checked on a node. */
+    default boolean isHandsOff(int node) {
+        return node != 0 && order(OrderNames.handsOff(node)).filter(OrderNames.YES::equals).isPresent();
+    }
+
+    /** The node for whose sake a service is frozen: its hands-off owner, or the node that has reserved it. */
+    default Optional<Integer> handsOffFor(ServiceName service) {
+        return Optional.of(record(service).owner()).filter(this::isHandsOff);
+    }
+
+    /** The order that keeps a service, or one of its units, off a node; to be read behind the node's name. */
     default Optional<String> ban(ServiceName unit, int node) {
+        if (isHandsOff(node) && !isHandsOff(record(unit).holder())) {
+            return Optional.of("hands-off; clusvcadm --hands-on -m " + nameOf(node) + " ends that");
+        }
         var service = configuration().replicated().serviceOf(unit);
         return order(new OrderNames.Ban(service, node).name()).map(value -> "banned"
                 + OrderNames.Ban.end(value).map(end -> " until " + Instant.ofEpochSecond(end)).orElse("")

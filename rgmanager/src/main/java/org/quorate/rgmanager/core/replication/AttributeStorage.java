@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.core.replication;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -82,6 +83,11 @@ public final class AttributeStorage {
     public boolean isConfirmed(Stamp stamp) {
         return mayStore() && table.keepers().filter(keepers ->
                 having(stamp).stream().filter(keepers.nodes()::contains).count() >= keepers.disks()).isPresent();
+    }
+
+    /** Whether each of these nodes has the stored values as they are now. */
+    public boolean isOnDisks(Collection<Integer> nodes) {
+        return mayStore() && having(table.stamp()).containsAll(nodes);
     }
 
     private List<Integer> having(Stamp stamp) {

@@ -14,8 +14,10 @@ import org.quorate.rgmanager.core.attribute.AttributeTable;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.attribute.OrderView;
+import org.quorate.rgmanager.core.attribute.Reservations;
 import org.quorate.rgmanager.core.attribute.Stamp;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
+import org.quorate.rgmanager.core.replication.AttributeWrites;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 
@@ -75,7 +77,7 @@ public final class AttributeWrites {
             }
             then.accept(!attribute.forever() && apply(attribute));
         } else if (context.agreed() && table.has(attribute) && (!attribute.forever() || table.succession().isEmpty())
-                && undelivered.values().stream().noneMatch(write -> write.attribute().hasKeyOf(attribute))) {
+                && !isUnderWay(attribute)) {
             answer(attribute, true, then);
         } else {
             undelivered.put(++ids, new Write(attribute, then));
@@ -93,6 +95,11 @@ public final class AttributeWrites {
             undelivered.put(++ids, new Write(attribute, _ -> { }));
             context.tell(new GroupMessage.SetAttribute(ids, attribute));
         }
+    }
+
+    /** Whether a write of this node with the same key has not been applied yet. */
+    public boolean isUnderWay(NodeAttribute attribute) {
+        return undelivered.values().stream().map(Write::attribute).anyMatch(attribute::hasKeyOf);
     }
 
     private boolean isAlone() {
@@ -164,6 +171,10 @@ public final class AttributeWrites {
     private boolean apply(NodeAttribute attribute) {
         context.nodesChanged();
         OrderNames.serviceOf(attribute.name()).ifPresent(context.changes()::touch);
+        if (Reservations.isOne(attribute)) {
+            context.changes().touchAll();
+            context.parts().wakeAll();
+        }
         return table.write(attribute, context.members().startOf(attribute.node()));
     }
 

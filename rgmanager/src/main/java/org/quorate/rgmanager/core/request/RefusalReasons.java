@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.core.request;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -18,7 +19,15 @@ import org.quorate.rgmanager.core.policy.Suitability;
  */
 public record RefusalReasons(ServiceName service, ClusterState cluster) {
     String frozen() {
-        return service + " is frozen; clusvcadm -U " + service + " unfreezes it";
+        return handsOff().orElse(service + " is frozen; clusvcadm -U " + service + " unfreezes it");
+    }
+
+    /** Why a service is frozen for the sake of its node, if it is. */
+    public Optional<String> handsOff() {
+        return cluster.handsOffFor(service).map(node -> service + " is frozen, since " + cluster.nameOf(node)
+                + (cluster.isHandsOff(node) ? " is hands-off; clusvcadm --hands-on -m " + cluster.nameOf(node)
+                        + " ends that" : " was hands-off and has not taken it back; start the cluster there, or make"
+                        + " sure that it is off and run clusvcadm --hands-on --stopped -m " + cluster.nameOf(node)));
     }
 
     String failed(ServiceRecord record) {

@@ -308,7 +308,13 @@ public final class CoreContext implements MasterView {
         if (members.isMember(node)) {
             return Presence.SILENT;
         }
-        return members.isVictim(node) ? Presence.VICTIM : Presence.GONE;
+        return members.isVictim(node) ? Presence.VICTIM
+                : attributes.reservations().nodes().contains(node) ? Presence.SILENT : Presence.GONE;
+    }
+
+    @Override
+    public Optional<Integer> handsOffFor(ServiceName service) {
+        return attributes.reservations().holder(service).or(() -> MasterView.super.handsOffFor(service));
     }
 
     @Override

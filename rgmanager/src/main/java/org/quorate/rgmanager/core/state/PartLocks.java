@@ -140,12 +140,28 @@ public final class PartLocks {
      */
     public boolean take(ServiceName service, ServiceConfiguration by) {
         for (var part : by.parts(service)) {
+            if (reserver(part).isPresent() && !uses(service, part)) {
+                // The lock must stay free for the node that has reserved it.
+                giveUp(service, claimed(service).stream().filter(part::equals).toList(), part + " is reserved");
+                refused.add(service);
+                return false;
+            }
             if (!take(service, part, by)) {
                 awaitOnly(service, part);
                 return false;
             }
         }
         return true;
+    }
+
+    /** Another node that may have a part without its lock, unless several nodes may have that part. */
+    public Optional<Integer> reserver(Part part) {
+        return context.attributes().reservations().otherHolder(part.name(), context.self())
+                .filter(_ -> !context.configuration().isShared(part) || context.configuration().isExclusive(part));
+    }
+
+    private boolean uses(ServiceName service, Part part) {
+        return entries.containsKey(part) && entries.get(part).users.contains(service);
     }
 
     /** An update may have put this part before one that the service was waiting for. */
@@ -207,6 +223,11 @@ public final class PartLocks {
                 share(part, entry);
             }
         });
+        wakeAll();
+    }
+
+    /** Any service may be able to go on. */
+    public void wakeAll() {
         woken.addAll(claims.keySet());
         woken.addAll(context.configuration().services());
     }

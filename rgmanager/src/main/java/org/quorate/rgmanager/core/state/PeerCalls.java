@@ -90,7 +90,12 @@ public final class PeerCalls {
 
     /** The same for an order that is about no service. */
     public void order(int to, OrderCall order, Consumer<Answer> then) {
-        order(to, NOBODYS, 0, order, "", then);
+        order(to, 0, order, then);
+    }
+
+    /** The same for an order that is about a node. */
+    public void order(int to, int node, OrderCall order, Consumer<Answer> then) {
+        order(to, NOBODYS, node, order, "", then);
     }
 
     /** A question is not asked again, and its answer is ignored. */

@@ -310,7 +310,7 @@ public sealed interface ServicesEffect {
      * This daemon is done.
      *
      * @param inOrder    false if the cluster went away under it
-     * @param allStopped whether nothing can still run here, so that the node may rejoin without a reboot
+     * @param allStopped whether nothing can run here that needs a lock; the node may then rejoin without a reboot
      */
     record End(boolean inOrder, boolean allStopped, String why) implements ServicesEffect {
         @Override

@@ -87,7 +87,8 @@ final class RunPermission {
 
     boolean mayTakeParts() {
         return lock.isHeld() && !context.reconfiguring(service) && context.quorate()
-                && context.presence(context.record(service).owner()) != Presence.VICTIM && !mayBeWithAVictim();
+                && context.presence(context.record(service).owner()) != Presence.VICTIM && !mayBeWithAVictim()
+                && context.attributes().reservations().holder(service).orElse(context.self()) == context.self();
     }
 
     /**

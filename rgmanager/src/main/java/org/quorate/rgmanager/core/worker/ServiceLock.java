@@ -86,12 +86,21 @@ public final class ServiceLock {
     /** Gives it up, granted or not. Nothing under it may run. */
     void drop(String why) {
         assert !isInUse() : "the lock of " + service + " is released while its resources may run: " + why;
+        release(why);
+    }
+
+    private void release(String why) {
         if (asked || held) {
             asked = false;
             held = false;
             context.put(new ServicesEffect.DropLock(service, why));
             context.parts().release(service);
         }
+    }
+
+    /** Gives it up under running resources, which a firm reservation protects instead. */
+    void leaveToReservation(String why) {
+        release(why);
     }
 
     /** Stops waiting for it. */

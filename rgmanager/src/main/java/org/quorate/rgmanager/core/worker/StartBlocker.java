@@ -35,6 +35,10 @@ public final class StartBlocker {
         if (context.presence(record.owner()) == Presence.VICTIM) {
             return Optional.of(new RefusalReasons(service, context).notFenced(record.owner()));
         }
+        var reserved = reservedPart();
+        if (reserved.isPresent()) {
+            return reserved;
+        }
         if (record.is(STARTED)) {
             return context.parts().awaited(service).flatMap(part -> whyNot(part, true));
         }
@@ -44,7 +48,15 @@ public final class StartBlocker {
 
     /** Whether that can last until somebody does something. */
     boolean lasts() {
-        return context.members().anyVictim() || !context.quorate() || context.parts().awaited(service).isPresent();
+        return context.members().anyVictim() || !context.quorate() || context.parts().awaited(service).isPresent()
+                || reservedPart().isPresent();
+    }
+
+    private Optional<String> reservedPart() {
+        return context.configuration().parts(service).stream().flatMap(part -> context.parts().reserver(part)
+                .filter(node -> node != context.record(service).owner()).map(context::nameOf)
+                .map(node -> part + " may still be in use on " + node + ", which is hands-off; clusvcadm --hands-on -m "
+                        + node).stream()).findFirst();
     }
 
     /**

@@ -384,6 +384,21 @@ public final class Worker {
         runner.pauseOver(number);
     }
 
+    /** Releases the locks without a stop. Returns false, and does nothing, while an agent runs. */
+    public boolean leaveRunning(String why) {
+        boolean still = !(runner.waiting() instanceof WaitCondition.Tree) && !inEmergency()
+                && !(runner.waiting() instanceof WaitCondition.Agent) && !arrival().isHeld();
+        if (still) {
+            lock.leaveToReservation(why);
+        }
+        return still;
+    }
+
+    /** Whether the locks of the service and of all its resources are held. */
+    public boolean holdsAllLocks() {
+        return lock.isHeld() && tree.configuration().filter(by -> context.parts().has(service, by)).isPresent();
+    }
+
     /** Nothing may run here any more: whatever goes on is given up, and what runs is stopped. */
     public void emergency(String why) {
         queue.clear().forEach(j -> endings.ended(service, j, new Answer(ServiceResult.NO_QUORUM, 0, why)));
