@@ -115,6 +115,18 @@ class ReconcilerTest {
     }
 
     @Test
+    void disableThatLeavesAServiceFailedIsNoSuccess() {
+        start("a");
+        cluster.world.exitCodes.put("stop script:a", 1);
+        cluster.act(ServiceRequest.DISABLE, "a", 0);
+
+        var again = cluster.act(ServiceRequest.DISABLE, "a", 0);
+
+        assertThat(again.result()).as(cluster::story).isEqualTo(ServiceResult.WARNING);
+        assertThat(again.why()).contains("stays failed");
+    }
+
+    @Test
     void moveOfTheAdministratorSticksUntilTheBetterNodeIsNew() {
         start("a domain='first' require='gw'");
         cluster.act(RELOCATE, "a", 3);

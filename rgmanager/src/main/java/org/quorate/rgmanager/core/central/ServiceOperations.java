@@ -127,7 +127,8 @@ final class ServiceOperations {
             if (timesLeft > 0 && (moved || half)) {
                 return stop(service, disable, timesLeft - 1, then);
             }
-            return then.apply(answer.result() == ServiceResult.WARNING ? ScriptCodes.SUCCESS : answer.result().code());
+            boolean done = answer.result() == ServiceResult.WARNING && !cluster.record(service).is(FAILED);
+            return then.apply(done ? ScriptCodes.SUCCESS : answer.result().code());
         });
     }
 
