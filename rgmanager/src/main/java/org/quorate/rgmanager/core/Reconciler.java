@@ -252,6 +252,10 @@ final class Reconciler {
         } else if (behindJob.remove(service)) {
             changed.add(service);
         }
+        if (job.request() == ServiceRequest.START && job.domain() && targets.hasPreferences(service)) {
+            tracks.of(service).doubt(context.self());
+            changed.add(service);
+        }
         if (job.request() == ServiceRequest.STATUS && answer.result() == ServiceResult.FAILURE) {
             haltIfGivenUp(service);
         }

@@ -78,6 +78,11 @@ public final class Track {
         nodes.forEach(node -> judged.put(node, Fit.BARRED));
     }
 
+    /** The place was chosen by another member, or by older facts, so nobody has accepted its shortcoming. */
+    public void doubt(int owner) {
+        judged.remove(owner);
+    }
+
     Fit judged(int node) {
         return judged.getOrDefault(node, Fit.SUITS);
     }
