@@ -9,9 +9,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Stream;
-import org.quorate.rgmanager.core.attribute.AttributeTable;
-import org.quorate.rgmanager.core.attribute.OrderNames;
-import org.quorate.rgmanager.core.attribute.Reservations;
 import org.quorate.wire.internal.Keepers;
 
 /**

@@ -15,7 +15,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.attribute.Reservation;
 
 /**
  * The services that a hands-off node may run, and their resources. It is a stored value, and takes the place of their

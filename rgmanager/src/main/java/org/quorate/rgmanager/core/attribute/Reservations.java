@@ -7,8 +7,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.attribute.Reservation;
-import org.quorate.rgmanager.core.attribute.Reservations;
 
 /** The {@link Reservation}s among the stored values. */
 public final class Reservations {

@@ -17,7 +17,6 @@ import org.quorate.rgmanager.core.attribute.OrderView;
 import org.quorate.rgmanager.core.attribute.Reservations;
 import org.quorate.rgmanager.core.attribute.Stamp;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
-import org.quorate.rgmanager.core.replication.AttributeWrites;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 
