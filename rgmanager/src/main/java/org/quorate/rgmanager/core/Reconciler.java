@@ -73,7 +73,7 @@ final class Reconciler {
     void agreed(ReportExchange complete) {
         tracks.arrivals().agreed(context);
         tracks.all().forEach(Track::reopen);
-        var newcomers = complete.newcomers();
+        var newcomers = complete.newcomers(context.self());
         newcomers.forEach(node -> tracks.arrivals().joined(node, context.now()));
         if (complete.isNews()) {
             context.records().resumeAll();

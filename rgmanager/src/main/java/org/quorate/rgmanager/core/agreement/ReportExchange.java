@@ -75,9 +75,18 @@ public final class ReportExchange {
         return before;
     }
 
-    /** The managers that were not there before. */
-    public List<Integer> newcomers() {
-        var before = before();
+    /**
+     * The managers of before for one member. An epoch may have ended when only others had heard all reports, so what
+     * those knew counts only for a member that is new itself.
+     */
+    public SortedMap<Integer, Long> before(int member) {
+        var own = reports.get(member).known();
+        return managers.get(member).equals(own.get(member)) ? own : before();
+    }
+
+    /** The managers that are new to a member. */
+    public List<Integer> newcomers(int member) {
+        var before = before(member);
         return managers.keySet().stream().filter(node -> !managers.get(node).equals(before.get(node))).toList();
     }
 

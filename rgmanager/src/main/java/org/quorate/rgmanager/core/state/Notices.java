@@ -52,7 +52,7 @@ public final class Notices {
 
     /** All members agree who takes part: some of them may have come or gone. */
     public void agreed(ReportExchange complete) {
-        var before = complete.before();
+        var before = complete.before(context.self());
         var present = complete.managers();
         before.forEach((node, joining) -> {
             if (!joining.equals(present.get(node))) {
