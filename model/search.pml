@@ -92,6 +92,7 @@ inline tidy() {
     heirs = heirs & those;
     twins = ALL_NODES >> 1;
     SPLIT(serving); SPLIT(owners); SPLIT(takers); SPLIT(still_on);
+    EACH_PARTICIPANT(n) { SPLIT(node[n].refuses) }
     EACH_RECORD(r) {
         if
         :: record[r].number == 0
@@ -106,7 +107,8 @@ inline tidy() {
     }
     for (n : 0 .. NODES - 2) {
         WHEN(node[n].history != node[n + 1].history || node[n].formed != node[n + 1].formed
-            || node[n].epoch != node[n + 1].epoch, twins = twins & ~BIT(n));
+            || node[n].epoch != node[n + 1].epoch || node[n].refuses != node[n + 1].refuses,
+            twins = twins & ~BIT(n));
         EACH_NODE(v) {
             WHEN(node[n].news[v] != node[n + 1].news[v] || node[v].news[n] != node[v].news[n + 1],
                 twins = twins & ~BIT(n))

@@ -22,6 +22,7 @@ typedef Record {
 typedef Participant {
     short history, formed;  /* in its file: a set of records, and those of them that are marked as formed */
     byte epoch;             /* in memory: the record that it has installed, or 0 */
+    byte refuses;           /* in memory: the nodes that a record, later than their installed one, may have left out */
     short news[NODES]       /* in memory: for each victim, the set of `since` of the entries that it has fenced */
 }
 
@@ -141,6 +142,7 @@ inline find_exiting() {
 inline install() {
     d_step {
         EACH_NODE(n) { WHEN(IN(installed, n), node[n].epoch = slot) }
+        EACH_PARTICIPANT(n) { node[n].refuses = node[n].refuses & ~installed }
         serving = serving | (installed & ~owners);
         printf("@ install %d\n", installed)
     }
@@ -163,6 +165,18 @@ inline propose() {
         || WRONG(WITNESS_STORES_NOTHING), storing = MEMBERS)
 }
 
+/* Adds the nodes that have installed a record below one of the participant's, unless that keeps them as members. */
+inline refuse(participant, keeps) {
+    EACH_NODE(v) {
+        EACH_RECORD(r) {
+            WHEN(WITH(WATCHDOG) && node[v].epoch && IN(node[participant].history, r)
+                && record[r].number > EPOCH_OF(v).number && !(keeps),
+                node[participant].refuses = node[participant].refuses | BIT(v))
+        }
+    }
+    skip
+}
+
 /* Rule 4. The participants store the merged records and the new one. Who hears Stored from all installs it. */
 inline form() {
     count_step_unless(takeover);
@@ -182,7 +196,10 @@ inline form() {
         WHEN(knows_newest_record, heirs = (installed -> 0 : heirs) | BIT(slot));
         merged = merged | BIT(slot);
         compact();
-        EACH_PARTICIPANT(n) { WHEN(IN(stored, n), node[n].history = merged; node[n].formed = marked & merged) }
+        EACH_PARTICIPANT(n) {
+            WHEN(IN(stored, n), those = node[n].history; node[n].history = merged; node[n].formed = marked & merged;
+                refuse(n, those && IN(record[r].members, v)))
+        }
         WHEN(takeover || (takers & stored), takers = 0; still_on = 0);
         printf("@ form %d %d %d %d %d %d", takeover, highest, voters, doubled, storing, stored);
         EACH_NODE(v) { printf(" %d", record[slot].since[v]) }
@@ -213,7 +230,9 @@ inline restart(set) {
                     node[n].formed = node[n].history);
                 node[n].epoch = 0;
                 EACH_RECORD(r) { record[r].members = record[r].members & ~BIT(n); record[r].since[n] = 0 }
-                EACH_NODE(v) { node[n].news[v] = 0; node[v].news[n] = 0 })
+                EACH_NODE(v) { node[n].news[v] = 0; node[v].news[n] = 0 }
+                EACH_PARTICIPANT(v) { node[v].refuses = node[v].refuses & ~BIT(n) }
+                node[n].refuses = 0; refuse(n, false))
         }
         serving = serving & ~(set); owners = owners & ~(set); still_on = still_on & ~(set);
         WHEN(takers & (set), takers = 0; still_on = 0);
@@ -223,8 +242,9 @@ inline restart(set) {
 }
 
 /*
- * The watchdog. A node feeds it while a majority of its installed record confirms that record. A participant does so
- * until it has stored any later one.
+ * The watchdog. A node feeds it while those that confirm it are a majority of its installed record, and of each one
+ * that it has stored since. A participant confirms until it has stored a later record without the node as a member.
+ * Compaction may drop that record, so it remembers; and after a restart or a lost file, any later record counts.
  */
 inline find_confirmed(among) {
     EACH_NODE(v) {
@@ -232,9 +252,17 @@ inline find_confirmed(among) {
         EACH_PARTICIPANT(n) {
             WHEN(IN(among, n) && node[n].history, those = those | BIT(n));
             these = (WRONG(CONFIRM_UNTIL_INSTALLED) -> BIT(node[n].epoch) : node[n].history);
-            EACH_RECORD(r) { WHEN(IN(these, r) && record[r].number > EPOCH_OF(v).number, those = those & ~BIT(n)) }
+            top = IN(node[n].refuses, v) && !WRONG(CONFIRM_BY_KEPT_RECORDS);
+            EACH_RECORD(r) {
+                WHEN(IN(these, r) && record[r].number > EPOCH_OF(v).number && (top || !IN(record[r].members, v)),
+                    those = those & ~BIT(n))
+            }
         }
-        WHEN(MAJORITY_OF(node[v].epoch, those), confirmed = confirmed | BIT(v))
+        WHEN(MAJORITY_OF(node[v].epoch, those), confirmed = confirmed | BIT(v));
+        EACH_RECORD(r) {
+            WHEN(IN(node[v].history, r) && !MAJORITY_OF(r, those) && !WRONG(LEASE_BY_INSTALLED_VOTES)
+                && record[r].number > EPOCH_OF(v).number, confirmed = confirmed & ~BIT(v))
+        }
     }
     skip
 }
@@ -352,11 +380,12 @@ init {
             :: choose(chosen, ALL_NODES, SINGLE(chosen)); restart(chosen)
             :: WITH(LOST_FILES) ->
                 choose(chosen, EVERYBODY, SINGLE(chosen)); restart(chosen & ALL_NODES);
-                node[ONLY(chosen)].history = 0; node[ONLY(chosen)].formed = 0;
+                node[ONLY(chosen)].history = 0; node[ONLY(chosen)].formed = 0; node[ONLY(chosen)].refuses = 0;
                 printf("@ blank %d\n<%d> has lost its file\n", chosen, chosen)
             :: node[NODES].history ->
                 choose(chosen, ALL_NODES, SINGLE(chosen));
                 node[NODES].history = node[NODES].history | node[ONLY(chosen)].history;
+                d_step { refuse(NODES, IN(record[r].members, v)) }
                 printf("@ late %d\n", chosen);
                 printf("a late write adds the records of <%d> to the witness, as pending\n", chosen)
             :: WITH(LOCKS + WATCHDOG) -> fence()

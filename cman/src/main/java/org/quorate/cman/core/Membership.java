@@ -145,7 +145,7 @@ public final class Membership {
             case MembershipEvent.DiskOverdue() -> diskWait.overdue(now);
             case MembershipEvent.MergeOverdue() -> mergeWait.overdue(now);
             case MembershipEvent.LeaseDue() -> renewLease(now);
-            case MembershipEvent.WatchdogDue() -> watchdog.beat(now);
+            case MembershipEvent.WatchdogDue() -> beat(now);
             case MembershipEvent.WatchdogOpened(var timeout) -> watchdog.opened(timeout, now);
             case MembershipEvent.WatchdogFailed(var why) -> watchdog.failed(why, now);
             case MembershipEvent.ResetDue() -> List.<MembershipEffect>of();
@@ -197,7 +197,11 @@ public final class Membership {
                 storage.heard(from, stored, now);
                 yield List.of();
             }
-            case CmanMessage.AskStored(var view, var round) -> storage.tellAgain(from, view, round);
+            case CmanMessage.AskStored asked -> storage.tellAgain(from, asked);
+            case CmanMessage.StillStoring still -> {
+                storage.heard(from, still, now);
+                yield List.of();
+            }
             case CmanMessage.AskConfirmation asked ->
                 asked.asMember() ? lease.answer(from, asked) : confirmations.answer(from, asked, now);
             case CmanMessage.Confirmed confirmed -> {
@@ -241,7 +245,7 @@ public final class Membership {
             case CmanMessage.Leaving(var standing) -> departing.hear(from, standing);
             case CmanMessage.Submit _, Ordered _, CmanMessage.LeaveHeard _, CmanMessage.Kill _, CmanMessage.Activate _,
                     CmanMessage.Stored _, CmanMessage.AskStored _, CmanMessage.AskConfirmation _,
-                    CmanMessage.Confirmed _ -> List.of();
+                    CmanMessage.Confirmed _, CmanMessage.StillStoring _ -> List.of();
         };
     }
 
@@ -268,6 +272,7 @@ public final class Membership {
         confirmation.install(agreement);
         ordering.install(rounds.epochOf(agreement), agreement.nodes(), me.self().id());
         var effects = new ArrayList<>(me.install(agreement));
+        confirmations.epochInstalled(agreement);
         effects.addAll(RecordStorage.markFormed(stored, me.voting().history()));
         // A node that waits for the id of a victim is judged again in the next round.
         if (!agreement.admission().refused().isEmpty() && !me.victims().containsAll(victims)) {
@@ -286,6 +291,21 @@ public final class Membership {
                 me.settings().silence().dividedBy(2)));
         for (var early : ordering.early()) {
             effects.addAll(hear(early.from(), early.message(), now));
+        }
+        return effects;
+    }
+
+    /**
+     * A starving watchdog asks for an exchange, whose epoch stops the services. If that has not come by the next beat,
+     * this node goes on alone, for which it needs neither a peer nor a disk.
+     */
+    private List<MembershipEffect> beat(Moment now) {
+        boolean starved = watchdog.isStarving();
+        var effects = new ArrayList<>(watchdog.beat(now));
+        if (starved && watchdog.isStarving() && me.epoch().quorate() && !isAtRest() && rounds.counting().size() > 1) {
+            effects.add(new MembershipEffect.Warn("the exchange with the other nodes is stuck: this node goes on alone,"
+                    + " to stop its services before the watchdog resets it"));
+            effects.add(new MembershipEffect.LeaveView());
         }
         return effects;
     }

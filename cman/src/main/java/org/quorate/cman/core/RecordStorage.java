@@ -44,6 +44,8 @@ final class RecordStorage {
     private Optional<Attempt> attempt = Optional.empty();
     /** The other members that have not stored the record of {@link #attempt} yet. */
     private final TreeSet<Peer> awaited = new TreeSet<>();
+    /** When each member last said that its disk is still busy with the record of {@link #attempt}. */
+    private final TreeMap<Peer, Moment> slow = new TreeMap<>();
     /** The ticket of the latest attempt; only grows. */
     private long ticket;
     /** Whether this node's file has the record of {@link #attempt}. */
@@ -102,6 +104,8 @@ final class RecordStorage {
             quiet.clear();
             heard.forEach(this::noteQuiet);
             progress = now;
+            slow.clear();
+            confirmations.storing(agreement, history, now);
             return List.of(write(history), remindLater(now));
         }
         attempt = Optional.of(new Attempt(agreement, round, Optional.empty(), false));
@@ -139,9 +143,23 @@ final class RecordStorage {
         return quiet;
     }
 
-    List<MembershipEffect> tellAgain(Peer to, ViewId view, int round) {
-        return said.filter(stored -> stored.view().equals(view) && stored.round() == round).stream()
+    List<MembershipEffect> tellAgain(Peer to, CmanMessage.AskStored asked) {
+        if (asked.patient() && isStoring(asked.view(), asked.round()) && !written) {
+            return List.of(new MembershipEffect.SendTo(to, new CmanMessage.StillStoring(asked.view(), asked.round())));
+        }
+        return said.filter(stored -> stored.view().equals(asked.view()) && stored.round() == asked.round()).stream()
                 .<MembershipEffect>map(stored -> new MembershipEffect.SendTo(to, stored)).toList();
+    }
+
+    private boolean isStoring(ViewId view, int round) {
+        return isBusy() && rounds.isIn(view, round);
+    }
+
+    /** A member with a slow disk is waited for. If that disk hangs, its own cmand exits. */
+    void heard(Peer from, CmanMessage.StillStoring still, Moment now) {
+        if (isStoring(still.view(), still.round())) {
+            slow.put(from, now);
+        }
     }
 
     /** Says {@link Stored} as soon as it is true, or begins a new round if the quorum disk has an unknown record. */
@@ -189,23 +207,26 @@ final class RecordStorage {
         return now.equals(before) ? List.of() : List.of(new MembershipEffect.StoreRecords(now, UNAWAITED));
     }
 
-    /** Asks again, and in the end goes on without the members that do not store. */
+    /** Asks again, and in the end goes on without the members that neither store nor say that they are at it. */
     List<MembershipEffect> overdue(long of, Moment now) {
         if (of != ticket || current().isEmpty() || awaited.isEmpty()) {
             return List.of();
         }
         var round = attempt.orElseThrow().round();
         var limit = me.settings().silence();
-        if (!now.isBefore(progress.plus(limit))) {
+        var silent = awaited.stream().filter(peer -> !now.isBefore(slow.getOrDefault(peer, progress).plus(limit)))
+                .toList();
+        if (!now.isBefore(progress.plus(limit)) && !silent.isEmpty()) {
             var why = "it has not stored the voting record within " + limit.toMillis() + " ms";
-            var effects = rounds.complain(awaited.stream().map(peer -> new Complaint(peer, why)).toList(), now);
+            var effects = rounds.complain(silent.stream().map(peer -> new Complaint(peer, why)).toList(), now);
             if (!effects.isEmpty()) {
                 return effects;
             }
         }
         var effects = new ArrayList<>(List.of(remindLater(now)));
-        reminders.choose(List.copyOf(awaited), me.self().peer()).forEach(peer ->
-                effects.add(new MembershipEffect.SendTo(peer, new CmanMessage.AskStored(round.view(), round.round()))));
+        var question = new CmanMessage.AskStored(round.view(), round.round(), true);
+        reminders.choose(List.copyOf(awaited), me.self().peer())
+                .forEach(peer -> effects.add(new MembershipEffect.SendTo(peer, question)));
         return effects;
     }
 

@@ -17,7 +17,8 @@ final class GroupWire {
             .with(12, CmanMessage.Stored.class)
             .with(13, CmanMessage.AskStored.class)
             .with(14, CmanMessage.AskConfirmation.class)
-            .with(15, CmanMessage.Confirmed.class);
+            .with(15, CmanMessage.Confirmed.class)
+            .with(16, CmanMessage.StillStoring.class);
 
     private GroupWire() {}
 }

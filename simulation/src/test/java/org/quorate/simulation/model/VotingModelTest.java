@@ -48,6 +48,7 @@ class VotingModelTest {
         news-names-pending-entries     | held by LocalVoting
         watchdog-serves-takeover       | 2: takeover ends with: -, not A
         confirm-until-installed        | held by Confirmations
+        lease-by-installed-votes       | held by Confirmations
         first-start-with-pending       | 3: takeover: NONE
         first-start-after-lost-files   | held by no class: it is a known limit
         """.lines().map(line -> line.split(" +\\| ")).collect(Collectors.toMap(row -> row[0], row -> row[1]));

@@ -33,8 +33,15 @@ public sealed interface CmanMessage {
         }
     }
 
-    /** Asks a member for its {@link Stored} of this round, which did not come. */
-    record AskStored(ViewId view, int round) implements CmanMessage {}
+    /**
+     * Asks a member for its {@link Stored} of this round, which did not come.
+     *
+     * @param patient whether the sender understands {@link StillStoring}, which 0.3.0 does not
+     */
+    record AskStored(ViewId view, int round, boolean patient) implements CmanMessage {}
+
+    /** The sender agrees to the record of this round, but its disk has not taken that yet. */
+    record StillStoring(ViewId view, int round) implements CmanMessage {}
 
     /** Hands a group message to the node that orders them. */
     record Submit(EpochId epoch, String group, int to, byte[] payload) implements CmanMessage {}
@@ -59,16 +66,19 @@ public sealed interface CmanMessage {
     record Activate(int version) implements CmanMessage {}
 
     /**
-     * Asks whether the sender's record is still the latest; answered with {@link Confirmed}, or not at all.
+     * Asks whether the sender is still a member; answered with {@link Confirmed}, or not at all.
      *
-     * @param record     the number of the record that it has installed
-     * @param askedNanos the time on its monotonic clock
-     * @param asMember   whether a later record will do that has the sender as a member; 0.3.0 ignores it
+     * @param record      the number of the record that it has installed
+     * @param askedNanos  the time on its monotonic clock
+     * @param asMember    whether it asks only if the last record has it as a member; 0.3.0 ignores it
+     * @param countsLater whether it also needs a majority of the records that it has stored since. Later records then
+     *                    do no harm as long as all have it as a member; 0.3.0 ignores it
      */
-    record AskConfirmation(NodeName node, long record, long askedNanos, boolean asMember) implements CmanMessage {}
+    record AskConfirmation(NodeName node, long record, long askedNanos, boolean asMember, boolean countsLater)
+            implements CmanMessage {}
 
     /**
-     * The sender has stored no later record than the one that was asked about at that time.
+     * The sender has stored no record that stands against the question of that time.
      *
      * @param withDisk whether it is the master of a quorum disk of which the same is true
      * @param asMember whether it says only that the asker is still a member; no watchdog may be fed for that

@@ -7,21 +7,30 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.message.QuietTimes;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.time.Moment;
 
 /**
- * The confirmations that this node gives and gets. A node confirms another's record until it has stored a later one.
- * Every later record needs one node of any majority, so once it has formed, no majority confirms the older one.
+ * The confirmations that this node gives and gets. A node confirms another until it has stored a record that is later
+ * than the other's installed one, and does not have it as a member. The first such record to form needs a majority of
+ * the one before, which the other has stored. So it needs a majority of every record that it has, and then gets none.
  */
 public final class Confirmations {
     private final LocalMember me;
     private final DiskMastery disk;
+    private final UnbrokenMemberships memberships = new UnbrokenMemberships();
+    /** The members of the agreement whose record this node began to store last. They may be in no epoch with it yet. */
+    private List<NodeReport> storingWith = List.of();
+    /** When this node first began to store a record since it installed one; empty if it has not. */
+    private Optional<Moment> storingSince = Optional.empty();
     /** For each node, this one included, when the latest question was asked that it has confirmed. */
     private final TreeMap<NodeName, Moment> received = new TreeMap<>();
     /** The same for the quorum disk, through another node as its master. */
@@ -34,6 +43,7 @@ public final class Confirmations {
     public Confirmations(LocalMember me, DiskMastery disk) {
         this.me = me;
         this.disk = disk;
+        memberships.stores(me.voting().history());
     }
 
     /** Must precede each event. */
@@ -52,34 +62,47 @@ public final class Confirmations {
         if (installed.isEmpty()) {
             return List.of();
         }
-        long number = installed.get().number();
-        if (knowsNothingAfter(number)) {
+        var question = question(installed.get(), now);
+        if (memberships.confirm(question)) {
             received.put(me.self().name(), now);
         }
-        return List.of(new MembershipEffect.Multicast(
-                new CmanMessage.AskConfirmation(me.self().name(), number, now.nanos(), false)));
+        return List.of(new MembershipEffect.Multicast(question));
+    }
+
+    private CmanMessage.AskConfirmation question(VotingRecord installed, Moment now) {
+        return new CmanMessage.AskConfirmation(me.self().name(), installed.number(), now.nanos(), false, true);
+    }
+
+    /** This node begins to store these records, the last of which the agreement proposes. */
+    public void storing(Agreement agreement, VotingHistory history, Moment now) {
+        memberships.stores(history);
+        storingWith = agreement.nodes();
+        storingSince = storingSince.or(() -> Optional.of(now));
+    }
+
+    /** A record that was kept unchanged may be new to this node. */
+    public void epochInstalled(Agreement agreement) {
+        if (agreement.record().isPresent()) {
+            memberships.stores(me.voting().history());
+            storingSince = Optional.empty();
+        }
     }
 
     /** Answers whatever this node's own settings are, as an update does not reach all nodes at once. */
     public List<MembershipEffect> answer(Peer from, CmanMessage.AskConfirmation asked, Moment now) {
-        if (from.equals(me.self().peer()) || !knowsNothingAfter(asked.record())) {
+        if (from.equals(me.self().peer()) || !memberships.confirm(asked)) {
             return List.of();
         }
         given.put(asked.node(), now);
-        boolean withDisk = me.voting().installed().filter(record -> disk.confirms(record, now)).isPresent();
+        boolean withDisk = disk.confirms(asked, now);
         return List.of(
                 new MembershipEffect.SendTo(from, new CmanMessage.Confirmed(asked.askedNanos(), withDisk, false)));
     }
 
-    /** A node without records may have lost a later one. */
-    private boolean knowsNothingAfter(long record) {
-        var history = me.voting().history();
-        return !history.isBlank() && history.highestNumber() <= record;
-    }
-
     /** A mere confirmation of membership does not count: the others' wait does not allow for it. */
     public void heard(Peer from, CmanMessage.Confirmed confirmed) {
-        me.lastHeard(from).filter(_ -> !confirmed.asMember()).ifPresent(node -> {
+        var sender = me.lastHeard(from).or(() -> storingWith.stream().filter(one -> one.peer().equals(from)).findAny());
+        sender.filter(_ -> !confirmed.asMember()).ifPresent(node -> {
             var asked = new Moment(confirmed.askedNanos());
             received.merge(node.name(), asked, (known, _) -> known.isBefore(asked) ? asked : known);
             if (confirmed.withDisk() && receivedFromDisk.filter(asked::isBefore).isEmpty()) {
@@ -88,13 +111,22 @@ public final class Confirmations {
         });
     }
 
-    /** Whether a majority of the installed record has confirmed it within the lease. */
+    /**
+     * Whether a majority of each record has confirmed this node within the lease. A record that is not installed yet
+     * needs none during its first lease: it cannot have formed earlier, and no wait for this node counts from before.
+     */
     boolean holdLease(Duration lease, Moment now) {
+        var installed = me.voting().installed();
+        if (installed.isEmpty()) {
+            return false;
+        }
         var nodes = received.entrySet().stream().filter(one -> now.isBefore(one.getValue().plus(lease)))
                 .map(Map.Entry::getKey).toList();
         boolean relayed = receivedFromDisk.filter(asked -> now.isBefore(asked.plus(lease))).isPresent();
-        return me.voting().installed()
-                .filter(record -> record.votes().isMajority(nodes, relayed || disk.confirms(record, now))).isPresent();
+        boolean withDisk = relayed || disk.confirms(question(installed.get(), now), now);
+        boolean young = storingSince.filter(begun -> now.isBefore(begun.plus(lease))).isPresent();
+        return Stream.concat(installed.stream(), young ? Stream.empty() : me.voting().history().all())
+                .allMatch(record -> record.votes().isMajority(nodes, withDisk));
     }
 
     /** The times for the victims of a record that this node has stored, and so confirms no more. */

@@ -1,8 +1,8 @@
 package org.quorate.cman.core.watchdog;
 
 import java.time.Duration;
+import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.voting.VotingHistory;
-import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.time.Moment;
 
 /** This node's time as the quorum disk's master. No two nodes are that at once. */
@@ -11,14 +11,17 @@ public final class DiskMastery {
     private Moment since = Moment.START;
     /** The end of that series. */
     private Moment until = Moment.START;
-    /** The records on the disk, as the latest lease shows them. */
-    private VotingHistory records = VotingHistory.BLANK;
+    /** By the records on the disk, as the leases of that series have shown them. */
+    private final UnbrokenMemberships memberships = new UnbrokenMemberships();
 
     /** Takes a lease with votes. */
     public void renew(Moment end, VotingHistory read, Moment now) {
-        since = holds(now) ? since : now;
+        if (!holds(now)) {
+            since = now;
+            memberships.forget();
+        }
         until = end;
-        records = read;
+        memberships.stores(read);
     }
 
     /** Takes a lease without votes, or the end of qdiskd. */
@@ -26,9 +29,9 @@ public final class DiskMastery {
         until = Moment.START;
     }
 
-    /** Whether the disk is known to have a record, and none after the installed one. */
-    boolean confirms(VotingRecord installed, Moment now) {
-        return holds(now) && !records.isBlank() && VotingHistory.of(installed).knowsAllOf(records);
+    /** Whether the disk is known to have a record, and none that stands against the question. */
+    boolean confirms(CmanMessage.AskConfirmation asked, Moment now) {
+        return holds(now) && memberships.confirm(asked);
     }
 
     /** How long no other node has been master; zero unless this one is. */

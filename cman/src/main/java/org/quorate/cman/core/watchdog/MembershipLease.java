@@ -19,7 +19,7 @@ import org.quorate.time.Moment;
  * they still count this node as a member. So it asks them.
  *
  * <p>No other node relies on when this lease ends. It is therefore more lenient than that of {@link Confirmations}: an
- * answer depends on no disk, and peers that have left the view are a matter for the exchange.
+ * answer depends only on the last record, and peers that have left the view are a matter for the exchange.
  */
 public final class MembershipLease {
     /** The length of the lease, in token timeouts. Heartbeats find a dead peer within one and a half. */
@@ -60,12 +60,15 @@ public final class MembershipLease {
             graceEnd = now.plus(me.settings().silence());
         }
         due = Optional.empty();
+        // A node that is leaving holds nothing, and later records do not have it as a member.
+        record = record.filter(_ -> !me.groups().closed());
         if (record.isEmpty()) {
             return List.of();
         }
         confirmed.keySet().retainAll(peers);
         peers.stream().filter(this::isOther).forEach(peer -> confirmed.putIfAbsent(peer, now));
-        var question = new CmanMessage.AskConfirmation(me.self().name(), record.get().number(), now.nanos(), true);
+        var question =
+                new CmanMessage.AskConfirmation(me.self().name(), record.get().number(), now.nanos(), true, false);
         return confirmed.isEmpty() ? List.of(wakeLater(now))
                 : List.of(new MembershipEffect.Multicast(question), wakeLater(now));
     }
