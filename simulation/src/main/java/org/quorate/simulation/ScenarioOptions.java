@@ -84,6 +84,11 @@ final class ScenarioOptions {
         select(given, WatchdogScenario::of);
     }
 
+    @Option(names = "--orderly", description = "Watchdogs, with disks that stall and nodes that shut down in order.")
+    void orderly(boolean given) {
+        select(given, WatchdogScenario::orderly);
+    }
+
     @Option(names = "--arbiter", description = "An arbiter and a second link fail, among all other faults.")
     void arbiter(boolean given) {
         select(given, RedundancyScenario::amongOthers);

@@ -19,6 +19,7 @@ import org.quorate.simulation.fault.Administrator;
 import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.FaultContext;
 import org.quorate.simulation.invariant.Eventually;
+import org.quorate.simulation.invariant.HealthyNodesGoOn;
 import org.quorate.simulation.invariant.Invariant;
 import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
@@ -176,6 +177,8 @@ public final class Simulation {
     private void run(Site site, Chance chance, Duration time) {
         var world = site.world();
         var end = Moment.START.plus(time);
+        var spared = new HealthyNodesGoOn(world, site.nodes().getFirst()::config, site.resources());
+        always.add(spared);
         powerOn(site, chance);
         var administrator = new Administrator(new FaultContext(site, chance.branch(), end), !leftAlone);
         administrator.begin();
@@ -197,6 +200,8 @@ public final class Simulation {
         world.trace().say("simulation", "no more faults");
         administrator.tidyUp();
         calm(world, site, eventually);
+        // What follows is not announced as a fault.
+        always.remove(spared);
         for (var action : afterwards) {
             action.accept(site);
             calm(world, site, eventually);

@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.time.Duration;
 import java.util.List;
 import org.quorate.config.ClusterConfig;
+import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
 import org.quorate.simulation.fault.Commands;
 import org.quorate.simulation.fault.Degradations;
 import org.quorate.simulation.fault.DiskFaults;
 import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.Faults;
+import org.quorate.simulation.fault.OrderlyFaults;
 import org.quorate.simulation.fault.WatchdogFaults;
 import org.quorate.simulation.invariant.MemberOrVictim;
 import org.quorate.simulation.invariant.NothingHeldOnceSettled;
@@ -44,11 +46,34 @@ final class WatchdogScenario {
     }
 
     /**
+     * Watchdogs among stalled disks and orderly shutdowns, with few other faults, so that most nodes are healthy at most
+     * times. The seed chooses the nodes, an arbiter, and fence devices.
+     */
+    static Simulation orderly(long seed) {
+        var chance = Chance.of(~seed);
+        var fixture = Scenario.fixture(seed);
+        var text = Simulation.text(fixture);
+        var plain = fixture.startsWith("two") || chance.permille(300) ? QuorumDiskScenario.withArbiter(text)
+                : text.replaceFirst("<totem[^>]*/>", "");
+        var conf = withWatchdog(chance.permille(300) ? plain : withoutDevices(plain), 4);
+        return cluster(seed, " --orderly", conf).with(site -> {
+            site.group().judgeSilenceLocally();
+            site.nodes().forEach(SimulatedNode::runsNoLockUser);
+        }).faults(OrderlyFaults.stalledDisks().oftener(2), OrderlyFaults.shutdowns())
+                .faults(chance.oneOf(List.of(new Fault[] {}, new Fault[] {}, new Fault[] {Faults.crashes()},
+                        new Fault[] {OrderlyFaults.lostNodes()})));
+    }
+
+    /**
      * A cluster without faults. {@link MemberOrVictim} counts every running cmand as a holder, but a node that has
      * released its locks in time is meant to run on. So the watchdog's own claim takes its place.
      */
     static Simulation cluster(long seed, String conf) {
-        return Scenario.alwaysWith(Simulation.of(seed, seed + " --watchdog", conf.getBytes(UTF_8)), false,
+        return cluster(seed, " --watchdog", conf);
+    }
+
+    private static Simulation cluster(long seed, String option, String conf) {
+        return Scenario.alwaysWith(Simulation.of(seed, seed + option, conf.getBytes(UTF_8)), false,
                 new NothingHeldOnceSettled()).eventually(new EveryServiceRuns());
     }
 

@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import org.quorate.api.cman.CmanEvent;
+import org.quorate.cli.ShortList;
 import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.FailureRecord;
+import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
@@ -23,10 +25,16 @@ import org.quorate.time.Moment;
 /**
  * The clean leave of this node: its programs are asked, the others are told, and once they know it, it goes.
  * Quorate members first form a record in which it is no holder, as that may need its votes.
+ *
+ * <p>A loss of quorum resets a member with a watchdog whose services stop slowly. So a node whose votes such a member
+ * needs stays as a voter for a while, and then takes them along. Doing that at once would make every shutdown of the
+ * whole cluster end in a record from which only its last node can start again.
  */
 final class LeaveProcedure {
     /** After which it goes even if not all have heard it; who has not takes it for failed, which is safe. */
     static final Duration PATIENCE = Duration.ofSeconds(2);
+    /** How long it stays for its votes. The init script and the unit give a leave twice that time. */
+    static final Duration STAY = Duration.ofSeconds(30);
 
     private final LocalMember me;
     private final ClientRequests requests;
@@ -36,6 +44,8 @@ final class LeaveProcedure {
     private final TreeSet<Peer> unaware = new TreeSet<>();
     /** Whether the local programs agreed to a clean leave; never reset. */
     private boolean going;
+    /** Whether this node was needed when it could otherwise have gone, and has been ever since. */
+    private boolean staying;
     /** Whether LeaveNow was issued; never reset. */
     private boolean gone;
 
@@ -120,30 +130,36 @@ final class LeaveProcedure {
         me.groups().close();
         var effects = new ArrayList<MembershipEffect>();
         effects.add(ClientRequests.done(agreed.asked()));
-        unaware.addAll(ordering.peers());
-        unaware.remove(me.self().peer());
+        effects.addAll(sayGoodbye(agreed.removed(), now));
+        return effects;
+    }
+
+    private List<MembershipEffect> sayGoodbye(boolean removed, Moment now) {
+        var patience = awaitPeers(now);
         if (unaware.isEmpty()) {
-            effects.addAll(leaveWhenKnown());
-            return effects;
+            return leave();
         }
-        var goodbye = FailureRecord.unknown(me.self().id(), me.self().name())
-                .leave(me.self().incarnation(), agreed.removed());
+        var goodbye = FailureRecord.unknown(me.self().id(), me.self().name()).leave(me.self().incarnation(), removed);
         me.learn(goodbye);
         if (formsRecord()) {
             me.hasNews();
         }
-        effects.add(new Multicast(new CmanMessage.Leaving(goodbye)));
-        effects.add(new WakeAt(now.plus(PATIENCE), new MembershipEvent.LeaveOverdue()));
-        return effects;
+        return List.of(new Multicast(new CmanMessage.Leaving(goodbye)), patience);
+    }
+
+    private MembershipEffect awaitPeers(Moment now) {
+        unaware.addAll(ordering.peers());
+        unaware.remove(me.self().peer());
+        return new WakeAt(now.plus(PATIENCE), new MembershipEvent.LeaveOverdue());
     }
 
     /** A peer knows that this node leaves. */
-    List<MembershipEffect> heardBy(Peer peer, long incarnation) {
+    List<MembershipEffect> heardBy(Peer peer, long incarnation, Moment now) {
         if (incarnation != me.self().incarnation() || !going) {
             return List.of();
         }
         unaware.remove(peer);
-        return leaveWhenKnown();
+        return leaveWhenKnown(now);
     }
 
     /** Another node leaves. */
@@ -161,26 +177,58 @@ final class LeaveProcedure {
     }
 
     /** Lets the members go whose goodbye this epoch has taken in. */
-    List<MembershipEffect> epochInstalled(Agreement agreement) {
+    List<MembershipEffect> epochInstalled(Agreement agreement, Moment now) {
         var effects = new ArrayList<MembershipEffect>();
         agreement.nodes().stream().filter(node -> !node.peer().equals(me.self().peer()) && node.saidGoodbye())
                 .forEach(node -> effects.add(new SendTo(node.peer(), new CmanMessage.LeaveHeard(node.incarnation()))));
         unaware.removeIf(peer -> !formsRecord() || !ordering.isMember(peer));
         if (going) {
-            effects.addAll(leaveWhenKnown());
+            effects.addAll(leaveWhenKnown(now));
         }
         return effects;
     }
 
-    List<MembershipEffect> leaveOverdue() {
+    List<MembershipEffect> leaveOverdue(Moment now) {
         unaware.clear();
-        return leaveWhenKnown();
+        return leaveWhenKnown(now);
     }
 
-    private List<MembershipEffect> leaveWhenKnown() {
+    /** Turns the leave into one with {@code remove}. */
+    List<MembershipEffect> stayOverdue(Moment now) {
+        return staying ? sayGoodbye(true, now) : List.of();
+    }
+
+    private List<MembershipEffect> leaveWhenKnown(Moment now) {
         if (gone || !unaware.isEmpty()) {
             return List.of();
         }
+        var needing = needing();
+        boolean stayed = staying;
+        staying = !needing.isEmpty();
+        if (staying == stayed) {
+            return staying ? List.of() : leave();
+        }
+        // The others may not have installed yet what sets this node free.
+        return stayed ? List.of(awaitPeers(now)) : List.of(
+                new MembershipEffect.Warn(ShortList.ofNodes(needing) + " would lose quorum, and may then be reset: this"
+                        + " node stays for up to " + STAY.toSeconds() + " s, and then takes its votes along"),
+                new WakeAt(now.plus(STAY), new MembershipEvent.StayOverdue()));
+    }
+
+    /** The members that risk a reset if all go who have said goodbye. */
+    private List<String> needing() {
+        var nodes = me.agreement().filter(_ -> me.hasRecord()).map(Agreement::nodes).orElse(List.of());
+        var rest = nodes.stream().filter(node -> !me.knowledge().knowsCleanLeave(node.start())).toList();
+        var names = rest.stream().map(NodeReport::name).toList();
+        boolean withDisk = rest.stream().anyMatch(node -> node.deviceVotes() > 0);
+        // If the present record could not do without these votes, no later one will.
+        boolean offered = nodes.stream().anyMatch(node -> node.peer().equals(me.self().peer()) && node.standings()
+                .stream().anyMatch(own -> own.name().equals(node.name()) && own.removed() && node.saidGoodbye()));
+        return offered || me.voting().history().all().allMatch(record -> record.votes().isMajority(names, withDisk))
+                ? List.of() : rest.stream().filter(NodeReport::risksReset).map(node -> node.name().name()).toList();
+    }
+
+    private List<MembershipEffect> leave() {
         gone = true;
         return List.of(new LeaveNow("leaving the cluster"));
     }

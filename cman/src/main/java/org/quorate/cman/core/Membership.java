@@ -63,6 +63,7 @@ public final class Membership {
     private final DiskLease disk;
     private final DiskWait diskWait;
     private final MergeWait mergeWait;
+    private final StrayViewWait strayView;
     private final Rounds rounds;
     private final RecordStorage storage;
     private final Ordering ordering = new Ordering();
@@ -87,6 +88,7 @@ public final class Membership {
         disk = new DiskLease(me, mastery);
         diskWait = new DiskWait(me);
         mergeWait = new MergeWait(me);
+        strayView = new StrayViewWait(me);
         withdrawal = new Withdrawal(me);
         rounds = new Rounds(me, waiting, withdrawal, disk);
         storage = new RecordStorage(me, rounds, disk, confirmations);
@@ -140,10 +142,12 @@ public final class Membership {
             case MembershipEvent.NeighbourDue(var epoch) -> lookAfter(epoch, now);
             case MembershipEvent.ConfirmationOverdue() -> confirmation.overdue(now);
             case ShutdownOverdue(var attempt) -> departing.overdue(attempt);
-            case LeaveOverdue() -> departing.leaveOverdue();
+            case LeaveOverdue() -> departing.leaveOverdue(now);
+            case MembershipEvent.StayOverdue() -> departing.stayOverdue(now);
             case DeviceOverdue() -> device.overdue(now);
             case MembershipEvent.DiskOverdue() -> diskWait.overdue(now);
             case MembershipEvent.MergeOverdue() -> mergeWait.overdue(now);
+            case MembershipEvent.StrayViewOverdue() -> strayView.overdue(now);
             case MembershipEvent.LeaseDue() -> renewLease(now);
             case MembershipEvent.WatchdogDue() -> beat(now);
             case MembershipEvent.WatchdogOpened(var timeout) -> watchdog.opened(timeout, now);
@@ -183,6 +187,7 @@ public final class Membership {
     }
 
     private List<MembershipEffect> hear(Peer from, CmanMessage message, Moment now) {
+        strayView.heard(from, now);
         // A peer that hears nothing still asks for its lease.
         if (!(message instanceof CmanMessage.AskConfirmation asked && asked.asMember())) {
             neighbour.heard(from);
@@ -214,7 +219,7 @@ public final class Membership {
                     ? deliver(ordered)
                     : List.of();
             case CmanMessage.Leaving(var standing) -> departing.hear(from, standing);
-            case CmanMessage.LeaveHeard(var incarnation) -> departing.heardBy(from, incarnation);
+            case CmanMessage.LeaveHeard(var incarnation) -> departing.heardBy(from, incarnation, now);
             case CmanMessage.Kill(var node, var by, var why) when ordering.isMember(from)
                     && node.equals(me.self().id()) ->
                 List.of(new Die("killed by node " + by + (why.isEmpty() ? " by cman_tool kill or another program"
@@ -262,6 +267,9 @@ public final class Membership {
         if (diskWait.postpones(agreement, now) && !watchdog.isStarving()) {
             return diskWait.begin(now);
         }
+        if (strayView.postpones(agreement, rounds.view(), now) && !watchdog.isStarving()) {
+            return strayView.begin(agreement, rounds.view());
+        }
         return mergeWait.postpones(agreement, now) ? mergeWait.begin(agreement, now) : storage.begin(agreement, now);
     }
 
@@ -279,6 +287,7 @@ public final class Membership {
             me.hasNews();
         }
         mergeWait.epochInstalled();
+        strayView.epochInstalled(agreement, now);
         effects.addAll(diskWait.epochInstalled());
         effects.addAll(resets.epochInstalled(agreement, storage.quietTimes(), now));
         effects.addAll(lease.epochInstalled(agreement, now));
@@ -286,7 +295,7 @@ public final class Membership {
         effects.addAll(watchdog.follow(now));
         resets.settle(now);
         effects.addAll(commands.epochInstalled(agreement));
-        effects.addAll(departing.epochInstalled(agreement));
+        effects.addAll(departing.epochInstalled(agreement, now));
         effects.addAll(neighbour.epochInstalled(ordering.epoch(), agreement.nodes(), me.self().peer(), now,
                 me.settings().silence().dividedBy(2)));
         for (var early : ordering.early()) {

@@ -65,6 +65,11 @@ final class Rounds {
         return exchange.completed();
     }
 
+    /** The peers of the view. */
+    List<Peer> view() {
+        return exchange.members();
+    }
+
     /** The peers of the view, less those without whom this one goes on. */
     List<Peer> counting() {
         return exchange.counting();
@@ -166,7 +171,7 @@ final class Rounds {
 
     /** Wants to go on without these from now on; the others decide with this one whether that is so. */
     List<MembershipEffect> complain(List<Complaint> complaints, Moment now) {
-        if (exchange.mine() == null || !wouldBeQuorate(exchange.heardBut(complaints), now)) {
+        if (exchange.mine() == null || isOutsider() || !wouldBeQuorate(exchange.heardBut(complaints), now)) {
             return List.of();
         }
         boolean any = false;
@@ -174,6 +179,16 @@ final class Rounds {
             any |= exchange.complain(complaint.of(), complaint.why());
         }
         return any ? next(now) : List.of();
+    }
+
+    /**
+     * Whether a peer is quorate without this node. Its members then decide who goes: if this node complained too, they
+     * might remove one of their own, whom only this node cannot hear.
+     */
+    private boolean isOutsider() {
+        return exchange.heardBut(List.of()).stream().anyMatch(node -> node.quorate()
+                && node.lastMembers().stream().noneMatch(member -> member.name().equals(me.self().name()))
+                && (!me.epoch().quorate() || node.last() > me.epoch().number()));
     }
 
     /**

@@ -127,6 +127,11 @@ public final class Cmand implements GroupMember.Listener {
         written = (written.isBefore(node.now()) ? node.now() : written).plus(time);
     }
 
+    /** Whether a write that began now would have to wait. */
+    public boolean isWriteStalled() {
+        return node.now().isBefore(written);
+    }
+
     /** Connects a daemon of this node. */
     public CmanLink connect(SimulatedProcess daemon, Consumer<CmanEvent> events, Runnable lost) {
         long id = ++lastClient;

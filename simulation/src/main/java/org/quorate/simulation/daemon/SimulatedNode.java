@@ -69,7 +69,12 @@ public final class SimulatedNode {
      * lockspace, which nothing restarts.
      */
     public boolean needsAdministrator() {
-        return machine.isOn() && (running("cmand") ? !running("dlmd") : !isRejoining());
+        return machine.isOn() && !stopping && (running("cmand") ? !running("dlmd") : !isRejoining());
+    }
+
+    /** Whether it is being shut down. */
+    public boolean isStopping() {
+        return stopping;
     }
 
     /** Whether its dlmd has a lockspace open. */
@@ -316,7 +321,7 @@ public final class SimulatedNode {
         site.world().time().after(site.chance().between(QUICKEST_BOOT, SLOWEST_BOOT), machine::powerOn);
     }
 
-    /** Stops the daemons in order, as when the machine is shut down; it is switched off after that. */
+    /** Stops the daemons in order, as when the machine is shut down; it is switched off after that time. */
     public void shutDown(Duration offAfter) {
         stopDaemons();
         machine.process("init").ifPresent(init -> init.at(now().plus(offAfter), machine::powerOff));
@@ -337,21 +342,35 @@ public final class SimulatedNode {
         });
     }
 
+    /**
+     * Shuts down with as much time as that takes, and starts again.
+     *
+     * @param stop how long rgmanager keeps its services and their locks at first, as it does during a slow stop
+     * @param off  the time without power
+     */
+    public void rebootInOrder(Duration stop, Duration off) {
+        stopping = true;
+        var init = machine.process("init").orElseThrow();
+        init.at(now().plus(stop), this::stopDaemons);
+        waitFor(init, () -> !running("cmand"), () -> {
+            machine.powerOff();
+            site.world().time().after(off, machine::powerOn);
+        });
+    }
+
     private void stopDaemons() {
         stopping = true;
         say("init", "shutting down");
         machine.process(LockUser.PROGRAM).ifPresent(SimulatedProcess::end);
         rgmanager().ifPresent(Rgmanager::endInOrder);
-        machine.process("init").ifPresent(init -> {
-            waitFor(init, () -> rgmanager().isEmpty(), () -> {
-                fenced().ifPresent(Fenced::leaveAndEnd);
-                waitFor(init, () -> !running("fenced"), () -> {
-                    machine.process("dlmd").ifPresent(SimulatedProcess::end);
-                    qdiskd.filter(_ -> running("qdiskd")).ifPresent(Qdiskd::stop);
-                    waitFor(init, () -> !running("qdiskd"), () -> cmand().ifPresent(Cmand::leave));
-                });
+        machine.process("init").ifPresent(init -> waitFor(init, () -> rgmanager().isEmpty(), () -> {
+            fenced().ifPresent(Fenced::leaveAndEnd);
+            waitFor(init, () -> !running("fenced"), () -> {
+                machine.process("dlmd").ifPresent(SimulatedProcess::end);
+                qdiskd.filter(_ -> running("qdiskd")).ifPresent(Qdiskd::stop);
+                waitFor(init, () -> !running("qdiskd"), () -> cmand().ifPresent(Cmand::leave));
             });
-        });
+        }));
     }
 
     private void waitFor(SimulatedProcess init, BooleanSupplier over, Runnable then) {

@@ -1,9 +1,11 @@
 package org.quorate.simulation.fault;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
+import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Chance;
 import org.quorate.time.Moment;
 
@@ -31,10 +33,25 @@ public record FaultContext(Site site, Chance chance, Moment end) {
         return on.isEmpty() ? Optional.empty() : Optional.of(chance.oneOf(on));
     }
 
-    /** Undoes something after that time, or when faults have to be over. */
+    /** Undoes something that disturbs the whole cluster after that time, or when faults have to be over. */
     void undoAfter(Duration time, Runnable undo) {
+        disturbsAll(endAfter(time));
+        site.world().time().at(endAfter(time), undo);
+    }
+
+    /** The moment after that time, or that at which faults have to be over. */
+    Moment endAfter(Duration time) {
         var when = now().plus(time);
-        site.world().time().at(when.isBefore(end) ? when : end, undo);
+        return when.isBefore(end) ? when : end;
+    }
+
+    void disturbsAll(Moment until) {
+        site.world().happened(new WorldEvent.Disturbed(List.of(), until));
+    }
+
+    /** Announces that a fault disturbs this node for that time. */
+    void disturbs(SimulatedNode node, Duration time) {
+        site.world().happened(new WorldEvent.Disturbed(List.of(node.machine().id()), endAfter(time)));
     }
 
     void say(String line) {

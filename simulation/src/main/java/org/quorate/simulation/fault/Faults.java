@@ -29,7 +29,8 @@ public final class Faults {
         return List.of(crashes(), daemonCrashes(), partitions(Partition.FULL), partitions(Partition.PARTIAL),
                 partitions(Partition.ONE_WAY), pauses(), slowNetwork(), badFenceAgents(), badServiceAgents(),
                 dyingResources(), shutDowns(), clockJumps(), Interruptions.hangingAgents(),
-                Interruptions.managerCrashes(), FenceDeviceFaults.wrongOff(), FenceDeviceFaults.suspensions());
+                Interruptions.managerCrashes(), FenceDeviceFaults.wrongOff(), FenceDeviceFaults.suspensions(),
+                OrderlyFaults.stalledDisks());
     }
 
     /** Kinds that concern services alone and want more of people than putting things in order. */
@@ -51,7 +52,8 @@ public final class Faults {
 
     /** Machines lose their power and get it back. */
     public static Fault crashes() {
-        return new Fault("crash", Duration.ofSeconds(40), scene -> scene.nodeThatIsOn().ifPresent(node -> {
+        return Fault.local("crash", Duration.ofSeconds(40), scene -> scene.nodeThatIsOn().ifPresent(node -> {
+            scene.disturbs(node, Duration.ZERO);
             scene.say(node.machine() + " loses power");
             if (scene.chance().permille(700)) {
                 node.reboot();
@@ -222,13 +224,15 @@ public final class Faults {
         });
     }
 
-    /** Nodes are shut down in order, and come back. */
+    /** Nodes are shut down, perhaps with too little time to finish, and come back. */
     public static Fault shutDowns() {
-        return new Fault("shut-down", Duration.ofSeconds(70), scene -> scene.nodeThatIsOn()
+        return Fault.local("shut-down", Duration.ofSeconds(70), scene -> scene.nodeThatIsOn()
                 .filter(SimulatedNode::isComplete)
                 .ifPresent(node -> {
                     scene.say(node.machine() + " is shut down");
-                    node.shutDown(scene.chance().between(Duration.ofSeconds(2), Duration.ofSeconds(20)));
+                    var powerLasts = scene.chance().between(Duration.ofSeconds(2), Duration.ofSeconds(20));
+                    scene.disturbs(node, powerLasts);
+                    node.shutDown(powerLasts);
                 }));
     }
 }

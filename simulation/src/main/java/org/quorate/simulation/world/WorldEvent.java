@@ -89,6 +89,9 @@ public sealed interface WorldEvent {
     /** A cmand has told the others that it leaves and holds nothing. */
     record SaidGoodbye(NodeId node) implements Explaining {}
 
+    /** A fault disturbs these nodes from now until that moment. No nodes stand for the whole cluster. */
+    record Disturbed(List<NodeId> nodes, Moment until) implements Explaining {}
+
     /** The administrator locked or unlocked starts. */
     record StartsLocked(boolean locked) implements Explaining {}
 

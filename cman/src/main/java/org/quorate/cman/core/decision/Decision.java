@@ -61,9 +61,14 @@ public final class Decision {
         return Absentee.of(holders, partition.members()).stream().map(absent -> absent.entryIn(number)).toList();
     }
 
-    /** The nodes of the exchange that are no members, and may hold locks that no record accounts for. */
+    /**
+     * The nodes of the exchange that are no members, and may hold locks that no record accounts for. A dormant one gets
+     * none before it is a member of a later record.
+     */
     private List<NodeReport> rivals() {
-        return Stream.concat(survivors.mustDie().stream(), admission.tooOld().filter(NodeReport::stateful)).toList();
+        var exiting = survivors.mustDie().stream()
+                .filter(node -> !node.voting().dormant() || partition.hasOlderMember());
+        return Stream.concat(exiting, admission.tooOld().filter(NodeReport::stateful)).toList();
     }
 
     /** The holders whose locks a member may still keep, as long as no record has formed without them. */

@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Takeover;
+import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.VoteChange;
 import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.VoteTable;
@@ -39,6 +40,7 @@ final class NextVotes {
         next.attempt(next::update);
         next.attempt(() -> next.admit(last));
         next.attempt(next::removeDeparted);
+        next.attempt(next::handOver);
         partition.orders().forEach(order -> {
             if (next.attempt(() -> next.follow(order))) {
                 next.followed.add(order);
@@ -131,12 +133,31 @@ final class NextVotes {
     private void removeDeparted() {
         boolean standing = partition.isLastNodeStanding();
         for (var node : partition.members()) {
-            if (partition.isLeaving(node) && (standing || partition.isTwoNode()
-                    || partition.knowledge().of(node.name()).orElseThrow().removed())) {
+            if (leavesWithRemove(node) || partition.isLeaving(node) && (standing || partition.isTwoNode())) {
                 nodes.remove(node.name().name());
             }
         }
         nodes.keySet().removeIf(name -> standing && !isMember(name) && !victims.contains(new NodeName(name)));
+    }
+
+    /**
+     * The members that stay get all votes if a leave with {@code remove} would otherwise end their quorum, and one of
+     * them risks a reset. The other nodes and the disk get their votes back when they return.
+     */
+    private void handOver() {
+        var staying = partition.members().stream().filter(node -> !partition.isLeaving(node)).toList();
+        var names = staying.stream().map(NodeReport::name).toList();
+        boolean keepsDisk = partition.diskMaster().filter(staying::contains).isPresent();
+        if (partition.members().stream().anyMatch(this::leavesWithRemove) && !partition.hasOlderMember()
+                && staying.stream().anyMatch(NodeReport::risksReset) && !table().isMajority(names, keepsDisk)) {
+            nodes.keySet().removeIf(name -> !names.contains(new NodeName(name)));
+            disk = keepsDisk ? disk : 0;
+            spare = 0;
+        }
+    }
+
+    private boolean leavesWithRemove(NodeReport node) {
+        return partition.isLeaving(node) && partition.knowledge().of(node.name()).orElseThrow().removed();
     }
 
     private void follow(VoteChange order) {

@@ -92,6 +92,11 @@ public record NodeReport(
         return standings.stream().anyMatch(known -> known.name().equals(name) && known.left() >= incarnation);
     }
 
+    /** Whether a loss of quorum could end in its reset. */
+    public boolean risksReset() {
+        return stateful && voting.watchdog().isPromised();
+    }
+
     public boolean isMemberOf(VotingRecord record) {
         return record.hasMember(name, incarnation);
     }

@@ -23,10 +23,11 @@ import org.quorate.wire.internal.Keepers;
  * @param services     the number of services that run on it
  * @param watchdog     what it promises about its watchdog
  * @param keepers      that its rgmanager has asked for in its last epoch; {@link Keepers#NONE} if it has not
+ * @param dormant      whether it has no lock, in an epoch without quorum
  */
 public record VotingReport(VotingHistory history, boolean diskStores, VotingHistory disk, VoteSettings settings,
         List<Fencing> fencings, List<VoteChange> orders, TakeoverState takeover, List<NodeName> tookOverWith,
-        long recordedIn, long unrecordedIn, int services, SelfFencing watchdog, Keepers keepers)
+        long recordedIn, long unrecordedIn, int services, SelfFencing watchdog, Keepers keepers, boolean dormant)
         implements Positional {
 
     /** The stand-in for a node that is too old to send one. */
@@ -42,11 +43,11 @@ public record VotingReport(VotingHistory history, boolean diskStores, VotingHist
         keepers = keepers == null ? Keepers.NONE : keepers;
     }
 
-    /** The report of a node that asks for no keepers. */
+    /** The report of a node that asks for no keepers, and is not dormant. */
     public VotingReport(VotingHistory history, boolean diskStores, VotingHistory disk, VoteSettings settings,
             List<Fencing> fencings, List<VoteChange> orders, TakeoverState takeover, List<NodeName> tookOverWith,
             long recordedIn, long unrecordedIn, int services, SelfFencing watchdog) {
         this(history, diskStores, disk, settings, fencings, orders, takeover, tookOverWith, recordedIn, unrecordedIn,
-                services, watchdog, Keepers.NONE);
+                services, watchdog, Keepers.NONE, false);
     }
 }

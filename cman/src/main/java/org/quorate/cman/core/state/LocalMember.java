@@ -163,7 +163,7 @@ public final class LocalMember {
                 settings.version(), expected(), settings.twoNode(), device.votes(), formed, holdsState(),
                 epoch.quorate(), seen, epoch.number(), starts, since(self.name()), groups.joinings(), self.addresses(),
                 self.joinedAtMillis(), knowledge.all(), self.rules(), waitForAll,
-                voting.report(settings.forVoting(), device.records(), now));
+                voting.report(settings.forVoting(), device.records(), !epoch.quorate() && !groups.mayLock(), now));
     }
 
     /** Tells the shell when this node begins or ceases to hold state. */

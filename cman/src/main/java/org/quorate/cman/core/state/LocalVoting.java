@@ -135,9 +135,9 @@ public final class LocalVoting {
                 .map(Failure::failedAt).findFirst();
     }
 
-    VotingReport report(VoteSettings settings, Optional<VotingHistory> disk, Moment now) {
+    VotingReport report(VoteSettings settings, Optional<VotingHistory> disk, boolean dormant, Moment now) {
         return new VotingReport(history, disk.isPresent(), disk.orElse(VotingHistory.BLANK), settings,
                 fencings.stream().map(known -> known.fencing().aged(known.when().until(now))).toList(), orders,
-                takeover, tookOverWith, recordedIn, 0, services, watchdog, keepers);
+                takeover, tookOverWith, recordedIn, 0, services, watchdog, keepers, dormant);
     }
 }

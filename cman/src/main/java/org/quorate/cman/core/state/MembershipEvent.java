@@ -81,6 +81,9 @@ public sealed interface MembershipEvent {
     /** Whoever has not heard that this node leaves will take it for failed. */
     record LeaveOverdue() implements MembershipEvent {}
 
+    /** This node has stayed long enough for the sake of the other members' quorum. */
+    record StayOverdue() implements MembershipEvent {}
+
     /** The quorum device may be silent. */
     record DeviceOverdue() implements MembershipEvent {}
 
@@ -89,6 +92,9 @@ public sealed interface MembershipEvent {
 
     /** The wait for the remaining nodes after an outage may have ended. */
     record MergeOverdue() implements MembershipEvent {}
+
+    /** The wait for members that a returning node's view has left out may have ended. */
+    record StrayViewOverdue() implements MembershipEvent {}
 
     /** The lease on this node's quorum is to be renewed, and may have ended. */
     record LeaseDue() implements MembershipEvent {}
