@@ -23,6 +23,18 @@ public final class AtomicFile {
 
     private AtomicFile() {}
 
+    /** The bytes of a new file. */
+    @FunctionalInterface
+    public interface Content {
+        /**
+         * Makes them.
+         *
+         * @param fresh the file, which is still empty and has another name
+         * @throws IOException when they cannot be made
+         */
+        byte[] of(Path fresh) throws IOException;
+    }
+
     /**
      * Writes all bytes or none.
      *
@@ -33,11 +45,20 @@ public final class AtomicFile {
      *     folder's way to the disk, failed: then the new file is there but may be lost with the power
      */
     public static void write(Path file, byte[] bytes, int mode) throws IOException {
+        write(file, _ -> bytes, mode);
+    }
+
+    /**
+     * The same with content that depends on the new file itself.
+     *
+     * @throws IOException when anything failed
+     */
+    public static void write(Path file, Content content, int mode) throws IOException {
         Path target = file.toAbsolutePath();
         Path fresh = Files.createTempFile(target.getParent(), "." + target.getFileName() + ".", ".new",
                 PosixFilePermissions.asFileAttribute(OWNER_ONLY));
         try {
-            store(fresh, bytes, permissions(mode));
+            store(fresh, content.of(fresh), permissions(mode));
             Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(fresh);

@@ -7,12 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.voting.VotingHistory;
-import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.cman.core.voting.VotingText;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
@@ -25,13 +24,13 @@ import org.slf4j.LoggerFactory;
  * is safe, while one with outdated records could help a second quorum.
  *
  * <p>Format 1 is the lines {@code format 1}, {@code cluster NAME} and {@code node NAME}, then {@link VotingText}, then
- * {@code crc32c HEX} of all that. Format 2 is the same with the records' notes. Records without notes are written in
- * format 1, which release 0.3.0 reads too.
+ * {@code crc32c HEX} of all that. It is only read. Format 2 also has the records' notes, and after the node's name the
+ * line {@code inode NUMBER NANOSECONDS}, by which a copy from a backup is known; see {@link FileIdentity}.
  */
 public final class VotingFile implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(VotingFile.class);
-    private static final String WITHOUT_NOTES = "format 1\n";
-    private static final String WITH_NOTES = "format 2\n";
+    private static final String FORMAT_1 = "format 1\n";
+    private static final String FORMAT_2 = "format 2\n";
     private static final String CHECKSUM = "crc32c ";
     /** Far more than 128 nodes need. */
     private static final int MOST_BYTES = 4 << 20;
@@ -60,14 +59,15 @@ public final class VotingFile implements Closeable {
             var text = new String(in.readNBytes(MOST_BYTES), StandardCharsets.UTF_8);
             var body = text.substring(0, Math.max(0, text.lastIndexOf(CHECKSUM)));
             boolean intact = text.equals(sealed(body));
-            var format = body.startsWith(WITH_NOTES) ? WITH_NOTES : WITHOUT_NOTES;
-            var header = format + owner;
-            var history = Optional.of(body).filter(_ -> intact && body.startsWith(header))
-                    .flatMap(_ -> VotingText.parse(body.substring(header.length())));
+            var format = body.startsWith(FORMAT_2) ? FORMAT_2 : FORMAT_1;
+            var identities = format.equals(FORMAT_2) ? FileIdentity.linesFor(file) : List.of("");
+            var header = identities.stream().map(line -> format + owner + line).filter(body::startsWith).findFirst();
+            var history = header.filter(_ -> intact).flatMap(one -> VotingText.parse(body.substring(one.length())));
             if (history.isPresent()) {
                 return history.get();
             }
-            why = !intact || body.startsWith(header) ? "is damaged"
+            why = !intact || header.isPresent() ? "is damaged"
+                    : body.startsWith(format + owner) ? "was copied or restored, and may be outdated"
                     : body.startsWith(format) ? "belongs to another node or cluster" : "has an unknown format";
         } catch (NoSuchFileException _) {
             LOG.info("{}", withoutVote("does not exist"));
@@ -100,9 +100,9 @@ public final class VotingFile implements Closeable {
             remove();
             return;
         }
-        var header = (history.all().anyMatch(VotingRecord::hasNotes) ? WITH_NOTES : WITHOUT_NOTES) + owner;
         try {
-            AtomicFile.write(file, sealed(header + VotingText.write(history)).getBytes(StandardCharsets.UTF_8), 0600);
+            AtomicFile.write(file, fresh -> sealed(FORMAT_2 + owner + FileIdentity.ofNew(fresh).line()
+                    + VotingText.write(history)).getBytes(StandardCharsets.UTF_8), 0600);
         } catch (IOException refused) {
             remove();
             LOG.warn("{}: cannot write ({}); if this node restarts now, it has no vote until it joins quorate members",

@@ -11,9 +11,12 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.voting.RecordNotes;
 import org.quorate.cman.core.voting.VotingHistory;
@@ -57,11 +60,40 @@ class VotingFileTest {
     @Test
     void laterStartReadsWhatWasStored() {
         assertThat(read("shop", "节点")).isEqualTo(HISTORY);
-        assertThat(file).content(StandardCharsets.UTF_8).startsWith("format 1\ncluster shop\nnode 节点\nformed 7 ");
+        assertThat(file).content(StandardCharsets.UTF_8).startsWith("format 2\ncluster shop\nnode 节点\ninode ");
     }
 
     @Test
-    void formatOneBecomesFormatTwoWithTheFirstNotes() throws InterruptedException {
+    void readsFormatOne() throws IOException {
+        var body = "format 1\ncluster shop\nnode 节点\n" + VotingText.write(HISTORY);
+        var crc = new CRC32C();
+        crc.update(body.getBytes(StandardCharsets.UTF_8));
+        Files.writeString(file, body + "crc32c " + Long.toHexString(crc.getValue()) + "\n");
+        assertThat(read("shop", "节点")).isEqualTo(HISTORY);
+    }
+
+    /** After two more writes, most file systems have given the file its old inode number again. */
+    @ParameterizedTest(name = "after {0} writes, in place: {1}")
+    @CsvSource({"1, true", "2, true", "3, true", "1, false", "2, false"})
+    void aRestoredCopyGivesNoVote(int writes, boolean inPlace) throws Exception {
+        var backup = Files.readAllBytes(file);
+        var made = Files.getLastModifiedTime(file);
+        // File times advance in ticks of some milliseconds.
+        while (Files.getLastModifiedTime(Files.writeString(root.resolve("clock"), "tick")).compareTo(made) <= 0) {
+            Thread.onSpinWait();
+        }
+        for (int write = 0; write < writes; write++) {
+            assertThat(store(HISTORY)).isEqualTo("stored");
+        }
+        if (!inPlace) {
+            Files.delete(file);
+        }
+        Files.write(file, backup);
+        assertThat(read("shop", "节点")).isEqualTo(VotingHistory.BLANK);
+    }
+
+    @Test
+    void keepsTheNotes() throws InterruptedException {
         var notes = new RecordNotes(new Keepers(3, List.of(1, 2), 1), List.of(new NodeName("third")));
         var noted = VotingHistory.of(read("shop", "节点").last().orElseThrow().with(notes));
 
