@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.quorate.api.cman.CmanClient;
@@ -16,6 +17,7 @@ import org.quorate.daemon.GroupClient;
 import org.quorate.system.Paths;
 import org.quorate.wire.Messages;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.RecordNumber;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +40,8 @@ public final class CmanLink implements Closeable {
     private final Consumer<CcsdEvent> eventQueue;
     private final Thread thread;
     private volatile GroupClient<GroupMessage> client;
+    /** What cmand has told of the next epoch's voting record; 0 for nothing. */
+    private final AtomicLong record = new AtomicLong();
 
     public CmanLink(Paths paths, IntSupplier configuredNodes, Consumer<CcsdEvent> eventQueue) {
         this.paths = paths;
@@ -98,7 +102,9 @@ public final class CmanLink implements Closeable {
     private void hear(CmanEvent event) {
         switch (event) {
             case CmanEvent.EpochInstalled(var epoch) ->
-                eventQueue.accept(new CcsdEvent.EpochInstalled(epoch, configuredNodes.getAsInt()));
+                eventQueue.accept(new CcsdEvent.EpochInstalled(epoch, configuredNodes.getAsInt(), record.getAndSet(0)));
+            case CmanEvent.Delivered told when told.group().equals(RecordNumber.GROUP) ->
+                record.set(RecordNumber.in(told));
             case CmanEvent.Delivered delivered -> Optional.ofNullable(client).flatMap(link -> link.unpack(delivered))
                     .ifPresent(message -> eventQueue.accept(new CcsdEvent.Told(delivered.from(), message)));
             case CmanEvent.NodeFenced fenced ->

@@ -4,7 +4,8 @@ package org.quorate.ccsd.core;
  * The standing of a configuration in the cluster: a quorate cluster agreed on it in this epoch, or somebody wrote it,
  * while its node was stopped, in the place of what had been agreed on in this epoch.
  *
- * @param epoch  larger than that of every agreement before it; 0 where it is not known
+ * @param epoch  the number of that epoch's voting record, and never less than that of an agreement before it; 0 where
+ *               it is not known. Releases up to 0.3.0 gave the number of the epoch itself
  * @param agreed whether a quorate cluster agreed on this very configuration
  */
 public record Basis(long epoch, boolean agreed) {

@@ -95,7 +95,7 @@ final class CatchUp {
         long latest = announced.values().stream().mapToLong(Announce::epoch).max().orElse(0);
         var before = aim.basis();
         boolean keepsItsEpoch = before.epoch() > 0 ? before.agreed() : !local.isEveryNodePresent();
-        long since = keepsItsEpoch ? before.epoch() : Math.max(local.epoch().number(), latest);
+        long since = keepsItsEpoch ? before.epoch() : local.nextAgreement(latest);
         boolean news = !local.basis().equals(new Basis(since, true));
         local.agree(since);
         return news ? List.of(new RecordAgreement(local.active(), since)) : List.of();

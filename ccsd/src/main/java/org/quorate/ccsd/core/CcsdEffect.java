@@ -36,7 +36,7 @@ public sealed interface CcsdEffect {
         @Override
         public String line() {
             return "all members have version " + candidate.version() + " (" + candidate.checksum()
-                    + "), agreed in epoch " + since;
+                    + "), agreed under voting record " + since;
         }
     }
 

@@ -11,9 +11,10 @@ public sealed interface CcsdEvent {
     /**
      * cman has a new epoch.
      *
-     * @param nodes how many nodes the active configuration has
+     * @param nodes  how many nodes the active configuration has
+     * @param record the number of the epoch's voting record; 0 if cmand has not told it
      */
-    record EpochInstalled(Epoch epoch, int nodes) implements CcsdEvent {}
+    record EpochInstalled(Epoch epoch, int nodes, long record) implements CcsdEvent {}
 
     /**
      * A node that failed is cut off, or is known to be off.

@@ -113,12 +113,12 @@ public final class Distribution {
     /** Decides. */
     public List<CcsdEffect> on(CcsdEvent event, Moment now) {
         return switch (event) {
-            case EpochInstalled(var installed, var nodes) -> install(installed, nodes);
+            case EpochInstalled(var installed, var nodes, var record) -> install(installed, nodes, record);
             case NodeFenced(var node, var through) -> {
                 local.settle(node, through);
                 yield initiator.resolveCommit(catchUp.announced());
             }
-            case CmanLost() -> install(Epoch.NONE, 0);
+            case CmanLost() -> install(Epoch.NONE, 0, 0);
             case Told(var from, var message) -> told(from, message, now);
             case UpdateAsked(var ticket, var candidate) -> {
                 var effects = new ArrayList<>(initiator.propose(ticket, candidate));
@@ -144,12 +144,12 @@ public final class Distribution {
         };
     }
 
-    private List<CcsdEffect> install(Epoch installed, int nodes) {
+    private List<CcsdEffect> install(Epoch installed, int nodes, long record) {
         var effects = new ArrayList<CcsdEffect>();
         effects.addAll(staging.leave());
         effects.addAll(initiator.leave());
         catchUp.leave();
-        local.enter(installed, nodes);
+        local.enter(installed, nodes, record);
         effects.addAll(initiator.arrive());
         effects.addAll(announce());
         effects.addAll(staging.arrive());

@@ -25,6 +25,8 @@ final class LocalState {
     private Optional<Candidate> interrupted;
     /** The current epoch; NONE while there is no link to cmand. */
     private Epoch epoch = Epoch.NONE;
+    /** The number of the voting record of {@link #epoch}; 0 if it is not known. */
+    private long record;
     /** How many nodes the configuration had when {@link #epoch} began. */
     private int nodes;
     /** Nodes that failed and are not fenced yet; those of {@link #epoch} to begin with. */
@@ -102,8 +104,17 @@ final class LocalState {
         return epoch;
     }
 
-    void enter(Epoch installed, int configuredNodes) {
+    /**
+     * The {@link Basis#epoch} of an agreement that is made now, on top of one with the given number. Epoch numbers can
+     * repeat, and serve only beside a cmand of release 0.3.0.
+     */
+    long nextAgreement(long latest) {
+        return Math.max(record > 0 ? record : epoch.number(), latest);
+    }
+
+    void enter(Epoch installed, int configuredNodes, long recordNumber) {
         epoch = installed;
+        record = recordNumber;
         nodes = configuredNodes;
         victims = installed.victims();
     }

@@ -103,7 +103,7 @@ final class UpdateInitiator {
     private List<CcsdEffect> stageAtAll(UpdateProgress one, boolean dryRun) {
         return one.members().stream().map(member -> (CcsdEffect) new StageAt(one.ticket(), one.name(),
                 local.epoch().number(), member, local.name(member), dryRun,
-                Math.max(local.epoch().number(), local.basis().epoch()))).toList();
+                local.nextAgreement(local.basis().epoch()))).toList();
     }
 
     /** Somebody's turn has come. */

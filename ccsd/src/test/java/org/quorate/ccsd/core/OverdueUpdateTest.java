@@ -37,7 +37,7 @@ class OverdueUpdateTest {
 
     @BeforeEach
     void form() {
-        on(new CcsdEvent.EpochInstalled(epoch(1), 3));
+        on(new CcsdEvent.EpochInstalled(epoch(1), 3, 1));
         List.of(N1, N2, N3).forEach(node -> say(node, ONE));
     }
 
@@ -92,7 +92,7 @@ class OverdueUpdateTest {
     void namesAMemberThatCannotReadTheNewFile() {
         takeForce(ask(ASKED, TWO));
         // Node 2 missed the message, since the epoch ended, and cannot fetch the file.
-        on(new CcsdEvent.EpochInstalled(epoch(2), 3));
+        on(new CcsdEvent.EpochInstalled(epoch(2), 3, 2));
         say(N1, TWO);
         say(N3, TWO);
         say(N2, ONE);

@@ -85,7 +85,7 @@ final class Wired {
             var other = new NodeId(3 - node);
             later(new NodeId(node), new CcsdEvent.EpochInstalled(new Epoch(number, List.of(member(node)), true, 1,
                     1, List.of(), List.of(), List.of(new Victim(other, new NodeName("n" + other), number))),
-                    cores.size()));
+                    cores.size(), number));
         }
     }
 
@@ -99,7 +99,7 @@ final class Wired {
         // Who is not in it is alone with itself, and not quorate.
         cores.forEach((id, core) -> later(id, new CcsdEvent.EpochInstalled(present.has(id) ? present
                 : new Epoch(number, List.of(member(id.number())), false, 1, 1, List.of(), List.of(), List.of()),
-                cores.size())));
+                cores.size(), number)));
     }
 
     private static Member member(int id) {

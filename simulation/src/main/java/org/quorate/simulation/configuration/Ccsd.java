@@ -23,6 +23,7 @@ import org.quorate.simulation.configuration.ConfigurationFiles.Found;
 import org.quorate.simulation.daemon.CmanLink;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.wire.Refused;
+import org.quorate.wire.internal.RecordNumber;
 
 /** ccsd: its core, on a simulated disk, with its links to the other nodes and to cmand. */
 final class Ccsd {
@@ -38,6 +39,8 @@ final class Ccsd {
     private final SortedMap<Long, Consumer<Optional<Refused>>> stagers = new TreeMap<>();
     private Optional<Distribution> core = Optional.empty();
     private Optional<CmanLink> cman = Optional.empty();
+    /** The number of the voting record that cmand told last. */
+    private long record;
     private Optional<Candidate> staged = Optional.empty();
     private Candidate written;
     private long tickets;
@@ -164,7 +167,9 @@ final class Ccsd {
     private void hear(CmanEvent event) {
         switch (event) {
             case CmanEvent.EpochInstalled(var epoch) ->
-                on(new CcsdEvent.EpochInstalled(epoch, node.cluster().nodes().size()));
+                on(new CcsdEvent.EpochInstalled(epoch, node.cluster().nodes().size(), record));
+            case CmanEvent.Delivered told when told.group().equals(RecordNumber.GROUP) ->
+                record = RecordNumber.in(told);
             case CmanEvent.Delivered(_, _, var from, var payload) ->
                 on(new CcsdEvent.Told(from, (GroupMessage) node.node().site().unpack(payload)));
             case CmanEvent.NodeFenced fenced -> on(new CcsdEvent.NodeFenced(fenced.node(), fenced.through()));

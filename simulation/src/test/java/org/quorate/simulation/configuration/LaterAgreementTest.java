@@ -103,6 +103,32 @@ class LaterAgreementTest {
     }
 
     @Test
+    void survivesAnEarlierAgreementInAnEpochWithAHigherNumber() {
+        var course = course(Fixture.twoNodes(), cluster -> {
+            var here = cluster.node(1).machine();
+            var other = cluster.node(2).machine();
+            other.powerOff();
+            var time = cluster.site().world().time();
+            time.runUntil(time.now().plus(NOTICED));
+            cluster.node(1).declareOff(other);
+            // Each restart of a daemon makes two epochs, of which the other node never hears.
+            for (int restart = 0; restart < 20; restart++) {
+                here.process("fenced").ifPresent(SimulatedProcess::end);
+                time.runUntil(time.now().plus(NOTICED));
+            }
+            after(cluster, UPDATED, () -> {
+                here.powerOff();
+                other.powerOn();
+            });
+            after(cluster, LATER.plus(UPDATED), () -> cluster.node(2).declareOff(here));
+            after(cluster, LATER.plus(LATER), () -> cluster.node(2).update(new Candidate("sim", 3, "three"), _ -> { }));
+            after(cluster, LATER.plus(LATER).plus(UPDATED), here::powerOn);
+        });
+        assertThat(course.run()).isEmpty();
+        assertThat(course.outcome().version()).isEqualTo(3);
+    }
+
+    @Test
     void survivesANodeWithoutAnyAgreementThatStartsAlone() {
         var course = course(Fixture.twoNodes(), cluster -> {
             var here = cluster.node(1).machine();

@@ -26,8 +26,10 @@ import org.quorate.cman.core.state.MembershipEffect.RememberEpoch;
 import org.quorate.cman.core.state.MembershipEffect.TellSubscribers;
 import org.quorate.cman.core.state.MembershipEffect.Warn;
 import org.quorate.cman.core.voting.Start;
+import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.Keepers;
+import org.quorate.wire.internal.RecordNumber;
 
 /** The state of this member: what it tells the others of itself, and what it takes over from an agreement. */
 public final class LocalMember {
@@ -225,6 +227,10 @@ public final class LocalMember {
 
         var effects = new ArrayList<MembershipEffect>(List.of(new RememberEpoch(seen)));
         announceKeepers(next).ifPresent(effects::add);
+        var number = new RecordNumber(next.record().map(VotingRecord::number)
+                .orElse(next.history().highestNumber() + 1));
+        groups.ownerOf(RecordNumber.OWNER).ifPresent(client ->
+                effects.add(new MembershipEffect.TellClient(client, number.announcement(seen, self.id()))));
         effects.add(new TellSubscribers(new CmanEvent.EpochInstalled(epoch),
                 EpochLines.installed(epoch, next.tally(), before)));
         // An abandoned takeover drops victims of which nothing is known.
