@@ -46,8 +46,8 @@ final class WatchdogScenario {
     }
 
     /**
-     * Watchdogs among stalled disks and orderly shutdowns, with few other faults, so that most nodes are healthy at most
-     * times. The seed chooses the nodes, an arbiter, and fence devices.
+     * Watchdogs among stalled disks and orderly shutdowns, with few other faults, so that most nodes are mostly
+     * healthy. The seed chooses the nodes, an arbiter, and fence devices.
      */
     static Simulation orderly(long seed) {
         var chance = Chance.of(~seed);

@@ -142,14 +142,22 @@ final class ClientRequests {
         return List.of(done(asked));
     }
 
-    /** An administrator's order is carried out; what a program says for a reason is judged by all members. */
-    List<MembershipEffect> kill(ClientAsked asked, String node, String why, Moment now) {
+    /**
+     * An administrator's order is carried out; what a program says for a reason is judged by all members.
+     *
+     * @param outdated whether the next epoch is overdue. Daemons then miss peers that have left or are in another epoch
+     */
+    List<MembershipEffect> kill(ClientAsked asked, String node, String why, boolean outdated, Moment now) {
         var id = idOf(node);
         if (id.isEmpty()) {
             return refuse(asked, "ENOENT", "node " + node + " is unknown");
         }
         if (!me.epoch().has(id.get())) {
             return refuse(asked, "EINVAL", "node " + node + " is not a member");
+        }
+        if (outdated && !me.groups().of(asked.client()).isEmpty() && !id.get().equals(me.self().id())) {
+            return List.of(done(asked), new MembershipEffect.Warn("not removing " + node + " as a daemon asks: the"
+                    + " epoch is out of date, because a disk is slow to store the next voting record"));
         }
         if (why.isEmpty()) {
             // Only an administrator's order goes without a reason: the node does not rejoin by itself after that.

@@ -219,11 +219,6 @@ final class Exchange {
         return said;
     }
 
-    /** The peers of the view. */
-    List<Peer> members() {
-        return members;
-    }
-
     /** The peers of the view, less those without whom this one goes on. */
     List<Peer> counting() {
         return without.isEmpty() ? members : members.stream().filter(p -> !without.containsKey(p)).toList();

@@ -33,7 +33,7 @@ import org.quorate.time.Moment;
 final class LeaveProcedure {
     /** After which it goes even if not all have heard it; who has not takes it for failed, which is safe. */
     static final Duration PATIENCE = Duration.ofSeconds(2);
-    /** How long it stays for its votes. The init script and the unit give a leave twice that time. */
+    /** How long it stays for its votes. The init script and the unit give a leave at least twice that time. */
     static final Duration STAY = Duration.ofSeconds(30);
 
     private final LocalMember me;

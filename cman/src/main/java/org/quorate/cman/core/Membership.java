@@ -123,7 +123,10 @@ public final class Membership {
         confirmations.timeIs(now);
         confirmation.timeIs(now);
         var effects = new ArrayList<>(switch (event) {
-            case ViewInstalled(var view, var members) -> rounds.enter(view, members, now);
+            case ViewInstalled(var view, var members) -> {
+                strayView.viewInstalled(members);
+                yield rounds.enter(view, members, now);
+            }
             case Received(var from, var message) -> hear(from, message, now);
             case ClientAsked asked -> answer(asked, now);
             case ClientGone(var client) -> lose(client, now);
@@ -267,8 +270,8 @@ public final class Membership {
         if (diskWait.postpones(agreement, now) && !watchdog.isStarving()) {
             return diskWait.begin(now);
         }
-        if (strayView.postpones(agreement, rounds.view(), now) && !watchdog.isStarving()) {
-            return strayView.begin(agreement, rounds.view());
+        if (strayView.postpones(agreement, now) && !watchdog.isStarving()) {
+            return strayView.begin(agreement);
         }
         return mergeWait.postpones(agreement, now) ? mergeWait.begin(agreement, now) : storage.begin(agreement, now);
     }
@@ -401,7 +404,7 @@ public final class Membership {
             case CmanRequest.NodesQuery() ->
                     List.of(new Reply(asked.client(), asked.request(), StatusReports.nodes(me)));
             case CmanRequest.Leave(var force, var remove) -> departing.ask(asked, force, remove, now);
-            case CmanRequest.Kill(var node, var why) -> requests.kill(asked, node, why, now);
+            case CmanRequest.Kill(var node, var why) -> requests.kill(asked, node, why, storage.isStalled(now), now);
             case CmanRequest.SetExpectedVotes(var expected) -> commands.setExpected(asked, expected);
             case CmanRequest.SetVotes(var node, var votes) -> commands.setVotes(asked, node, votes);
             case CmanRequest.ActivateConfiguration(var version) -> requests.activate(asked, version);

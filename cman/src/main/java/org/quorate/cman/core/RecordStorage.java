@@ -1,5 +1,6 @@
 package org.quorate.cman.core;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,8 @@ import org.quorate.time.Moment;
 final class RecordStorage {
     /** The ticket of a write that nobody waits for. */
     private static final long UNAWAITED = 0;
+    /** No healthy disk needs so long, and no daemon gives up on a peer sooner. */
+    private static final Duration STALL = Duration.ofSeconds(2);
 
     private final LocalMember me;
     private final Rounds rounds;
@@ -52,6 +55,8 @@ final class RecordStorage {
     private boolean written;
     /** When the attempt began, or last came nearer to its end. */
     private Moment progress = Moment.START;
+    /** When the first attempt began since the last one that was completed; empty if none has. */
+    private Optional<Moment> firstBegun = Optional.empty();
     /** What this node said last, to be repeated on request. */
     private Optional<Stored> said = Optional.empty();
 
@@ -73,6 +78,11 @@ final class RecordStorage {
         return current().isPresent();
     }
 
+    /** Whether storing has held up the next epoch for long. */
+    boolean isStalled(Moment now) {
+        return isBusy() && firstBegun.filter(begun -> begun.plus(STALL).isBefore(now)).isPresent();
+    }
+
     private Optional<Attempt> current() {
         if (attempt.filter(one -> !rounds.isIn(one.round().view(), one.round().round())).isPresent()) {
             end();
@@ -90,6 +100,7 @@ final class RecordStorage {
         var round = rounds.epochOf(agreement);
         awaited.clear();
         ticket++;
+        firstBegun = firstBegun.or(() -> Optional.of(now));
         if (agreement.proposal().isPresent()) {
             var history = agreement.history().with(agreement.proposal().get());
             boolean onDisk = agreement.diskStore().filter(me.self().peer()::equals).isPresent();
@@ -198,7 +209,10 @@ final class RecordStorage {
     Optional<Agreement> completed() {
         var complete = current().filter(one -> written && awaited.isEmpty() && (one.record().isEmpty() || hasSaid(one)))
                 .map(Attempt::agreement);
-        complete.ifPresent(_ -> end());
+        if (complete.isPresent()) {
+            end();
+            firstBegun = Optional.empty();
+        }
         return complete;
     }
 

@@ -65,11 +65,6 @@ final class Rounds {
         return exchange.completed();
     }
 
-    /** The peers of the view. */
-    List<Peer> view() {
-        return exchange.members();
-    }
-
     /** The peers of the view, less those without whom this one goes on. */
     List<Peer> counting() {
         return exchange.counting();

@@ -9,6 +9,7 @@ import org.quorate.cli.ShortList;
 import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.quorum.RejectedPeer;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
@@ -23,6 +24,10 @@ final class StrayViewWait {
     private final LocalMember me;
     /** When each member of the present epoch was last heard; it has no other keys. */
     private final TreeMap<Peer, Moment> heard = new TreeMap<>();
+    /** The peers of the latest view. */
+    private List<Peer> lastView = List.of();
+    /** Whether a view since the present epoch has lost a member, and had a peer that is none and may have exited. */
+    private boolean strayed;
     /** The end of the wait; present from the first postponed agreement until an epoch is installed. */
     private Optional<Moment> deadline = Optional.empty();
 
@@ -30,34 +35,43 @@ final class StrayViewWait {
         this.me = me;
     }
 
+    void viewInstalled(List<Peer> view) {
+        strayed |= !heard.keySet().containsAll(view)
+                && lastView.stream().anyMatch(peer -> heard.containsKey(peer) && !view.contains(peer));
+        lastView = view;
+    }
+
     void heard(Peer from, Moment now) {
         heard.replace(from, now);
     }
 
-    /** Whether the exchange has a node that is no member, and lacks a member that was heard lately. */
-    boolean postpones(Agreement agreement, List<Peer> view, Moment now) {
-        return me.hasRecord() && !heard.keySet().containsAll(view) && deadline.map(now::isBefore).orElse(true)
-                && missing(agreement, view).anyMatch(node -> now.isBefore(failsAt(node)));
+    /** Whether the exchange follows such a view, and lacks a member that was heard lately. */
+    boolean postpones(Agreement agreement, Moment now) {
+        return me.hasRecord() && strayed && deadline.map(now::isBefore).orElse(true)
+                && missing(agreement).anyMatch(node -> now.isBefore(failsAt(node)));
     }
 
     /** A member is not missing if it has left or started again. */
-    private Stream<NodeReport> missing(Agreement agreement, List<Peer> view) {
+    private Stream<NodeReport> missing(Agreement agreement) {
         var knowledge = agreement.knowledge();
+        var present = Stream.concat(agreement.admission().admitted().stream(),
+                agreement.admission().refused().values().stream().map(RejectedPeer::node))
+                .map(NodeReport::name).toList();
         return me.agreement().orElseThrow().nodes().stream()
-                .filter(node -> !view.contains(node.peer()) && !knowledge.knowsCleanLeave(node.start()))
-                .filter(node -> agreement.nodes().stream().noneMatch(one -> one.name().equals(node.name())));
+                .filter(node -> !lastView.contains(node.peer()) && !knowledge.knowsCleanLeave(node.start()))
+                .filter(node -> !present.contains(node.name()));
     }
 
     private Moment failsAt(NodeReport member) {
         return heard.get(member.peer()).plus(me.settings().silence());
     }
 
-    List<MembershipEffect> begin(Agreement agreement, List<Peer> view) {
+    List<MembershipEffect> begin(Agreement agreement) {
         if (deadline.isPresent()) {
             return List.of();
         }
-        deadline = missing(agreement, view).map(this::failsAt).max(Comparator.naturalOrder());
-        var names = missing(agreement, view).map(node -> node.name().name()).toList();
+        deadline = missing(agreement).map(this::failsAt).max(Comparator.naturalOrder());
+        var names = missing(agreement).map(node -> node.name().name()).toList();
         return List.of(new MembershipEffect.WakeAt(deadline.orElseThrow(), new MembershipEvent.StrayViewOverdue()),
                 new MembershipEffect.Warn("a returning node has brought a view without " + ShortList.ofNodes(names)
                         + "; waiting for the members to meet again"));
@@ -71,6 +85,7 @@ final class StrayViewWait {
 
     void epochInstalled(Agreement agreement, Moment now) {
         deadline = Optional.empty();
+        strayed = false;
         heard.clear();
         agreement.nodes().forEach(node -> heard.put(node.peer(), now));
     }

@@ -64,7 +64,8 @@ class MembershipScenariosTest {
             "arming the watchdog", "this node holds no lock", "its settings have changed", "is too old for",
             "for the watchdog of", "ran without a watchdog", "no majority has confirmed", "confirms this node again",
             "this node runs no service", "cannot be recovered by its watchdog", "cannot take locks again",
-            " is fenced (watchdog, by node ", "it goes on alone", "has not confirmed the membership");
+            " is fenced (watchdog, by node ", "it goes on alone", "has not confirmed the membership",
+            "takes its votes along", "has brought a view without", "the other nodes is stuck", "as a daemon asks");
 
     static Stream<String> scenarios() throws IOException {
         try (var files = Files.walk(FOLDER)) {

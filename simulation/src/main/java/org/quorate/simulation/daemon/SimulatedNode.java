@@ -1,6 +1,7 @@
 package org.quorate.simulation.daemon;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -9,6 +10,7 @@ import org.quorate.cman.core.message.NodeReport;
 import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
+import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 
 /** A machine with the suite installed: which daemons run, in which order they start, and which are started again. */
@@ -352,10 +354,18 @@ public final class SimulatedNode {
         stopping = true;
         var init = machine.process("init").orElseThrow();
         init.at(now().plus(stop), this::stopDaemons);
-        waitFor(init, () -> !running("cmand"), () -> {
+        Runnable restart = () -> {
             machine.powerOff();
             site.world().time().after(off, machine::powerOn);
-        });
+        };
+        waitFor(init, () -> !running("cmand"), restart);
+        // A frozen or failed service keeps its locks. The stop of the other daemons then fails, as does the node.
+        waitFor(init, () -> rgmanager().isEmpty(), () -> init.at(now().plus(SLOWEST_BOOT), () -> {
+            if (holdsState()) {
+                site.world().happened(new WorldEvent.Disturbed(List.of(machine.id()), now()));
+                restart.run();
+            }
+        }));
     }
 
     private void stopDaemons() {

@@ -1,8 +1,10 @@
 package org.quorate.simulation.daemon;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
 
 /**
@@ -77,6 +79,8 @@ public final class Watchdog {
         }
         stall = Optional.empty();
         node.say("watchdog", "cmand stands still before a feed");
+        node.site().world().happened(new WorldEvent.Disturbed(List.of(node.machine().id()),
+                node.now().plus(worst.get().each().multipliedBy(2))));
         cmand.process().pause();
         var time = node.site().world().time();
         time.after(worst.get().each(), () -> {

@@ -25,8 +25,8 @@ import org.quorate.time.Moment;
  * <p>The members of a cluster that has settled are healthy, each until a fault disturbs it or it leaves. Stalled disks,
  * slow stops and orderly shutdowns disturb nobody. A fault that names no nodes disturbs all.
  *
- * <p>The clause about leaving needs watchdogs. Without them, {@code cman_tool leave} keeps the node's votes expected, as
- * it does in RHCS, and the rest may lose quorum.
+ * <p>The clause about leaving needs watchdogs. Without them, {@code cman_tool leave} keeps the node's votes expected,
+ * as it does in RHCS, and the rest may lose quorum.
  */
 public final class HealthyNodesGoOn implements Invariant {
     /** The time without any fault or new epoch after which a cluster without victims has settled. */

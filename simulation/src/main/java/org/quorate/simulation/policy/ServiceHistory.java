@@ -85,7 +85,7 @@ final class ServiceHistory {
                     WorldEvent.SaidGoodbye _, WorldEvent.Resumed _, WorldEvent.WaitedOut _,
                     WorldEvent.DiskVotesLeased _, WorldEvent.Evicted _, WorldEvent.CmandStarted _,
                     WorldEvent.CalledOff _, WorldEvent.OwnRecordsChanged _, WorldEvent.CountConfirmed _,
-                    WorldEvent.CountRead _ -> false;
+                    WorldEvent.CountRead _, WorldEvent.Disturbed _ -> false;
         });
     }
 
@@ -112,7 +112,7 @@ final class ServiceHistory {
             case WorldEvent.RecordProposed _, WorldEvent.SaidGoodbye _, WorldEvent.Resumed _, WorldEvent.WaitedOut _,
                     WorldEvent.DiskVotesLeased _, WorldEvent.Evicted _, WorldEvent.CmandStarted _,
                     WorldEvent.CalledOff _, WorldEvent.OwnRecordsChanged _, WorldEvent.CountConfirmed _,
-                    WorldEvent.CountRead _ -> false;
+                    WorldEvent.CountRead _, WorldEvent.Disturbed _ -> false;
         };
     }
 

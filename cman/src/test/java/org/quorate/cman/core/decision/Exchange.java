@@ -100,7 +100,8 @@ final class Exchange {
         var voting = new VotingReport(history, false, VotingHistory.BLANK, settings, fencings,
                 overrides ? List.of(VoteChange.expected(1, Notation.id(node), 1)) : orders, takeover,
                 member.contains("^") ? List.of(Notation.name(node)) : List.of(), running ? last : 0,
-                member.contains("?") ? last + 1 : 0, member.contains("$") ? 1 : 0, SelfFencing.NONE, keepers);
+                member.contains("?") ? last + 1 : 0, member.contains("$") ? 1 : 0, SelfFencing.NONE, keepers,
+                false);
         return new NodeReport(new Peer(member), Notation.id(node), Notation.name(node), member.contains("*") ? 2 : 1,
                 "test", 1, settings.expected(), file.contains("two_node"), -1, running || member.contains("%"),
                 member.contains("+"), running && !overrides, last, last, takeover.members(), 1, new TreeMap<>(),
