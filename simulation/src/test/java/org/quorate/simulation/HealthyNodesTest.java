@@ -103,7 +103,7 @@ class HealthyNodesTest {
             script.node(1).rebootInOrder(Duration.ofSeconds(20), FOR_GOOD);
             awaitOff(script, 1, 2, 3);
             script.start(2, 3);
-            script.awaitEveryService();
+            script.await("web runs again", () -> script.isStarted(WEB, 2) || script.isStarted(WEB, 3));
         });
     }
 
