@@ -16,6 +16,10 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.quorate.config.WatchdogConfig;
+import org.quorate.system.Paths;
 import org.quorate.system.SystemCalls;
 
 /** An open watchdog device, whose timer therefore runs. Source: the kernel's watchdog-api.rst and linux/watchdog.h. */
@@ -24,17 +28,21 @@ final class ArmedDevice {
     /** A named pipe in place of the device must not block. */
     private static final int O_NONBLOCK = 04000;
     private static final int ENOENT = 2;
+    private static final int EIO = 5;
     private static final int EBUSY = 16;
     /** POWER encodes the direction of an ioctl differently. */
     private static final long IOC_READ = System.getProperty("os.arch").startsWith("ppc") ? 0x40000000L : 0x80000000L;
     private static final long WDIOC_GETSUPPORT = IOC_READ | 0x285700;
     private static final long WDIOC_SETTIMEOUT = 0xC0045706L;
     private static final long WDIOC_GETTIMEOUT = IOC_READ | 0x45707;
+    private static final long WDIOC_SETPRETIMEOUT = 0xC0045708L;
     private static final int WDIOF_MAGICCLOSE = 0x100;
     private static final int WDIOF_ALARMONLY = 0x400;
     /** The size of {@code struct watchdog_info}, in ints: options, firmware version and 32 bytes of identity. */
     private static final int INFO_INTS = 10;
     private static final int IDENTITY_OFFSET = 8;
+    /** A longer least timeout would slow every failover so much that the administrator should choose it. */
+    private static final int LONGEST_ROUNDED_SECONDS = 10;
     private static final MethodHandle IOCTL = link("ioctl",
             FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, ADDRESS), ERRNO, Linker.Option.firstVariadicArg(2));
     private static final MethodHandle WRITE =
@@ -49,11 +57,12 @@ final class ArmedDevice {
     }
 
     /**
-     * Opens a device and sets its timeout.
+     * Opens a device, sets its timeout and feeds it.
      *
      * @throws IOException with the cause and the remedy, if it cannot fence this node; it is then left disarmed
      */
-    static ArmedDevice open(Path path, Duration timeout) throws IOException {
+    static ArmedDevice open(Paths paths, WatchdogConfig config) throws IOException {
+        var path = paths.at(config.device());
         var device = new ArmedDevice(descriptorOf(path));
         int options;
         try {
@@ -64,11 +73,22 @@ final class ArmedDevice {
             throw new IOException(path + " is no watchdog device; correct watchdog in cluster.conf", other);
         }
         try {
-            requireReset(path, options);
-            device.setTimeout(path, timeout);
+            if (device.identity.equals(Drivers.IPMI)) {
+                // It reports no options, although it keeps running when it is closed.
+                Drivers.requireResettingIpmi(paths);
+            } else {
+                requireReset(path, options);
+            }
+            device.clearPretimeout();
+            device.setTimeout(path, config.timeout());
+            device.start(path);
             return device;
         } catch (IOException unfit) {
-            device.disarm();
+            try {
+                device.disarm();
+            } catch (IOException alsoFailed) {
+                unfit.addSuppressed(alsoFailed);
+            }
             throw unfit;
         }
     }
@@ -79,8 +99,9 @@ final class ArmedDevice {
         } catch (SystemCalls.Failure failed) {
             throw new IOException(path + switch (failed.errno()) {
                 case ENOENT -> " does not exist; load the driver of this machine's watchdog, or softdog";
-                case EBUSY -> " is in use; unset RuntimeWatchdogSec in systemd's system.conf, or stop the service"
-                        + " watchdog or sbd";
+                case EIO -> " does not start; enable the watchdog in the firmware's settings, or use softdog";
+                case EBUSY -> " is in use; unset RuntimeWatchdogSec in systemd's system.conf, stop the service"
+                        + " watchdog or sbd, or use another device";
                 default -> " cannot be opened (" + failed.getMessage() + "); correct watchdog in cluster.conf";
             }, failed);
         }
@@ -105,22 +126,47 @@ final class ArmedDevice {
         }
     }
 
+    /** A pretimeout panics the node before its timeout has passed. That of hpwdt does so 9 s earlier, by default. */
+    private void clearPretimeout() {
+        var _ = ask(WDIOC_SETPRETIMEOUT, 0);
+    }
+
+    /** Timers have a least count, which no call tells. It is at most the timeout that the device has now. */
     private void setTimeout(Path path, Duration wanted) throws IOException {
-        try (var arena = Arena.ofConfined()) {
-            var seconds = arena.allocateFrom(JAVA_INT, (int) wanted.toSeconds());
-            try {
-                control(WDIOC_SETTIMEOUT, seconds);
-            } catch (SystemCalls.Failure refused) {
-                control(WDIOC_GETTIMEOUT, seconds);
-                if (seconds.get(JAVA_INT, 0) != wanted.toSeconds()) {
-                    throw new IOException(path + " does not accept a timeout of " + wanted.toSeconds() + " s; set"
-                            + " watchdog_timeout=\"" + seconds.get(JAVA_INT, 0) + "\", which is its own", refused);
-                }
-            }
-            timeout = Duration.ofSeconds(seconds.get(JAVA_INT, 0));
-        }
-        if (!timeout.isPositive()) {
+        int own = ownTimeout();
+        int least = (int) wanted.toSeconds();
+        int seconds = IntStream.rangeClosed(least, Math.max(least, Math.min(own, LONGEST_ROUNDED_SECONDS)))
+                .mapToObj(one -> ask(WDIOC_SETTIMEOUT, one)).flatMap(Optional::stream).findFirst()
+                .or(() -> Optional.of(own).filter(_ -> own == least))
+                .orElseThrow(() -> new IOException(path + " does not accept a timeout of " + least + " s; set"
+                        + " watchdog_timeout=\"" + own + "\", which is its own"));
+        if (seconds <= 0) {
             throw new IOException(path + " reports no timeout; use another device, or softdog");
+        }
+        timeout = Duration.ofSeconds(seconds);
+    }
+
+    private int ownTimeout() {
+        return ask(WDIOC_GETTIMEOUT, 0).orElse(0);
+    }
+
+    /** The number that the driver answers with; empty if it refuses. */
+    private Optional<Integer> ask(long request, int seconds) {
+        try (var arena = Arena.ofConfined()) {
+            var argument = arena.allocateFrom(JAVA_INT, seconds);
+            control(request, argument);
+            return Optional.of(argument.get(JAVA_INT, 0));
+        } catch (SystemCalls.Failure _) {
+            return Optional.empty();
+        }
+    }
+
+    /** The timer of ipmi_watchdog starts with the first write, and not when the device is opened. */
+    private void start(Path path) throws IOException {
+        try {
+            feed();
+        } catch (IOException failed) {
+            throw new IOException(path + " cannot be fed (" + failed.getMessage() + "); see the kernel's log", failed);
         }
     }
 

@@ -16,8 +16,12 @@ import org.quorate.system.Paths;
 final class Drivers {
     /** The identity of softdog's device. */
     static final String SOFTDOG = "Software Watchdog";
+    /** The identity of ipmi_watchdog's device. */
+    static final String IPMI = "IPMI";
 
     private static final Path USUAL_DEVICE = Path.of("/dev/watchdog");
+    /** A guess at the time that a crash kernel needs until it has loaded the watchdog's driver. */
+    private static final Duration CRASH_KERNEL_START = Duration.ofSeconds(30);
     private static final Duration LIMIT = Duration.ofSeconds(30);
     /** The whole configuration of modprobe has megabytes of aliases, which follow the options. */
     private static final int MOST_BYTES = 1 << 20;
@@ -43,11 +47,28 @@ final class Drivers {
         var settings = List.of("sys/class/watchdog/" + (first ? "watchdog0" : name) + "/nowayout",
                 "sys/module/ipmi_watchdog/parameters/nowayout").subList(0, first ? 2 : 1);
         for (var setting : settings) {
-            var file = paths.at(setting);
-            if (Files.exists(file) && Files.readString(file).strip().matches("[1Y]")) {
+            if (read(paths, setting).matches("[1Y]")) {
                 throw new IOException(device + " cannot be disarmed; load its driver with nowayout=0");
             }
         }
+    }
+
+    /** Refuses an ipmi_watchdog whose timer has no effect. The parameter can change while the driver is loaded. */
+    static void requireResettingIpmi(Paths paths) throws IOException {
+        if (read(paths, "sys/module/ipmi_watchdog/parameters/action").equals("none")) {
+            throw new IOException("ipmi_watchdog would not reset this node; load it with action=reset");
+        }
+    }
+
+    /** Whether a crash kernel is loaded that a hardware timer with this timeout would probably reset. */
+    static boolean cutsCrashDumpShort(Paths paths, Duration timeout) throws IOException {
+        return timeout.compareTo(CRASH_KERNEL_START) < 0 && read(paths, "sys/kernel/kexec_crash_loaded").equals("1");
+    }
+
+    /** Empty if the kernel has no such setting. */
+    private static String read(Paths paths, String setting) throws IOException {
+        var file = paths.at(setting);
+        return Files.exists(file) ? Files.readString(file).strip() : "";
     }
 
     /** Refuses a softdog that is configured only to log. The kernel does not show that parameter. */

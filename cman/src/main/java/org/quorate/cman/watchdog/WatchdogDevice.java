@@ -62,7 +62,7 @@ public final class WatchdogDevice implements Closeable {
 
     private MembershipEvent arm(WatchdogConfig config) {
         try {
-            var device = ArmedDevice.open(paths.at(config.device()), config.timeout());
+            var device = ArmedDevice.open(paths, config);
             try {
                 timer = Optional.of(ResetTimer.start(paths, device.timeout()));
             } catch (IOException failed) {
@@ -99,6 +99,9 @@ public final class WatchdogDevice implements Closeable {
             if (device.identity().equals(Drivers.SOFTDOG)) {
                 Drivers.requireRebootingSoftdog();
                 LOG.warn("{} is softdog, which cannot reset a kernel whose processors are all stuck", path);
+            } else if (Drivers.cutsCrashDumpShort(paths, device.timeout())) {
+                LOG.warn("after a kernel panic, {} resets this node within {} s, probably before kdump has written its"
+                        + " dump; to get dumps, see watchdog.md", path, device.timeout().toSeconds());
             }
             LOG.info("the watchdog {} ({}) works, with a timeout of {} s", path, device.identity(),
                     device.timeout().toSeconds());
@@ -115,7 +118,7 @@ public final class WatchdogDevice implements Closeable {
         if (closed) {
             throw new IOException("cmand is ending");
         }
-        var device = ArmedDevice.open(paths.at(config.device()), config.timeout());
+        var device = ArmedDevice.open(paths, config);
         device.disarm();
         return device;
     }

@@ -41,6 +41,13 @@ class WatchdogDeviceTest {
         assertThat(refusal("/dev/watchdog")).contains("does not exist", "softdog");
     }
 
+    @ParameterizedTest(name = "crash kernel loaded: {0}, timeout {1} s")
+    @CsvSource({"1, 4, true", "1, 30, false", "0, 4, false"})
+    void aShortTimeoutCutsACrashDumpShort(String loaded, int timeout, boolean cut) throws IOException {
+        write("sys/kernel/kexec_crash_loaded", loaded + "\n");
+        assertThat(Drivers.cutsCrashDumpShort(new Paths(root), Duration.ofSeconds(timeout))).isEqualTo(cut);
+    }
+
     @Test
     void anotherFileIsLeftUntouched() throws Exception {
         var disk = write("dev/sda", "data");

@@ -54,7 +54,7 @@ class WatchdogTest {
             Files.writeString(disk.resolve("etc/cluster/cluster.conf"), CONF);
             var start = disk.resolve("etc/init.d/cluster.sh");
             Files.writeString(start, Files.readString(start)
-                    .replace("virsh serve", ": > /run/watchdog; blade-watchdog /run/watchdog"));
+                    .replace("virsh serve", ": > /run/watchdog; blade-watchdog /run/watchdog ipmi_watchdog"));
         });
         trio.settle();
     }
@@ -189,9 +189,9 @@ class WatchdogTest {
         long resets = resets();
         int pid = trio.pid(WEB);
 
-        trio.update("watchdog_timeout=\"4\"", "watchdog_timeout=\"300\"");
-        trio.await("the refusal", () -> waits(1).contains("does not accept a timeout of 300 s; set watchdog_timeout"));
-        trio.update(WATCHDOG.replace("\"4\"", "\"300\""), "<fence_daemon/>");
+        trio.update("/run/watchdog", "/run/missing");
+        trio.await("the refusal", () -> waits(1).contains("/run/missing does not exist"));
+        trio.update(WATCHDOG.replace("/run/watchdog", "/run/missing"), "<fence_daemon/>");
         awaitDevices("disarmed");
         trio.update("<fence_daemon/>", WATCHDOG);
         trio.await("it is armed", () -> trio.at(1, "cman_tool", "status").out().contains("Watchdog"));
