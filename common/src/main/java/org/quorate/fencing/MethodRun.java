@@ -157,7 +157,7 @@ public final class MethodRun {
             var device = devices.get(step.device());
             var end = call(step);
             if (!end.success()) {
-                noteSwitchedOff(switchedOff, hold ? unstopped() : this);
+                noteSwitchedOff(switchedOff);
                 return Outcome.failed(device.agent() + ": " + end.why());
             }
             if (end.hintsAtOff()) {
@@ -199,9 +199,10 @@ public final class MethodRun {
     }
 
     private void switchOnAgain(List<Step> steps) throws InterruptedException {
+        var twin = unstopped();
         for (var step : steps) {
             if (switching(devices.get(step.device())) != Switching.OFF_ONLY) {
-                callOn(step);
+                twin.callOn(step);
             }
         }
     }
@@ -214,7 +215,7 @@ public final class MethodRun {
         }
     }
 
-    /** A twin that still makes queries after {@link #stop}: a takeover may end just after the power has gone. */
+    /** A twin that goes on after {@link #stop}, which may come just after the power has gone. */
     private MethodRun unstopped() {
         var twin = new MethodRun(catalogue, victim, devices, each);
         twin.metadata.putAll(metadata);
@@ -222,7 +223,8 @@ public final class MethodRun {
     }
 
     /** After a failure: a plug that was on and is off now was switched by this run, so the next may switch it on. */
-    private void noteSwitchedOff(Set<FenceDevice> switchedOff, MethodRun asker) throws InterruptedException {
+    private void noteSwitchedOff(Set<FenceDevice> switchedOff) throws InterruptedException {
+        var asker = unstopped();
         for (var plug : before.entrySet()) {
             if (plug.getValue() == State.ON && asker.query(plug.getKey()) == State.OFF) {
                 switchedOff.add(plug.getKey());
@@ -346,7 +348,10 @@ public final class MethodRun {
         return stopped;
     }
 
-    /** Ends it at once with the agent that runs, from any thread; {@link #fence} returns without success. */
+    /**
+     * Ends it at once with the agent that runs, from any thread; {@link #fence} returns without success. A run that has
+     * cut the node off already still switches it on again.
+     */
     public synchronized void stop() {
         stopped = true;
         if (running != null) {

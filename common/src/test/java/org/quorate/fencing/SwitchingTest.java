@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.xml.Setting;
 import org.quorate.fencing.StatusCheck.State;
@@ -45,7 +46,8 @@ class SwitchingTest {
                 reboot:slow) touch "$0.$plug"; exit 1 ;;
                 reboot:stuck) exit 1 ;;
                 off:held*) touch "$0.$plug" ;;
-                off:hangs) touch "$0.$plug"; exec sleep 300 ;;
+                off:hangs | reboot:hangs) touch "$0.$plug"; exec sleep 300 ;;
+                on:waits) until [ -e "$0.go" ]; do sleep 0.05; done ;;
             esac
             """;
 
@@ -120,9 +122,26 @@ class SwitchingTest {
     }
 
     @Test
-    void remembersWhatAStoppedHoldOffSwitchedOff() throws Exception {
+    void aStopDoesNotKeepTheNodeFromBeingSwitchedOnAgain() throws Exception {
+        var method = method("reboot waits, reboot lit");
+        var outcome = new FutureTask<>(() -> method.fence(switchedOff));
+        Thread.ofVirtual().start(outcome);
+        var calls = folder.resolve("fence_x.calls");
+        await().atMost(Duration.ofSeconds(20))
+                .until(() -> Files.exists(calls) && Files.readString(calls).contains("on waits"));
+
+        method.stop();
+        Files.createFile(folder.resolve("fence_x.go"));
+
+        assertThat(outcome.get().success()).isTrue();
+        assertThat(calls).hasContent("off waits, off lit, on waits, on lit, ");
+    }
+
+    @ParameterizedTest(name = "holds it off: {0}")
+    @ValueSource(booleans = {true, false})
+    void remembersWhatAStoppedRunSwitchedOff(boolean hold) throws Exception {
         var method = method("reboot hangs");
-        var outcome = new FutureTask<>(() -> method.holdOff(switchedOff));
+        var outcome = new FutureTask<>(() -> hold ? method.holdOff(switchedOff) : method.fence(switchedOff));
         Thread.ofVirtual().start(outcome);
         await().atMost(Duration.ofSeconds(20)).until(() -> Files.exists(folder.resolve("fence_x.hangs")));
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -84,6 +85,35 @@ class DeviceChecksTest {
         }
     }
 
+    @Test
+    void aReturningNodeIsCalledOffUntilItHasUnfencedItself() throws Exception {
+        var paths = new Paths(root);
+        agent(paths, "fence_san", SAYS_WHAT_IT_IS + "cat > /dev/null; echo 'Status: OFF'; exit 2\n");
+        var config = ClusterConfig.read("""
+                <cluster name="test" config_version="1">
+                  <clusternodes>
+                    <clusternode name="node1" nodeid="1"/>
+                    <clusternode name="node2" nodeid="2">
+                      <fence><method name="1"><device name="san" port="7"/></method></fence>
+                      <unfence><device name="san" port="7" action="on"/></unfence>
+                    </clusternode>
+                  </clusternodes>
+                  <fencedevices><fencedevice name="san" agent="fence_san"/></fencedevices>
+                </cluster>
+                """.getBytes(StandardCharsets.UTF_8)).config().orElseThrow();
+        var events = new LinkedBlockingQueue<FenceEvent>();
+        try (var checks = new DeviceChecks(AgentCatalogue.of(paths), () -> config, 1, events::add, _ -> { })) {
+            checks.install(epoch(1, 2));
+            checks.begin();
+            await().atMost(Duration.ofSeconds(60)).until(() -> events.poll() instanceof DevicesChecked);
+            assertThat(checks.failed()).as("before it is in the fence domain").isEmpty();
+
+            checks.install(epoch(Map.of("fence", 1L), 1, 2));
+            await().atMost(Duration.ofSeconds(60)).until(() -> events.poll() instanceof DevicesChecked);
+            assertThat(checks.failed()).singleElement().matches(FenceReply.FailedCheck::calledOff);
+        }
+    }
+
     private static FenceReply.Failures failures(Paths paths) throws Exception {
         try (var fenced = FrameClient.local(paths.socket("fenced"), FenceProtocol.LOCAL, Hello.of("test"),
                 FrameClient.Listener.none())) {
@@ -92,8 +122,12 @@ class DeviceChecksTest {
     }
 
     private static Epoch epoch(int... ids) {
-        var members = IntStream.of(ids).mapToObj(id ->
-                new Member(new NodeId(id), new NodeName("node" + id), 1, 1, 1, new TreeMap<>(), List.of(), 0)).toList();
+        return epoch(Map.of(), ids);
+    }
+
+    private static Epoch epoch(Map<String, Long> groups, int... ids) {
+        var members = IntStream.of(ids).mapToObj(id -> new Member(new NodeId(id), new NodeName("node" + id), 1, 1, 1,
+                new TreeMap<>(groups), List.of(), 0)).toList();
         return new Epoch(ids.length, members, true, 1, ids.length, List.of(), List.of(), List.of());
     }
 

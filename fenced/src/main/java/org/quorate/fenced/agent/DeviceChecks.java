@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.config.ClusterConfig;
@@ -21,6 +22,7 @@ import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.config.xml.Problem;
+import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FenceEvent.DevicesChecked;
 import org.quorate.fenced.core.state.FenceEvent.MethodChecked;
@@ -64,7 +66,7 @@ public final class DeviceChecks implements Closeable {
     private final Set<String> owed = ConcurrentHashMap.newKeySet();
     /** What the latest round found wrong in cluster.conf. */
     private volatile List<String> faults = List.of();
-    /** The members of the current epoch. */
+    /** The members of the current epoch that their devices should call "on". */
     private volatile List<NodeName> members = List.of();
     /** Whether a round had to give way, and waits for an epoch without victims. */
     private volatile boolean postponed;
@@ -110,14 +112,21 @@ public final class DeviceChecks implements Closeable {
 
     /** Follows the members. A device can only be seen to say "on" of a member, so each node is checked as it joins. */
     public void install(Epoch epoch) {
-        var joined = epoch.members().stream()
+        var unfenced = epoch.members().stream().filter(this::isUnfenced).toList();
+        var joined = unfenced.stream()
                 .filter(member -> member.id().number() != self && !members.contains(member.name())).toList();
-        members = epoch.names();
+        members = unfenced.stream().map(Member::name).toList();
         joined.forEach(member -> owed.add(member.name().name()));
         postponed |= !joined.isEmpty();
         if (postponed && !owed.isEmpty() && epoch.victims().isEmpty() && running.get() != null) {
             beginSoon();
         }
+    }
+
+    /** A node gets its storage back after it has joined the cluster, and before it joins the fence domain. */
+    private boolean isUnfenced(Member member) {
+        return member.isIn(DomainView.GROUP)
+                || config.get().node(member.name().name()).filter(node -> !node.unfence().isEmpty()).isEmpty();
     }
 
     private void begin(Duration later) {
@@ -177,6 +186,8 @@ public final class DeviceChecks implements Closeable {
             LOG.warn("cluster.conf has no fence method for {}: if it fails, its services stay down until it rejoins"
                     + " or you run fence_ack_manual {}", name, name);
         }
+        // A node that joins meanwhile may have been off when its device was asked. It gets another check.
+        boolean memberBefore = members.contains(name);
         var all = new ArrayList<Answer>();
         for (int level = 1; level <= node.methods().size(); level++) {
             var method = node.methods().get(level - 1);
@@ -190,10 +201,11 @@ public final class DeviceChecks implements Closeable {
             }
             all.addAll(answers);
         }
-        if (members.contains(name)) {
+        boolean member = memberBefore && members.contains(name);
+        if (member) {
             sayCalledOff(name, all);
         }
-        keepFailures(node.name(), all, members.contains(name) && StatusCheck.deniesRunning(all));
+        keepFailures(node.name(), all, member && StatusCheck.deniesRunning(all));
     }
 
     private void keepFailures(String node, List<Answer> answers, boolean denied) {

@@ -38,7 +38,7 @@ public final class MethodRuns implements Closeable {
     private final Map<NodeName, Set<FenceDevice>> switchedOff = new ConcurrentHashMap<>();
     /** For each node, the plugs that are held off until a takeover ends. */
     private final Map<NodeName, Set<FenceDevice>> held = new ConcurrentHashMap<>();
-    /** For each node, the last thread that held it off or switched it on. An "on" must not overtake a later "off". */
+    /** For each node, the last thread that switched it. An "on" must not overtake a later "off". */
     private final Map<NodeName, Thread> switching = new ConcurrentHashMap<>();
 
     /** Runs nothing yet; {@code nodes} says how at the moment of each attempt. */
@@ -73,9 +73,7 @@ public final class MethodRuns implements Closeable {
                 running.remove(what.attempt());
             }
         });
-        if (what.holdOff() != HoldOff.NO) {
-            switching.put(what.victim(), thread);
-        }
+        switching.put(what.victim(), thread);
     }
 
     private Set<FenceDevice> plugs(RunMethod what) {
