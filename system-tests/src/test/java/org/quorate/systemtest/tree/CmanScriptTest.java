@@ -53,6 +53,33 @@ class CmanScriptTest {
         assertThat(calls()).containsExactly("cman_tool join", "dlmd");
     }
 
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # failures and delay | ends in | same boot | waits | because
+          3 60               | 50      | false     | true  | it keeps failing
+          2 30               | 25      | false     | false | two failures may be chance
+          3 60               | -5      | false     | false | the boot took that long
+          3 60               | 50      | true      | false | a person starts it
+          3 60               | 5000    | false     | false | the clock was set back
+          x 60               | 50      | false     | false | the file is damaged
+        """)
+    void aBootWaitsOutTheDelayOfARepeatedFailure(String failures, int left, boolean sameBoot, boolean waits,
+            String because) throws Exception {
+        install("<cluster/>");
+        program("sleep", "");
+        var line = failures + " " + (System.currentTimeMillis() / 1000 + left) + "\n";
+        Files.writeString(Files.createDirectories(folder.resolve("var/lib/cluster")).resolve("cman.failure"), line);
+        var run = Files.createDirectories(folder.resolve("run"));
+        if (sameBoot) {
+            Files.writeString(run.resolve("cman.failure"), line);
+        }
+
+        assertThat(run("")).isZero();
+
+        assertThat(calls()).endsWith("cman_tool join", "dlmd");
+        assertThat(calls()).filteredOn("sleep 1"::equals).as(because).hasSizeBetween(waits ? 30 : 0, waits ? left : 0);
+    }
+
     private int start(String configuration, int unfenced) throws IOException, InterruptedException {
         install(configuration);
         program("fence_node", "exit " + unfenced);

@@ -119,6 +119,43 @@ class ComebackTest {
         });
     }
 
+    @Test
+    void aNodeThatKeepsFailingStaysAwayAfterItIsFenced() throws Exception {
+        Needs.packagedFenceAgent();
+        try (var booted = Machines.boot(folder, 3)) {
+            machines = booted;
+            try {
+                for (var machine : machines.all()) {
+                    machines.install(Build.TREE, machine);
+                }
+                machines.configure();
+                machines.everywhere(START);
+                machines.settle();
+                var broken = machines.other(machines.owner());
+                failAndBoot(broken);
+                machines.sh(broken, START);
+                failAndBoot(broken);
+                machines.sh(broken, START);
+                failAndBoot(broken);
+
+                machines.sh(broken, "(" + START + ") > /run/said 2>&1 &");
+                machines.await("it waits", () -> broken.run("grep", "failed 3 times in a row", "/run/said").success());
+                assertThat(broken.pidOf("cmand")).isEmpty();
+                machines.sh(broken, "rm /var/lib/cluster/cman.failure");
+                machines.settle();
+            } finally {
+                machines.report(Path.of("target", "keeps-failing"));
+            }
+        }
+    }
+
+    private void failAndBoot(Blade node) {
+        machines.settle();
+        machines.sh(node, "touch /run/same-boot");
+        node.signal("dlmd", "KILL");
+        machines.await("it has rebooted", () -> node.run("test", "!", "-e", "/run/same-boot").success());
+    }
+
     private List<OptionalLong> cmands() {
         return machines.all().stream().map(machine -> machine.pidOf("cmand")).toList();
     }
