@@ -1,6 +1,7 @@
 package org.quorate.config;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.config.network.ArbiterAddress;
@@ -20,13 +21,14 @@ import org.quorate.config.xml.Range;
  * @param heuristics tests of the node's health
  * @param minScore   lowest score with which a node may hold the disk's votes
  * @param reactions  what a node does about failures
+ * @param fencing    how the winner of a split deals with the losers
  * @param statusFile file rewritten in every cycle, {@code -} for standard output
  * @param scheduler  {@code rr}, {@code fifo} or {@code other}
  * @param priority   real-time priority, or the nice value for {@code other}
  */
 public record QuorumDiskConfig(Optional<String> device, Optional<String> label, Optional<ArbiterAddress> arbiter,
         Optional<String> cmanLabel, int votes, Timing timing, List<Heuristic> heuristics, int minScore,
-        Reactions reactions, Optional<String> statusFile, String scheduler, int priority) {
+        Reactions reactions, Fencing fencing, Optional<String> statusFile, String scheduler, int priority) {
     /** The disk has a status block for each node id up to this one. */
     public static final int MAX_NODES = 16;
     /** Keeps sums of votes and of scores within an int. */
@@ -118,6 +120,30 @@ public record QuorumDiskConfig(Optional<String> device, Optional<String> label, 
         }
     }
 
+    /**
+     * What the choice of a partition must know of fencing.
+     *
+     * @param watchdog whether a node resets itself when it lacks a majority for a few seconds
+     * @param turn     how long a partition that has won may need to settle the others; empty if it may have to wait
+     *                 for a person
+     */
+    public record Fencing(boolean watchdog, Optional<Duration> turn) {
+        /** Enough for a method whose device does not answer, and for another after it. */
+        private static final Duration METHODS = Duration.ofSeconds(45);
+        /** With the token timeout, this many of its timeouts are longer than the wait for a watchdog. */
+        private static final int WATCHDOG_TIMEOUTS = 4;
+
+        static Fencing of(ClusterConfig config) {
+            var watchdog = WatchdogConfig.of(config);
+            var delays = List.of(config.fence().postFailDelay(), config.fence().postJoinDelay());
+            boolean automatic = delays.stream().noneMatch(Duration::isNegative)
+                    && (watchdog.isPresent() || config.nodes().stream().noneMatch(node -> node.methods().isEmpty()));
+            var turn = METHODS.plus(Collections.max(delays)).plus(watchdog
+                    .map(one -> one.lease().plus(one.timeout().multipliedBy(WATCHDOG_TIMEOUTS))).orElse(Duration.ZERO));
+            return new Fencing(watchdog.isPresent(), Optional.of(turn).filter(_ -> automatic));
+        }
+    }
+
     /** The quorum disk of a cluster; empty unless {@code quorumd} names a device, a label or an arbiter. */
     public static Optional<QuorumDiskConfig> of(ClusterConfig config) {
         return section(config.root()).map(quorumd -> {
@@ -127,7 +153,7 @@ public record QuorumDiskConfig(Optional<String> device, Optional<String> label, 
             return new QuorumDiskConfig(text(quorumd, "device"), text(quorumd, "label"),
                     text(quorumd, "arbiter").flatMap(ArbiterAddress::parse), text(quorumd, "cman_label"),
                     config.cman().twoNode() ? 0 : votes(config.root(), config.nodes().size()), timing, heuristics,
-                    minScore > 0 ? minScore : maxScore(heuristics) / 2 + 1, Reactions.of(quorumd),
+                    minScore > 0 ? minScore : maxScore(heuristics) / 2 + 1, Reactions.of(quorumd), Fencing.of(config),
                     text(quorumd, "status_file"), scheduler(quorumd),
                     number(quorumd, "priority", Integer.MIN_VALUE, 1));
         });

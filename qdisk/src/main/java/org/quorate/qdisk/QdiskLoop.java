@@ -26,6 +26,7 @@ import org.quorate.system.Rebooter;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.DiskGroups;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -130,6 +131,7 @@ final class QdiskLoop implements Closeable {
         if (event instanceof CmanEvent.ConfigurationActive) {
             controlThread.execute(this::reconfigure);
         }
+        DiskGroups.servicesIn(event).ifPresent(count -> loop.tell(new QdiskEvent.ServicesCounted(count)));
     }
 
     private void cmanLost(String why) {

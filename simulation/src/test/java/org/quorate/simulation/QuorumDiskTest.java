@@ -46,7 +46,7 @@ class QuorumDiskTest {
           two   | 1          | cmand-hangs 0               | 1
           two   | 1          | cmand-hangs 1               | 0
           two   | 1          | shut-down 0                 | 1
-          two   | 1          | cut 0                       | 0
+          two   | 1          | cut 0, lower-score 1        | 0
           two   | 1          | cut 0, lower-score 0        | 1
           two   | 1          | cut 0, no-score 0           | 1
           two   | 1          | cut 0, HANGING_WRITES 0     | 1

@@ -14,6 +14,7 @@ import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingText;
 import org.quorate.cman.core.watchdog.DiskMastery;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.DiskGroups;
 
 /**
  * The lease that this node's qdiskd has given. Only the disk's master reports votes in an exchange, so they count in
@@ -32,6 +33,10 @@ final class DiskLease {
     private Optional<VotingHistory> records = Optional.empty();
     /** The text that qdiskd is asked to store; empty for none. */
     private String toStore = "";
+    /** The last word about this node's services; empty before the first. */
+    private Optional<Told> told = Optional.empty();
+
+    private record Told(long client, int services) {}
 
     DiskLease(LocalMember me, DiskMastery mastery) {
         this.me = me;
@@ -104,6 +109,18 @@ final class DiskLease {
         }
         waiting = Optional.empty();
         return List.of(new MembershipEffect.Reply(asked.client(), asked.request(), partition));
+    }
+
+    /** Tells qdiskd how many services run here, unless it knows that. */
+    List<MembershipEffect> reportServices() {
+        var news = me.groups().ownerOf(CmanRequest.LeaseDevice.GROUP)
+                .map(client -> new Told(client, me.voting().services()));
+        if (news.isEmpty() || news.equals(told)) {
+            return List.of();
+        }
+        told = news;
+        return List.of(new MembershipEffect.TellClient(news.get().client(),
+                DiskGroups.servicesRun(news.get().services(), me.epoch().number(), me.self().id())));
     }
 
     private List<NodeId> reachable() {

@@ -171,6 +171,7 @@ public final class Membership {
             follow(effects, confirmation::release);
         }
         follow(effects, disk::reportPartition);
+        follow(effects, disk::reportServices);
         return effects;
     }
 
@@ -287,6 +288,9 @@ public final class Membership {
         effects.addAll(RecordStorage.markFormed(stored, me.voting().history()));
         // A node that waits for the id of a victim is judged again in the next round.
         if (!agreement.admission().refused().isEmpty() && !me.victims().containsAll(victims)) {
+            me.hasNews();
+        }
+        if (agreement.returnsVote()) {
             me.hasNews();
         }
         mergeWait.epochInstalled();

@@ -20,19 +20,51 @@ import org.quorate.config.NodeConfig;
 record Arbitration(StatusBlock own, List<StatusBlock> others, List<StatusBlock> candidates, List<NodeConfig> nodes,
         int diskVotes) {
     private static final Comparator<Rank> BETTER = Comparator.comparing(Rank::reachesQuorum)
-            .thenComparing(Rank::quorateSoFar).thenComparingInt(Rank::score).thenComparingInt(Rank::votes);
+            .thenComparing(Rank::failedTurn, Comparator.reverseOrder()).thenComparing(Rank::quorateSoFar)
+            .thenComparingInt(Rank::score).thenComparingInt(Rank::votes).thenComparingInt(Rank::services);
 
-    private record Rank(boolean reachesQuorum, boolean quorateSoFar, int score, int votes) {}
+    private record Rank(boolean reachesQuorum, int failedTurn, boolean quorateSoFar, int score, int votes,
+            int services) {}
 
-    /** Whether this node is the one to bid: of the best partition, and the lowest node id among equals. */
+    /** Whether this node is the one to bid: of the best partition, and the first of its equals. */
     boolean shouldBid() {
         var ownRank = rank(own, partition());
-        return !isQuorateElsewhere() && candidates.stream()
+        var firstOfEquals = Comparator.comparingInt(this::servicesToFollow)
+                .thenComparing(StatusBlock::node, Comparator.reverseOrder());
+        return !isQuorateElsewhere() && nextInTurn().isEmpty() && candidates.stream()
                 .filter(other -> !isQuorateWithout(other.network().partition()))
                 .noneMatch(other -> {
                     int order = BETTER.compare(rank(other, partitionOf(other)), ownRank);
-                    return order > 0 || order == 0 && other.node().compareTo(own.node()) < 0;
+                    return order > 0 || order == 0 && firstOfEquals.compare(other, own) > 0;
                 });
+    }
+
+    /**
+     * A member that runs more services than this node, and so should be master before there is a split. Only a
+     * partition that is quorate without the disk can afford the election.
+     */
+    Optional<StatusBlock> betterMaster() {
+        boolean whole = partition().equals(own.network().quorate()) && !needsDisk();
+        return candidates.stream().filter(other -> whole && other.network().quorate().equals(partition())
+                && partitionOf(other).equals(partition()) && servicesToFollow(other) > servicesToFollow(own))
+                .findFirst();
+    }
+
+    /** The nodes of separate partitions that would be quorate in place of this one if they had the disk's votes. */
+    Stream<StatusBlock> contenders() {
+        return candidates.stream().filter(other -> allStatePrecedence() && needsDisk()
+                && !other.network().partition().overlaps(partition())
+                && rank(other, partitionOf(other)).reachesQuorum());
+    }
+
+    /** A contender whose turn to fence has come, because this partition has failed more recently. */
+    Optional<StatusBlock> nextInTurn() {
+        return contenders().filter(other -> failedTurnOf(partitionOf(other)) < failedTurnOf(partition())).findFirst();
+    }
+
+    /** The number of the latest turn that any node has failed in. */
+    int lastFailedTurn() {
+        return failedTurnOf(NodeSet.ALL);
     }
 
     /** Whether a partition that shares no node with this one is quorate. */
@@ -63,12 +95,49 @@ record Arbitration(StatusBlock own, List<StatusBlock> others, List<StatusBlock> 
     }
 
     private Rank rank(StatusBlock speaker, NodeSet partition) {
-        int votes = nodes.stream().filter(node -> partition.has(new NodeId(node.id())))
-                .mapToInt(NodeConfig::votes).sum();
-        int score = withOwn(candidates).filter(block -> partition.has(block.node()))
-                .mapToInt(StatusBlock::score).max().orElse(0);
+        int votes = votesOf(partition);
+        int score = within(partition).mapToInt(StatusBlock::score).max().orElse(0);
+        int services = hasWatchdogs() ? 0 : within(partition).mapToInt(block -> precedenceOf(block).services()).sum();
         var network = speaker.network();
-        return new Rank(votes + diskVotes >= network.quorum(), !network.quorate().isEmpty(), score, votes);
+        return new Rank(votes + diskVotes >= network.quorum(), failedTurnOf(partition), !network.quorate().isEmpty(),
+                score, votes, services);
+    }
+
+    private int votesOf(NodeSet partition) {
+        return nodes.stream().filter(node -> partition.has(new NodeId(node.id()))).mapToInt(NodeConfig::votes).sum();
+    }
+
+    private boolean needsDisk() {
+        return votesOf(partition()) < own.network().quorum();
+    }
+
+    private int failedTurnOf(NodeSet partition) {
+        return within(partition).mapToInt(block -> precedenceOf(block).failedTurn()).max().orElse(0);
+    }
+
+    /**
+     * A watchdog resets a node before an election after a split could give it the votes. So services then choose the
+     * master beforehand, and do not rank the partitions.
+     */
+    private int servicesToFollow(StatusBlock block) {
+        return hasWatchdogs() ? precedenceOf(block).services() : 0;
+    }
+
+    private boolean hasWatchdogs() {
+        return withOwn(candidates).allMatch(block -> block.precedence().filter(Precedence::watchdog).isPresent());
+    }
+
+    private Precedence precedenceOf(StatusBlock block) {
+        return block.precedence().filter(_ -> allStatePrecedence()).orElse(Precedence.NONE);
+    }
+
+    /** Nodes that ranked differently could both bid, or both wait, for ever. */
+    private boolean allStatePrecedence() {
+        return candidates.stream().allMatch(block -> block.precedence().isPresent());
+    }
+
+    private Stream<StatusBlock> within(NodeSet partition) {
+        return withOwn(candidates).filter(block -> partition.has(block.node()));
     }
 
     private NodeSet partition() {

@@ -33,12 +33,13 @@ final class DiskPeers {
         this.timing = timing;
     }
 
-    void observe(SortedMap<NodeId, StatusBlock> blocks, Moment cycleStart, Moment now, List<QdiskEffect> effects) {
+    void observe(SortedMap<NodeId, StatusBlock> blocks, Duration longestLease, Moment cycleStart, Moment now,
+            List<QdiskEffect> effects) {
         for (var node : NodeSet.ALL.ids()) {
             if (!node.equals(self)) {
                 var peer = peers.computeIfAbsent(node, _ -> new PeerRecord(node, timing, now));
                 boolean wasOnline = peer.isOnline();
-                peer.observe(Optional.ofNullable(blocks.get(node)), cycleStart, now);
+                peer.observe(Optional.ofNullable(blocks.get(node)), longestLease, cycleStart, now);
                 if (peer.isOnline() != wasOnline) {
                     effects.add(describe(peer));
                 }
@@ -58,7 +59,8 @@ final class DiskPeers {
         if (peer.hasFailed()) {
             return new QdiskEffect.Warn(node + " is DOWN: no write to the quorum disk for " + seconds + " s");
         }
-        if (peer.isOnline() && !peer.block().timeout().equals(timing.timeout())) {
+        // A master that is the last member publishes a longer timeout than it is configured with.
+        if (peer.isOnline() && !peer.block().claims() && !peer.block().timeout().equals(timing.timeout())) {
             return new QdiskEffect.Warn(node + " is UP with interval x tko = " + seconds + " s, this node has "
                     + timing.timeout().toSeconds() + " s; restart qdiskd where it runs with the older settings");
         }

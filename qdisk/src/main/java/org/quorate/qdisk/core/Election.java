@@ -1,5 +1,6 @@
 package org.quorate.qdisk.core;
 
+import java.time.Duration;
 import java.util.List;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.time.Moment;
@@ -17,7 +18,7 @@ final class Election {
     private Role role = Role.FOLLOWER;
     /** Consecutive cycles in which the bid was the only claim. */
     private int uncontested;
-    /** The end of the lease; meaningful only for a master. */
+    /** The end of the latest lease; only grows. */
     private Moment leaseEnd = Moment.START;
     /** The partition that has the votes; empty unless this node is master and has decided. */
     private NodeSet granted = NodeSet.EMPTY;
@@ -28,8 +29,12 @@ final class Election {
         this.timing = timing;
     }
 
-    /** Takes the next step after a cycle that began at {@code cycleStart} and wrote what {@link #claims} said. */
-    void advance(DiskPeers peers, Arbitration arbitration, Moment cycleStart, List<QdiskEffect> effects) {
+    /**
+     * Takes the next step after a cycle that wrote what {@link #claims} said.
+     *
+     * @param claimEnd the start of that cycle, plus the timeout that it wrote
+     */
+    void advance(DiskPeers peers, Arbitration arbitration, Moment claimEnd, List<QdiskEffect> effects) {
         switch (role) {
             case FOLLOWER -> {
                 if (!peers.anyClaim() && arbitration.shouldBid()) {
@@ -45,13 +50,13 @@ final class Election {
                     uncontested = 0;
                 } else if (++uncontested >= timing.masterWait()) {
                     role = Role.MASTER;
-                    leaseEnd = cycleStart.plus(timing.timeout());
+                    leaseEnd = claimEnd;
                     effects.add(new QdiskEffect.Log("Assuming master role"));
                 }
             }
             case MASTER -> {
                 if (!peers.anyClaim()) {
-                    leaseEnd = cycleStart.plus(timing.timeout());
+                    leaseEnd = claimEnd;
                 }
             }
         }
@@ -64,20 +69,36 @@ final class Election {
         }
         var partition = arbitration.own().network().partition();
         var rival = arbitration.betterRival();
+        var next = arbitration.nextInTurn();
+        var successor = arbitration.betterMaster();
         if (arbitration.isQuorateElsewhere()) {
             resign("another partition is quorate", effects);
+        } else if (next.isPresent()) {
+            resign("it is the turn of partition " + next.get().network().partition() + " to fence", effects);
         } else if (rival.isPresent()) {
-            resign("partition " + rival.get().network().partition() + " with score " + rival.get().score()
-                    + " ranks above " + partition + " with score " + arbitration.own().score(), effects);
+            resign("partition " + describe(rival.get()) + " ranks above " + describe(arbitration.own())
+                    + " by quorum, score, votes or services", effects);
+        } else if (successor.isPresent()) {
+            resign("node " + successor.get().node() + " runs more services, and should win a split", effects);
         } else if (!granted.equals(partition) && !arbitration.isOpen()) {
             granted = partition;
             effects.add(new QdiskEffect.Log("The disk's votes go to partition " + partition));
         }
     }
 
+    private static String describe(StatusBlock block) {
+        return block.network().partition() + " with score " + block.score();
+    }
+
+    /** The timeout to publish. It never ends before a lease that cmand may still have. */
+    Duration timeout(Duration wanted, Moment now) {
+        long left = now.isBefore(leaseEnd) ? now.until(leaseEnd).plusSeconds(1).minusNanos(1).toSeconds() : 0;
+        return Duration.ofSeconds(Math.max(wanted.toSeconds(), left));
+    }
+
     void expire(Moment now, List<QdiskEffect> effects) {
         if (isMaster() && !now.isBefore(leaseEnd)) {
-            resign("the lease was not renewed within " + timing.timeout().toSeconds() + " s", effects);
+            resign("the lease was not renewed in time", effects);
         }
     }
 

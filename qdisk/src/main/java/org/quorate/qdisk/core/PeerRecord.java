@@ -14,6 +14,8 @@ final class PeerRecord {
     private StatusBlock block;
     /** The end of the read that last showed a change; the peer's lease began before that. */
     private Moment changed;
+    /** The lease that a write may have got if {@code changed} is when the block became unreadable; else zero. */
+    private Duration hidden = Duration.ZERO;
     /** Successful reads since {@code changed}. Our own failures never count against a peer. */
     private int misses;
     /** Like {@code misses}, but never forgiven, and counted on after {@code expired}. */
@@ -33,17 +35,20 @@ final class PeerRecord {
         changed = now;
     }
 
-    void observe(Optional<StatusBlock> read, Moment cycleStart, Moment now) {
+    /** Takes a read; {@code longest} is the longest lease that a write could have which this node cannot read. */
+    void observe(Optional<StatusBlock> read, Duration longest, Moment cycleStart, Moment now) {
         var newer = read.filter(this::isNewer);
         // A block that has just become unreadable may hide a write.
         if (newer.isPresent() || read.isEmpty() && !unreadable) {
             changed = now;
+            hidden = newer.isPresent() ? Duration.ZERO : longest;
             misses = 0;
             expired = false;
         } else if (!expired) {
             misses++;
             var timeout = block.timeout().isZero() ? timing.timeout() : block.timeout();
-            expired = misses >= timing.tko() && !cycleStart.isBefore(changed.plus(timeout));
+            expired = misses >= timing.tko() && !cycleStart.isBefore(changed.plus(timeout))
+                    && !cycleStart.isBefore(changed.plus(hidden));
         }
         silentReads = newer.isPresent() ? 0 : Math.min(silentReads, Integer.MAX_VALUE - 1) + 1;
         unreadable = read.isEmpty();

@@ -33,6 +33,9 @@ public sealed interface QdiskEvent {
     /** cmand has a new epoch, has lost contact with a member, or has other voting records to store. */
     record PartitionChanged(CmanReply.Partition partition) implements QdiskEvent {}
 
+    /** So many services run on this node now. */
+    record ServicesCounted(int running) implements QdiskEvent {}
+
     /** cmand has accepted the {@link QdiskEffect.Lease} of this number. */
     record LeaseAccepted(long number) implements QdiskEvent {}
 

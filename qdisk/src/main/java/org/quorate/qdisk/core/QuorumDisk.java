@@ -12,6 +12,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.DiskGroups;
 
 /** The core of qdiskd. One thread owns it; nothing in it blocks. */
 public final class QuorumDisk {
@@ -20,6 +21,8 @@ public final class QuorumDisk {
     private final QuorumDiskConfig initial;
     private final QuorumDiskConfig.Timing timing;
     private final Duration token;
+    /** The lease of a master that is the last member: it outlasts a pause of the disk as long as the token timeout. */
+    private final Duration lastMembersLease;
     private final RandomGenerator random;
     private final Cycles cycles;
     private final DiskPeers peers;
@@ -28,12 +31,15 @@ public final class QuorumDisk {
     private final Leases leases;
     private final SharedFault sharedFault;
     private final DiskRecords records;
+    private final FencingTurns turns = new FencingTurns();
     /** The latest configuration, for votes and reactions; changes with {@code nodes}. */
     private QuorumDiskConfig live;
     /** The nodes of the latest configuration. */
     private List<NodeConfig> nodes;
     /** What cmand reported last. */
     private CmanReply.Partition partition = CmanReply.Partition.NONE;
+    /** The number of services on this node, as cmand last told it. */
+    private int services;
     /** Names this start on the disk; replaced after an eviction, which holds for one incarnation. Never 0. */
     private long incarnation;
     /** Never MASTER: {@code election} knows that, and claims only while this is RUNNING. */
@@ -50,6 +56,8 @@ public final class QuorumDisk {
     private boolean started;
     /** Whether this node has joined cmand's group, which it does after its first successful write. */
     private boolean joined;
+    /** Whether this node has asked to be in {@link DiskGroups#LAST_NODE}, and not to leave it since. */
+    private boolean lastNode;
     /** Whether the core has given its last effect. */
     private boolean ended;
 
@@ -67,6 +75,7 @@ public final class QuorumDisk {
         nodes = cluster.nodes();
         timing = initial.timing();
         token = cluster.totem().token();
+        lastMembersLease = timing.timeout().plusSeconds(Math.ceilDiv(token.toMillis(), 1000));
         cycles = new Cycles(self, timing.timeout(), now);
         peers = new DiskPeers(self, timing);
         heuristics = new Heuristics(initial.heuristics());
@@ -96,6 +105,7 @@ public final class QuorumDisk {
                 records.request(changed.records(), effects);
                 lease(now, effects);
             }
+            case QdiskEvent.ServicesCounted(var running) -> services = running;
             case QdiskEvent.LeaseAccepted(var number) -> leases.accepted(number, now);
             case QdiskEvent.Reconfigured(var config, var configuredNodes) -> {
                 live = config;
@@ -174,7 +184,8 @@ public final class QuorumDisk {
         } else {
             records.observe(read.areas());
         }
-        peers.observe(blocks, cycles.start(), now, effects);
+        // Leases do not overlap, so no block hides one from a master.
+        peers.observe(blocks, election.isMaster() ? timing.timeout() : lastMembersLease, cycles.start(), now, effects);
         peers.checkSharedWith(partition.epoch());
         cycles.written().ifPresent(written -> {
             if (!joined && written.network().incarnation() != 0) {
@@ -183,15 +194,34 @@ public final class QuorumDisk {
             }
             cyclesInState++;
             peers.evictorOf(incarnation).ifPresentOrElse(master -> evicted(master, effects),
-                    () -> advance(now, effects));
+                    () -> advance(cycles.start().plus(written.timeout()), now, effects));
         });
         if (election.isMaster() && !peers.anyClaim()) {
             records.renewReport(effects);
         }
         lease(now, effects);
+        followLastNode(effects);
     }
 
-    private void advance(Moment now, List<QdiskEffect> effects) {
+    /**
+     * Tells cmand whether this node should hold its peer's vote. It should not while the peer writes, and so could
+     * take over; nor where a disk or a heuristic is meant to show that this node is broken.
+     */
+    private void followLastNode(List<QdiskEffect> effects) {
+        boolean last = initial.arbiter().isPresent() && initial.heuristics().isEmpty() && nodes.size() == 2
+                && isLastMember() && peers.alive().isEmpty();
+        if (last != lastNode) {
+            lastNode = last;
+            effects.add(new QdiskEffect.AskCman(last ? new CmanRequest.JoinGroup(DiskGroups.LAST_NODE, false)
+                    : new CmanRequest.LeaveGroup(DiskGroups.LAST_NODE)));
+        }
+    }
+
+    private boolean isLastMember() {
+        return partition.epoch().quorate() && partition.epoch().members().size() == 1;
+    }
+
+    private void advance(Moment claimEnd, Moment now, List<QdiskEffect> effects) {
         if (state == DiskState.INITIALIZING && cyclesInState >= timing.tko()) {
             completeInitialization(now, effects);
         }
@@ -202,7 +232,7 @@ public final class QuorumDisk {
         }
         downgradeIfUnfit(now, effects);
         if (state == DiskState.RUNNING && cyclesInState >= timing.upgradeWait()) {
-            election.advance(peers, arbitration(now), cycles.start(), effects);
+            election.advance(peers, arbitration(now), claimEnd, effects);
         }
         if (election.isMaster()) {
             peers.evictFailed(partition.epoch(), live.reactions().allowKill(), peer -> isAwaited(peer, now), effects);
@@ -281,7 +311,7 @@ public final class QuorumDisk {
         if (!hasScore()) {
             return Optional.of("Score insufficient for master operation " + score());
         }
-        if (cycles.isOverdue(now)) {
+        if (cycles.isOverdue(now) && !election.isMaster()) {
             return Optional.of("No successful I/O on the quorum disk for " + timeout());
         }
         if (network(now).partition().isEmpty()) {
@@ -299,12 +329,17 @@ public final class QuorumDisk {
             return;
         }
         downgradeIfUnfit(now, effects);
-        election.arbitrate(arbitration(now), effects);
+        turns.follow(partition.epoch(), election.isMaster(), live.fencing().turn(), arbitration(now), now, effects);
+        var arbitration = arbitration(now);
+        election.arbitrate(arbitration, effects);
         if (election.isMaster()) {
-            effects.add(leases.next(election.granted(), election.leaseEnd(), records.reported()));
+            // Each lease that a hung cmand might still read would keep the claim, and so a successor, waiting longer.
+            if (!leases.isCmanSilent(now, timing.timeout().dividedBy(2))) {
+                effects.add(leases.next(election.granted(), election.leaseEnd(), records.reported()));
+            }
             return;
         }
-        boolean lost = peers.master().map(StatusBlock::granted)
+        boolean lost = arbitration.nextInTurn().isPresent() || peers.master().map(StatusBlock::granted)
                 .filter(granted -> !granted.isEmpty() && !granted.overlaps(network(now).partition())).isPresent();
         effects.add(leases.withoutVotes(state == DiskState.RUNNING && !lost ? cycles.deadline() : now));
     }
@@ -348,9 +383,12 @@ public final class QuorumDisk {
     }
 
     private StatusBlock block(long counter, Moment now) {
-        return new StatusBlock(self, incarnation, counter, timing.timeout(),
+        // No member waits to succeed such a master, so its longer lease delays no failover.
+        var wanted = election.isMaster() && isLastMember() ? lastMembersLease : timing.timeout();
+        return new StatusBlock(self, incarnation, counter, election.timeout(wanted, now),
                 election.isMaster() ? DiskState.MASTER : state, election.claims() || leases.mayHoldVotes(now),
-                heuristics.score(), initial.maxScore(), network(now), election.granted(), peers.evictions());
+                heuristics.score(), initial.maxScore(), network(now), election.granted(), peers.evictions(),
+                Optional.of(new Precedence(services, turns.failed(), live.fencing().watchdog())));
     }
 
     private NetworkView network(Moment now) {

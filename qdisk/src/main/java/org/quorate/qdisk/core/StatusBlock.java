@@ -2,6 +2,7 @@ package org.quorate.qdisk.core;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
@@ -20,12 +21,20 @@ import org.quorate.api.cman.NodeId;
  * @param network     the owner's partition
  * @param granted     the partition to which the owner, as master, gives the votes
  * @param evictions   the incarnations of other nodes that the owner has evicted
+ * @param precedence  empty if the owner runs release 0.3.0
  */
 public record StatusBlock(NodeId node, long incarnation, long counter, Duration timeout, DiskState state,
         boolean claims, int score, int maxScore, NetworkView network, NodeSet granted,
-        SortedMap<NodeId, Long> evictions) {
+        SortedMap<NodeId, Long> evictions, Optional<Precedence> precedence) {
     public StatusBlock {
         evictions = Collections.unmodifiableSortedMap(new TreeMap<>(evictions));
+    }
+
+    /** A block without precedence. */
+    public StatusBlock(NodeId node, long incarnation, long counter, Duration timeout, DiskState state, boolean claims,
+            int score, int maxScore, NetworkView network, NodeSet granted, SortedMap<NodeId, Long> evictions) {
+        this(node, incarnation, counter, timeout, state, claims, score, maxScore, network, granted, evictions,
+                Optional.empty());
     }
 
     /** The block of a node that has never used the disk. */

@@ -12,6 +12,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.qdisk.core.DiskState;
 import org.quorate.qdisk.core.NetworkView;
 import org.quorate.qdisk.core.NodeSet;
+import org.quorate.qdisk.core.Precedence;
 import org.quorate.qdisk.core.RecordArea;
 import org.quorate.qdisk.core.StatusBlock;
 
@@ -26,6 +27,7 @@ import org.quorate.qdisk.core.StatusBlock;
 public record StoredBlock(StatusBlock status, Instant written, Duration lastCycle, Duration averageCycle) {
     /** "QUORATES" in ASCII. */
     private static final long SIGNATURE = 0x51554F5241544553L;
+    private static final int PRECEDENCE_OFFSET = 232;
     private static final List<NodeId> NODES = NodeSet.ALL.ids();
 
     /** A block without figures. */
@@ -52,7 +54,7 @@ public record StoredBlock(StatusBlock status, Instant written, Duration lastCycl
         var status = new StatusBlock(node, in.getLong(), in.getLong(), Duration.ofSeconds(in.getInt()),
                 DiskState.values()[state], in.getInt() != 0, in.getInt(), in.getInt(),
                 new NetworkView(in.getLong(), new NodeSet(in.getInt()), new NodeSet(in.getInt()), in.getInt()),
-                new NodeSet(in.getInt()), evictions(in));
+                new NodeSet(in.getInt()), evictions(in), precedence(block.slice().position(PRECEDENCE_OFFSET)));
         return Optional.of(new StoredBlock(status, DiskHeader.time(in), Duration.ofNanos(in.getLong()),
                 Duration.ofNanos(in.getLong())));
     }
@@ -68,6 +70,11 @@ public record StoredBlock(StatusBlock status, Instant written, Duration lastCycl
         return evictions;
     }
 
+    private static Optional<Precedence> precedence(ByteBuffer in) {
+        return in.getInt() == 0 ? Optional.empty()
+                : Optional.of(new Precedence(in.getInt(), in.getInt(), in.getInt() != 0));
+    }
+
     /** The bytes of the block with its record area, on the disk with this id. */
     public ByteBuffer encode(long diskId, RecordArea area) {
         var network = status.network();
@@ -79,6 +86,8 @@ public record StoredBlock(StatusBlock status, Instant written, Duration lastCycl
                 .putInt(network.quorum()).putInt(status.granted().bits());
         NODES.forEach(node -> out.putLong(status.evictions().getOrDefault(node, 0L)));
         out.putLong(written.getEpochSecond()).putLong(lastCycle.toNanos()).putLong(averageCycle.toNanos());
+        status.precedence().ifPresent(one -> out.position(PRECEDENCE_OFFSET).putInt(1).putInt(one.services())
+                .putInt(one.failedTurn()).putInt(one.watchdog() ? 1 : 0));
         StoredArea.encode(area, out, diskId, status.node());
         return DiskLayout.seal(out);
     }

@@ -120,6 +120,8 @@ class DiskRecordsTest {
     void anUnreadableBlockMakesTheDiskBlankUntilTheMasterHasStored() {
         store(one, "a");
         disk.destroy(9);
+        // The block may hide the long lease of a last member.
+        pass(14);
         handOver(one);
         assertReports(two);
         assertThat(two.history()).containsOnlyOnce("The blocks of nodes { 9 } may have lost voting records");

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.cman.NodeId;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.time.Moment;
@@ -205,6 +206,61 @@ class QuorumDiskTest {
         pass(30);
         assertThat(one.hasVotes()).isTrue();
         assertThat(one.history()).contains("interval x tko = 20 s, this node has 4 s");
+    }
+
+    @ParameterizedTest(name = "for {0} s")
+    @CsvSource({"10, true", "14, false"})
+    void theLastMemberKeepsTheVotesThroughAPause(int seconds, boolean keeps) {
+        startAlone();
+        one.faults().add(ScriptedNode.Fault.DISK_STALLS);
+        pass(seconds);
+        one.faults().clear();
+        pass(3);
+        assertThat(one.history().contains("Giving up master role")).isNotEqualTo(keeps);
+    }
+
+    /** Its cmand hears of no later lease, and so keeps the long one. */
+    @ParameterizedTest(name = "its block is unreadable: {0}")
+    @ValueSource(booleans = {false, true})
+    void aSuccessorWaitsForTheLastLongLease(boolean unreadable) {
+        start("");
+        one.isAlone();
+        two.faults().add(ScriptedNode.Fault.PAUSED);
+        pass(1);
+        one.faults().add(ScriptedNode.Fault.CMAND_HANGS);
+        one.hears(List.of(new NodeId(1), new NodeId(2)));
+        pass(1);
+        one.faults().add(ScriptedNode.Fault.PAUSED);
+        if (unreadable) {
+            disk.destroy(1);
+        }
+        two.faults().clear();
+        pass(25);
+        assertThat(two.hasVotes()).isTrue();
+    }
+
+    private void startAlone() {
+        start("");
+        two.on(new QdiskEvent.StopRequested());
+        one.isAlone();
+        pass(2);
+    }
+
+    @ParameterizedTest(name = "{2}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # services on node 2 | winner | because
+          0                  | 1      | the master wins a tie
+          1                  | 2      | more services win
+        """)
+    void servicesDecideASplit(int services, int winner, String because) {
+        start("");
+        two.on(new QdiskEvent.ServicesCounted(services));
+        pass(10);
+        assertThat(one.hasVotes()).as("without watchdogs the master stays until then").isTrue();
+        one.hears(List.of(new NodeId(1)));
+        two.hears(List.of(new NodeId(2)));
+        pass(10);
+        assertThat((winner == 1 ? one : two).hasVotes()).as(because).isTrue();
     }
 
     @Test

@@ -60,6 +60,15 @@ final class ScriptedNode {
         on(new QdiskEvent.PartitionChanged(partition));
     }
 
+    /** Tells it that it is the only member. */
+    void isAlone() {
+        var self = core.report(now).own().node();
+        var members = partition.epoch().members().stream().filter(member -> member.id().equals(self)).toList();
+        partition = new CmanReply.Partition(new Epoch(2, members, true, 2, 2, List.of(), List.of(), List.of()),
+                List.of(self));
+        on(new QdiskEvent.PartitionChanged(partition));
+    }
+
     /** Tells it which voting records its cmand wants stored. */
     void stores(String records) {
         on(new QdiskEvent.PartitionChanged(new CmanReply.Partition(partition.epoch(), partition.reachable(), records)));

@@ -30,6 +30,7 @@ import org.quorate.qdisk.core.DiskState;
 import org.quorate.qdisk.core.NetworkView;
 import org.quorate.qdisk.core.NodeSet;
 import org.quorate.qdisk.core.PackedText;
+import org.quorate.qdisk.core.Precedence;
 import org.quorate.qdisk.core.RecordArea;
 import org.quorate.qdisk.core.StatusBlock;
 
@@ -91,6 +92,15 @@ class SharedDiskTest {
         assertThat(StoredArea.decode(bytes, 2, NODE)).isEmpty();
         assertThat(StoredArea.decode(bytes, 1, new NodeId(1))).isEmpty();
         assertThat(StoredArea.decode(ByteBuffer.allocate(DiskLayout.BLOCK_BYTES), 1, NODE)).isEmpty();
+    }
+
+    @Test
+    void storesThePrecedence() {
+        var block = new StatusBlock(NODE, 1, 1, Duration.ofSeconds(4), DiskState.RUNNING, false, 1, 1, NetworkView.NONE,
+                NodeSet.EMPTY, new TreeMap<>(), Optional.of(new Precedence(4, 8, true)));
+        var bytes = StoredBlock.of(block).encode(7, AREA);
+        assertThat(StoredBlock.decode(bytes, 7, NODE)).contains(StoredBlock.of(block));
+        assertThat(List.of(232, 236, 240, 244)).map(bytes::getInt).containsExactly(1, 4, 8, 1);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.quorate.simulation.daemon;
 
 import java.time.Duration;
+import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.QuorumDiskConfig;
@@ -10,6 +11,7 @@ import org.quorate.qdisk.core.QuorumDisk;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.DiskGroups;
 
 /** qdiskd: the quorum disk's core on the simulated disk. */
 final class Qdiskd {
@@ -30,7 +32,7 @@ final class Qdiskd {
         this.process = process;
         config = node.config();
         core = new QuorumDisk(node.machine().id(), config, DEVICE, node.site().chance()::number, node.now());
-        cman = node.cmand().orElseThrow().connect(process, _ -> { }, () -> on(new QdiskEvent.CmanLost()));
+        cman = node.cmand().orElseThrow().connect(process, this::told, () -> on(new QdiskEvent.CmanLost()));
         awaitChange(CmanReply.Partition.NONE);
         process.at(node.now(), () -> on(new QdiskEvent.IntervalPassed()));
     }
@@ -38,6 +40,10 @@ final class Qdiskd {
     /** SIGTERM. */
     void stop() {
         process.at(node.now(), () -> on(new QdiskEvent.StopRequested()));
+    }
+
+    private void told(CmanEvent event) {
+        DiskGroups.servicesIn(event).ifPresent(count -> on(new QdiskEvent.ServicesCounted(count)));
     }
 
     private void awaitChange(CmanReply.Partition known) {

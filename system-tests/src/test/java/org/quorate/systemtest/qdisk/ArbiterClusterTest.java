@@ -3,6 +3,7 @@ package org.quorate.systemtest.qdisk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -91,14 +92,31 @@ class ArbiterClusterTest {
         assertThat(cluster.fenced()).isEmpty();
         assertThat(cluster.starts()).hasSize(1);
 
-        var winner = cluster.master();
-        var loser = cluster.others(winner).getFirst();
-        cluster.place(loser);
+        var loser = cluster.master();
+        var winner = cluster.others(loser).getFirst();
+        cluster.place(winner);
+        var starts = cluster.starts();
         var lostQuorum = lines(winner, ": not quorate with");
         separate();
-        cluster.until("the failover", () -> cluster.runsService(winner));
+        cluster.until("the fencing", () -> !cluster.fenced().isEmpty());
         assertThat(cluster.fenced()).containsExactly(loser.name());
+        assertThat(cluster.runsService(winner)).isTrue();
+        assertThat(cluster.starts()).isEqualTo(starts);
         assertThat(lines(winner, ": not quorate with")).isEqualTo(lostQuorum);
+    }
+
+    @Test
+    @Tag("nightly")
+    void aWinnerThatCannotFenceGivesTheVoteUp() throws Exception {
+        arbiter.start();
+        cluster.boot(cluster.hosts());
+        awaitVotes(3);
+        cluster.place(network.a());
+        Files.createFile(folder.resolve(network.b().name() + ".unreachable"));
+        separate();
+        cluster.until("its turn ends", () -> !lines(network.a(), "are not fenced after 51 s").isEmpty());
+        cluster.until("the failover", () -> cluster.runsService(network.b()));
+        assertThat(cluster.fenced()).containsExactly(network.a().name());
     }
 
     @Test

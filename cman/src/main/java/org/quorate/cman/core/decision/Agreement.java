@@ -66,6 +66,12 @@ public record Agreement(Admission admission, Survivors survivors, Tally tally, L
         return record.filter(one -> !history.formed().contains(one));
     }
 
+    /** Whether the last of two nodes gives its absent peer's vote back, which the disk learns from one more record. */
+    public boolean returnsVote() {
+        return nodes().size() == 1 && record.filter(one -> !one.votes().isLent()).isPresent()
+                && history.all().anyMatch(one -> one.votes().isLent());
+    }
+
     /** The keepers of rgmanager's stored values; empty while a member is too old to store any. */
     public Optional<Keepers> keepers() {
         return NextNotes.areStoredBy(nodes()) ? Optional.of(record.map(one -> one.notes().keepers())

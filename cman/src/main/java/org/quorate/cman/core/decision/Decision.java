@@ -94,8 +94,12 @@ public final class Decision {
         boolean blankDisk = partition.diskMaster().isPresent() && !partition.diskRemembers();
         boolean withoutDisk = history.hasMajority(partition.voters(), false)
                 && votes.isMajority(partition.names(), false);
+        // A disk learns from the next record that one has formed. Until then it keeps the peer from using its vote.
+        boolean barsPeer = partition.members().size() == 1 && !partition.hasOlderMember() && !votes.isLent()
+                && partition.diskMaster().stream().flatMap(master -> master.voting().disk().all())
+                        .anyMatch(stored -> stored.votes().isLent());
         var kept = history.last().filter(last -> history.all().count() == 1 && history.pending().isEmpty()
-                && last.saysTheSame(record) && !blankDisk);
+                && last.saysTheSame(record) && !blankDisk && !barsPeer);
         return new Agreement(admission, survivors, Tallies.quorate(partition, votes), next.followed(), history,
                 Optional.of(kept.orElse(record)),
                 partition.diskMaster().filter(_ -> blankDisk || !withoutDisk).map(NodeReport::peer),

@@ -2,6 +2,7 @@ package org.quorate.cman.core.decision;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.api.cman.NodeName;
@@ -11,6 +12,8 @@ import org.quorate.cman.core.message.VoteChange;
 import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.VoteTable;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.wire.internal.DiskGroups;
+import org.quorate.wire.internal.Keepers;
 
 /** The votes of the next record. Any choice is safe, as long as its members have a majority of them. */
 final class NextVotes {
@@ -27,6 +30,8 @@ final class NextVotes {
     private int spare;
     /** The cluster.conf that the votes so far started from. */
     private int source;
+    /** Whether the only member holds its peer's vote, which {@link #nodes} still lists; set last. */
+    private boolean lent;
 
     private NextVotes(Partition partition, VoteTable start, List<Holder> victims) {
         this.partition = partition;
@@ -37,6 +42,9 @@ final class NextVotes {
     /** The votes of a partition that has a majority of this record. A change that would end that is left out. */
     static NextVotes after(VotingRecord last, Partition partition, List<Holder> victims) {
         var next = new NextVotes(partition, last.votes(), victims);
+        if (last.votes().isLent() && partition.settings().nodes().size() == 2) {
+            partition.absent().forEach(peer -> next.nodes.putIfAbsent(peer.name().name(), 1));
+        }
         next.attempt(next::update);
         next.attempt(() -> next.admit(last));
         next.attempt(next::removeDeparted);
@@ -46,6 +54,7 @@ final class NextVotes {
                 next.followed.add(order);
             }
         });
+        next.lent = next.lends();
         return next;
     }
 
@@ -75,7 +84,22 @@ final class NextVotes {
         return new VoteTable(votes, settings.disk(), Math.max(0, partition.expected() - sum), "", partition.source());
     }
 
+    /**
+     * Whether the last of two nodes takes the vote of its settled peer, so that it needs no arbiter. It gives the vote
+     * back when its rgmanager stops: either node can then start the cluster again.
+     */
+    private boolean lends() {
+        return partition.members().size() == 1 && victims.isEmpty() && disk == 1 && spare == 0
+                && List.copyOf(nodes.values()).equals(List.of(1, 1)) && partition.absent().size() == 1
+                && partition.members().getFirst().groups().keySet()
+                        .containsAll(List.of(DiskGroups.LAST_NODE, Keepers.OWNER));
+    }
+
     VoteTable table() {
+        if (lent) {
+            var last = partition.names().getFirst().name();
+            return new VoteTable(new TreeMap<>(Map.of(last, 1)), disk, spare, last, source);
+        }
         var table = new VoteTable(nodes, disk, spare, "", source);
         boolean tie = partition.isLastNodeStanding() && table.total() % 2 == 0 && !table.hasTwoVotersAtMost();
         return partition.names().stream().filter(name -> tie && table.of(name) > 0).findFirst()

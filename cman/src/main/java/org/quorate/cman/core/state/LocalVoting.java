@@ -70,6 +70,10 @@ public final class LocalVoting {
         services = count;
     }
 
+    public int services() {
+        return services;
+    }
+
     /** The last record installed here; empty before the first. */
     public Optional<VotingRecord> installed() {
         return installed;

@@ -56,6 +56,11 @@ public record VoteTable(SortedMap<String, Integer> nodes, int disk, int spare, S
         return of(present, withDisk) >= quorum();
     }
 
+    /** Whether the last of two nodes holds its peer's vote. No other table has a tie-breaker beside a disk. */
+    public boolean isLent() {
+        return !tieBreaker.isEmpty() && disk > 0 && nodes.size() == 1;
+    }
+
     /** Whether all votes are with two nodes, or one. */
     public boolean hasTwoVotersAtMost() {
         return nodes.size() <= 2 && disk == 0;
