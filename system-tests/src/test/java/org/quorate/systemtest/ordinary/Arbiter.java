@@ -30,7 +30,7 @@ record Arbiter(Path folder) {
         }
     }
 
-    void kill(Station host) {
-        host.run(COMMAND, "sh", "-c", "kill -KILL $(cat $0/pid)", folder.toString()).text();
+    void signal(Station host, String signal) {
+        host.run(COMMAND, "sh", "-c", "kill -$1 $(cat $0/pid)", folder.toString(), signal).text();
     }
 }

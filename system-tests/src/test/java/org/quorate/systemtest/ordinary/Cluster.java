@@ -76,8 +76,8 @@ final class Cluster implements AutoCloseable {
         arbiter.start(site.module());
     }
 
-    void killArbiter() {
-        arbiter.kill(site.module());
+    void signalArbiter(String signal) {
+        arbiter.signal(site.module(), signal);
     }
 
     /** A fence device's "off" counts only once fenced has seen it say "on", some seconds after a join. */

@@ -37,6 +37,8 @@ import org.quorate.systemtest.kit.Needs;
 class OrdinaryTroubleTest {
     private static final Path OUTPUT = Path.of("target", "ordinary-trouble");
     private static final Path TIMES = OUTPUT.resolve("times");
+    /** More would starve two cores, and the watchdogs would fire. */
+    private static final int CLUSTERS_AT_ONCE = 4;
 
     @TempDir
     private Path folder;
@@ -59,7 +61,7 @@ class OrdinaryTroubleTest {
     private void run(List<Cell> cells) throws Exception {
         Needs.tree();
         Needs.packagedFenceAgent();
-        Needs.programs("bindfs", "arping");
+        Needs.programs("bindfs", "arping", "nft");
         BladeWatchdog.require();
         Needs.namespaces(false);
         Files.createDirectories(OUTPUT);
@@ -75,7 +77,7 @@ class OrdinaryTroubleTest {
                 return null;
             });
         }
-        try (var threads = Executors.newCachedThreadPool()) {
+        try (var threads = Executors.newFixedThreadPool(CLUSTERS_AT_ONCE)) {
             threads.invokeAll(columns).forEach(column -> failures.add(column::get));
         }
         assertAll(failures);
@@ -113,6 +115,7 @@ class OrdinaryTroubleTest {
     }
 
     private static void run(Cell cell, Fault fault, Cluster cluster, boolean last) throws IOException {
+        fault.before().accept(cluster);
         Blade owner = cluster.owner().orElseThrow();
         var bootsBefore = cluster.boots();
         cluster.verdicts().forget();

@@ -12,8 +12,8 @@ class TableTest {
     @Test
     void ciRunsEachRowOnceThatNeedsNoArbiter() {
         assertThat(Cell.select("ci")).map(Cell::trouble)
-                .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(Trouble.LINK, Trouble.VOTE)));
-        assertThat(Cell.select("all")).hasSize(38);
+                .containsExactlyElementsOf(EnumSet.range(Trouble.LINKS, Trouble.POWER));
+        assertThat(Cell.select("all")).hasSize(40);
     }
 
     @Test

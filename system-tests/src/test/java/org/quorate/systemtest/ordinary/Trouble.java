@@ -2,6 +2,7 @@ package org.quorate.systemtest.ordinary;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.quorate.demo.site.Blade;
@@ -20,7 +21,9 @@ enum Trouble {
     SCRIPT(Layout.DISK),
     POWER(Layout.DISK),
     LINK(Layout.ARBITER),
-    VOTE(Layout.ARBITER);
+    VOTE(Layout.ARBITER),
+    CUT(Layout.ARBITER),
+    SILENT(Layout.ARBITER);
 
     /** A switch's reboot: more than twice the token timeout. */
     private static final Duration SWITCH_OUTAGE = Duration.ofSeconds(25);
@@ -63,6 +66,10 @@ enum Trouble {
             case LINK -> layout != Layout.ARBITER ? List.of() : List.of(linkOutage("bond1"), linkOutage("bond0"));
             case VOTE -> layout != Layout.ARBITER ? List.of()
                     : List.of(new Fault("The arbiter is down for 25 s", Reboots.NONE, Trouble::arbiterOutage));
+            case CUT -> layout != Layout.ARBITER ? List.of() : List.of(new Fault("One link of three is broken for 25 s",
+                    Reboots.NONE, Trouble::moveToLastNode, Trouble::cutOneLink));
+            case SILENT -> layout != Layout.ARBITER ? List.of() : List.of(
+                    new Fault("The last node's arbiter is silent for 25 s", Reboots.PEER, Trouble::silenceArbiter));
         };
     }
 
@@ -93,10 +100,41 @@ enum Trouble {
     }
 
     private static void arbiterOutage(Cluster cluster, Blade owner) {
-        cluster.killArbiter();
+        cluster.signalArbiter("KILL");
         lasts(SWITCH_OUTAGE);
         cluster.awaitProblem("disk-without-votes");
         cluster.startArbiter();
+    }
+
+    private static void silenceArbiter(Cluster cluster, Blade owner) {
+        Blade peer = cluster.others(owner).getFirst();
+        peer.powerOff();
+        cluster.await("the peer is settled", () -> owner.run("cman_tool", "status").out().contains("Node votes: 2"));
+        cluster.signalArbiter("STOP");
+        lasts(SWITCH_OUTAGE);
+        cluster.awaitProblem("disk-without-votes");
+        cluster.signalArbiter("CONT");
+        peer.powerOn();
+    }
+
+    /** The first node wins all ties, and must not win only for that. */
+    private static void moveToLastNode(Cluster cluster) {
+        Blade last = cluster.nodes().getLast();
+        if (cluster.owner().orElseThrow() != last) {
+            last.run("clusvcadm", "-r", "shop", "-m", "node" + last.number()).text();
+        }
+        cluster.await("the service on " + last, () -> cluster.owner().equals(Optional.of(last)));
+    }
+
+    /** The first two nodes lose each other. Both still reach the third node, the disk or the arbiter. */
+    private static void cutOneLink(Cluster cluster, Blade owner) {
+        List<Blade> ends = cluster.nodes().subList(0, 2);
+        ends.forEach(node -> node.run("nft", """
+                table ip cut { chain in { type filter hook input priority 0;
+                    ip saddr { 192.168.110.2%1$d, 192.168.100.2%1$d } drop; }; }""".formatted(3 - node.number()))
+                .text());
+        lasts(SWITCH_OUTAGE);
+        ends.stream().filter(Blade::isOn).forEach(node -> node.run("nft", "flush", "ruleset"));
     }
 
     /** On all nodes at once, as a configuration tool does it. The service's address goes with the interface. */
