@@ -34,15 +34,18 @@ public record OcfName(String provider, String type) implements Comparable<OcfNam
 
     /**
      * What the agent calls the parameter that an attribute gives. What {@code name}, {@code provider} and {@code type}
-     * say is the resource's; an agent's own parameter of such a name is written {@code parameter_type}.
+     * say is the resource's; an agent's own parameter of such a name is written {@code parameter_type}. The name of
+     * an attribute cannot be a number, so the parameter 1 is written {@code parameter.1}.
      */
     public static String parameter(String attribute) {
-        return attribute.replaceFirst("^parameter_(name|provider|type)$", "$1");
+        return attribute.replaceFirst("^parameter_(name|provider|type)$", "$1")
+                .replaceFirst("^parameter\\.([0-9]+)$", "$1");
     }
 
     /** The attribute that gives a parameter; the other way round than {@link #parameter}. */
-    static String attribute(String parameter) {
-        return parameter.replaceFirst("^(name|provider|type)$", "parameter_$1");
+    public static String attribute(String parameter) {
+        return parameter.replaceFirst("^(name|provider|type)$", "parameter_$1")
+                .replaceFirst("^[0-9]+$", "parameter.$0");
     }
 
     private static boolean isFileName(String text) {

@@ -77,7 +77,9 @@ public final class OcfProblems {
         }
         for (Element.Attribute attribute : element.attributes()) {
             String parameter = attribute.name();
-            boolean ours = List.of("name", "provider", "type").contains(parameter) || parameter.startsWith("__");
+            // No agent declares the variables that it gets from Pacemaker.
+            boolean ours = List.of("name", "provider", "type").contains(parameter) || parameter.startsWith("__")
+                    || parameter.startsWith("CRM_meta_");
             if (!ours && !agent.parameters().contains(OcfName.parameter(parameter))) {
                 add(element, Severity.WARNING, "ocf-parameter", name + " has no parameter " + parameter,
                         Spelling.near(parameter, agent.parameters()).orElse("it is passed to the agent anyway"));

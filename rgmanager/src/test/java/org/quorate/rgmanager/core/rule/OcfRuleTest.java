@@ -68,10 +68,10 @@ class OcfRuleTest {
     @Test
     void parameterMayShareANameWithAResourceAttribute() {
         assertThat(run("<ocf provider='heartbeat' type='IPaddr2' name='vip' ip='10.0.0.9' parameter_type='A'"
-                + " parameter_name='other' parameter_ip='odd'/>", "start", 0).environment())
+                + " parameter_name='other' parameter_ip='odd' parameter.1='first'/>", "start", 0).environment())
                 .contains(entry("OCF_RESOURCE_TYPE", "IPaddr2"), entry("OCF_RESOURCE_INSTANCE", "vip"),
                         entry("OCF_RESKEY_type", "A"), entry("OCF_RESKEY_name", "other"),
-                        entry("OCF_RESKEY_parameter_ip", "odd"));
+                        entry("OCF_RESKEY_parameter_ip", "odd"), entry("OCF_RESKEY_1", "first"));
     }
 
     @ParameterizedTest(name = "{0} {1}")
