@@ -65,7 +65,7 @@ for file in "$tree"/usr/share/cluster/* "$tree"/etc/init.d/*-functions; do
 done
 
 echo "${JAVA%/bin/java}" > "$lib/jdk"
-mkdir -p "$tree/usr/share/quorate/fence"
+put "$source/fenced/src/main/agents" "$tree/usr/share/quorate/fence" 755
 put "$source/rgmanager/src/main/sbin" "$tree/usr/sbin" 755
 put "$source/arbiter/src/main/sh" "$tree/usr/sbin" 755
 install -m 644 "$lib/launcher/java.sh" "$lib-arbiter"

@@ -34,7 +34,8 @@ class HelpTest {
     static List<String> programs() throws IOException {
         try (var pages = Files.list(PAGES)) {
             return pages.map(p -> p.getFileName().toString()).filter(n -> n.endsWith(".md"))
-                    .map(n -> n.substring(0, n.length() - 3)).filter(n -> !List.of("cluster.conf", "qdisk").contains(n))
+                    .map(n -> n.substring(0, n.length() - 3))
+                    .filter(n -> !List.of("cluster.conf", "qdisk", "fence_glue").contains(n))
                     // Left out by a build without a C compiler.
                     .filter(n -> !n.equals("dlm_lock") || Files.exists(PROGRAMS.resolve(n))).sorted().toList();
         }
